@@ -95,7 +95,9 @@ public record ParitySheet(List<Row> rows) {
             : " at " + config.thresholdScaling() + " times the default thresholds";
     String compiler =
         config.optimizingCompiler()
-            ? "C1 and C2" + thresholds + "; C1 only in outages, durability and crashes without load"
+            ? "C1 and C2"
+                + thresholds
+                + "; C1 only in outages, durability, deployment failures and crashes without load"
             : "C1 only";
     rows.add(jvm(config, statements, "heap", config.heapBytes() + "B a node"));
     rows.add(jvm(config, statements, "collector", String.join(" ", JvmSpec.DEFAULT.flags())));

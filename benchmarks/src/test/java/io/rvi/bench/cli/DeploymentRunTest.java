@@ -33,7 +33,7 @@ final class DeploymentRunTest {
     Path results = temp.resolve("results");
     rvi(
         0,
-        "run --preset three-zones -P repetitions=1 -P warmup=1s -P duration=1s -P deploymentTrials=1"
+        "run --preset three-zones -P repetitions=1 -P warmup=1s -P duration=1s"
             + " -P output="
             + results
             + " -P work="
@@ -67,6 +67,11 @@ final class DeploymentRunTest {
     Matcher minutes = Pattern.compile("about (\\d+) min").matcher(plan);
     assertThat(minutes.find()).isTrue();
     assertThat(Integer.parseInt(minutes.group(1))).isLessThanOrEqualTo(60);
+  }
+
+  @Test
+  void shouldPlanTwoZoneLossesAndTwoKillsForEachCluster() {
+    assertThat(rvi(0, "plan --preset three-zones")).contains("4 failures each");
   }
 
   @ParameterizedTest
@@ -120,8 +125,10 @@ final class DeploymentRunTest {
     assertThat(value(bundle, cell, "records.at-risk")).isPositive();
     assertThat(value(bundle, cell, "records.lost")).isZero();
     assertThat(bundle.read("report/report.md"))
-        .contains("fsynced on a majority of 2", "Killing one node stalled", "| Median latency |")
-        .doesNotContain("Losing a zone");
+        .contains("fsynced on a majority of 2", "| Median latency |")
+        .contains("Killing one node stalled partitions that lost their leader")
+        .contains("Failures hit clusters of their own.")
+        .doesNotContain("Losing a zone", "loss of a zone");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(
             rvi(
@@ -133,18 +140,21 @@ final class DeploymentRunTest {
                     + "#deployment/"
                     + cell
                     + "/node-kill.led"))
-        .contains("1 trial on 1 cluster", "12 partitions", "failure detection");
+        .contains("2 trials on 1 cluster", "12 partitions", "failure detection");
   }
 
   @Tag("clusters")
   @Timeout(300)
   @ParameterizedTest
-  @CsvSource({"isr, isr-n3-m2-group-1024, 100", "raft, raft-n3-group-1024, 33"})
-  void shouldMeasureRealZones(String backend, String cell, int stalledAtLeast) throws Exception {
+  @CsvSource({"isr, isr-n3-m2-group-1024, 1, 100", "raft, raft-n3-group-1024, 2, 33"})
+  void shouldMeasureRealZones(String backend, String cell, int trials, int stalledAtLeast)
+      throws Exception {
     Bundle bundle =
         run(
             "-P backend="
                 + backend
+                + " -P deploymentTrials="
+                + trials
                 + " -P flush=group -P partitions=3 -P ratePerSecond=30"
                 + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
 
@@ -156,5 +166,9 @@ final class DeploymentRunTest {
     assertThat(value(bundle, cell, "node-kill.stalled")).isGreaterThanOrEqualTo(stalledAtLeast);
     assertThat(value(bundle, cell, "zone-loss.stalled")).isGreaterThanOrEqualTo(stalledAtLeast);
     assertThat(value(bundle, cell, "records.lost")).isZero();
+    assertThat(found.path("trials")).hasSize(2 * trials);
+    assertThat(found.path("pauseAudits")).hasSize(3);
+    assertThat(bundle.read("report/report.md"))
+        .contains("survived the loss of a zone with no record lost", "nodes ran without C2");
   }
 }

@@ -65,7 +65,7 @@ final class ZoneFindingsTest {
 
     assertThat(finding("lost a follower"))
         .contains("far longer on kafka than on raft")
-        .endsWith("(5 trials each).");
+        .doesNotContain("Cause:", "cannot tell");
   }
 
   @Test

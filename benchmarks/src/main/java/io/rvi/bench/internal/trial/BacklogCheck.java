@@ -12,14 +12,14 @@ import java.util.Arrays;
  *
  * @param medianMax the limit of the median response time; the slowest may take three times as long
  */
-record BacklogCheck(Duration medianMax) {
+public record BacklogCheck(Duration medianMax) {
   private static final long WINDOW_NS = Duration.ofMillis(500).toNanos();
   private static final int APPENDS_MIN = 10;
   private static final Duration MEDIAN_MAX_LEAST = Duration.ofMillis(100);
   private static final int SLOWEST_FACTOR = 3;
 
   /** No append may take half of the failure detection time, which would look like a failure. */
-  static BacklogCheck of(Cell cell) {
+  public static BacklogCheck of(Cell cell) {
     Duration share = CellSettings.failureDetection(cell).dividedBy(2 * SLOWEST_FACTOR);
     return new BacklogCheck(
         (share.compareTo(MEDIAN_MAX_LEAST) > 0 ? share : MEDIAN_MAX_LEAST)
@@ -27,7 +27,7 @@ record BacklogCheck(Duration medianMax) {
   }
 
   /** Judges the appends of the last half second, and at least the last ten. */
-  boolean isKept(OperationLog operations, long nowNs) {
+  public boolean isKept(OperationLog operations, long nowNs) {
     int size = operations.size();
     int first = size - APPENDS_MIN;
     if (first < 0 || nowNs < WINDOW_NS) {

@@ -73,12 +73,18 @@ public final class DeploymentExperiment implements Experiment {
           3,
           0,
           30,
-          "Zone losses, and as many node kills, on each cluster of the deployment experiment.");
+          "Zone losses, and as many node kills, in each repetition of the deployment experiment.");
 
   /** Several for each partition of a usual deployment. */
   private static final int SLICE_APPENDS = 60;
 
   private static final int SLICES_MAX = 30;
+
+  /** A warm-up with several partitions takes this share longer than one with a single leader. */
+  private static final double SPREAD_WARM_UP = 0.5;
+
+  /** Creating a partition, placing its leader and reading it back. */
+  private static final double PARTITION_S = 0.75;
 
   @Override
   public String name() {
@@ -168,15 +174,18 @@ public final class DeploymentExperiment implements Experiment {
     draft.parameters(RunFiles.write(plan));
     List<Cell> cells = cells(draft);
     Random order = new Random(config.seed());
-    String size =
-        plan.events().size() * plan.trials() + " failures" + (cells.size() > 1 ? " each" : "");
+    String size = plan.failures() + " failures" + (cells.size() > 1 ? " each" : "");
     double seconds = cells.stream().mapToDouble(cell -> seconds(cell, shape, plan)).sum();
     for (int fork = 0; fork < config.repetitions() && !cells.isEmpty(); fork++) {
       Collections.shuffle(cells, order);
       double scalable =
           fork == 0
               ? 0
-              : cells.stream().mapToDouble(cell -> Estimates.scalableWarmUp(shape, cell)).sum();
+              : cells.stream()
+                  .mapToDouble(
+                      cell ->
+                          Estimates.scalableWarmUp(shape, cell) + longerWarmUp(cell, shape, plan))
+                  .sum();
       draft.trial(
           cells,
           fork,
@@ -189,7 +198,7 @@ public final class DeploymentExperiment implements Experiment {
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return List.of(
         trial.cells().stream()
-            .map(cell -> MemoryBudget.Need.of(DeploymentRun.spec(specs.apply(cell)), cell))
+            .map(cell -> MemoryBudget.Need.of(ZonedCluster.spec(specs.apply(cell)), cell))
             .toList());
   }
 
@@ -243,30 +252,57 @@ public final class DeploymentExperiment implements Experiment {
     return cells;
   }
 
+  /** One repetition of a cell: its warm cluster, and the one that fails. */
   private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
     double watched =
         DeploymentFaults.DETECTIONS_WATCHED
             * Estimates.seconds(CellSettings.failureDetection(cell));
-    return Estimates.start(cell, Layouts.zooKeeperServers(cell.replicas()))
-        + Estimates.warmUp(shape, cell)
-        + Estimates.furtherWarmUp(shape)
-        + (plan.pauseMs() > 0 ? 2 : 1) * Estimates.seconds(shape.measured())
-        + plan.events().size() * plan.trials() * (3 * watched + Estimates.restart(cell))
-        + Estimates.READ_BACK_S;
+    double cluster =
+        Estimates.start(cell, Layouts.zooKeeperServers(cell.replicas()))
+            + plan.partitions() * PARTITION_S
+            + Estimates.READ_BACK_S;
+    double warmUp =
+        Estimates.warmUp(shape, cell)
+            + longerWarmUp(cell, shape, plan)
+            + Estimates.furtherWarmUp(shape);
+    double measured = Estimates.seconds(shape.measured());
+    double pauses = plan.pauseMs() > 0 ? 2 * watched + measured : 0;
+    double failures =
+        plan.failures() > 0
+            ? cluster + plan.failures() * (3 * watched + Estimates.restart(cell))
+            : 0;
+    return cluster
+        + warmUp
+        + measured
+        + Loads.rounds(shape) * Estimates.SLICE_S
+        + pauses
+        + failures;
   }
 
+  private static double longerWarmUp(Cell cell, Shape shape, DeploymentPlan plan) {
+    double room = Estimates.seconds(shape.warmUpLimits().max()) - Estimates.warmUp(shape, cell);
+    return plan.partitions() > 1
+        ? Math.min(room, SPREAD_WARM_UP * Estimates.scalableWarmUp(shape, cell))
+        : 0;
+  }
+
+  /** The warm clusters are closed before the first failure, so that only one cluster runs then. */
   private static String run(
       TrialContext trial, List<Plan.Extra> places, Shape shape, DeploymentPlan plan)
       throws InterruptedException {
-    List<DeploymentFinding> found =
+    List<DeploymentFinding> warm =
         DeploymentRun.run(
             places.stream().map(place -> new DeploymentRun(trial, place, shape, plan)).toList(),
             MemoryBudget.here(),
             new Random(trial.seed()));
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
-      trial.store(places.get(i), found.get(i));
-      lines.add((places.size() > 1 ? found.get(i).cell() + " " : "") + progress(found.get(i)));
+      DeploymentFinding found =
+          plan.failures() > 0
+              ? new FailureRun(trial, places.get(i), shape, plan).addTo(warm.get(i))
+              : warm.get(i);
+      trial.store(places.get(i), found);
+      lines.add((places.size() > 1 ? found.cell() + " " : "") + progress(found));
     }
     return String.join("; ", lines);
   }
@@ -281,8 +317,8 @@ public final class DeploymentExperiment implements Experiment {
         "p50 %s%s; %d of %d acked records lost in %d failures",
         load.p50().text(),
         Mark.suffix(load.marks(load.p50())),
-        found.audits().stream().mapToLong(AckAudit::lost).sum(),
-        found.audits().stream().mapToLong(AckAudit::atRisk).sum(),
+        found.allAudits().mapToLong(AckAudit::lost).sum(),
+        found.allAudits().mapToLong(AckAudit::atRisk).sum(),
         found.trials().size());
   }
 }

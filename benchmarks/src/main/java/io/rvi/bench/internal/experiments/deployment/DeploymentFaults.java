@@ -8,15 +8,15 @@ import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.T
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Victim;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
+import io.rvi.bench.internal.trial.BacklogCheck;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;
-import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.internal.trial.recovery.StopTheory;
-import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ZooKeeperEnsemble;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Injected;
 import io.rvi.spi.StartException;
@@ -31,17 +31,19 @@ import java.util.stream.Collectors;
 
 /** Pauses and failures of one node at a time, each starting from spread leaders and full ISRs. */
 record DeploymentFaults(
-    Cluster cluster,
-    TopicClients clients,
-    Zones zones,
+    ZonedCluster zoned,
     CheckedLoad load,
     PartitionAvailability serving,
+    BacklogCheck pace,
     Duration detection,
     Random random) {
   private static final String REMEDY = "lower ratePerSecond or deploymentTrials";
 
   /** A stall can begin late, when the failure is detected. */
   static final int DETECTIONS_WATCHED = 2;
+
+  /** Some backends never return to their preferred leaders. A trial records the actual ones. */
+  private static final Duration PREFERRED_LEADERS_MAX = Duration.ofSeconds(20);
 
   private static final long PAUSE_EVERY_NS = 1_000_000_000L;
 
@@ -54,7 +56,7 @@ record DeploymentFaults(
     for (long secondNs = fromNs; secondNs < untilNs; secondNs += PAUSE_EVERY_NS) {
       // The second half stays free, so that two pauses never merge into a longer one.
       waitUntil(secondNs + random.nextLong(PAUSE_EVERY_NS / 2));
-      Injected paused = Harm.pause(cluster, List.of(node));
+      Injected paused = Harm.pause(zoned.cluster(), List.of(node));
       waitUntil(load.loop().elapsedNs() + pause.toNanos());
       Clusters.evidence(paused);
       paused.heal();
@@ -77,7 +79,9 @@ record DeploymentFaults(
     load.faultBegins();
     long injectedNs = load.loop().elapsedNs();
     Injected fault =
-        event == Event.ZONE_LOSS ? zones.lose(node) : Harm.kill(cluster, List.of(node));
+        event == Event.ZONE_LOSS
+            ? zoned.zones().lose(node)
+            : Harm.kill(zoned.cluster(), List.of(node));
     long watchedNs = injectedNs + DETECTIONS_WATCHED * detection.toNanos();
     waitUntil(watchedNs);
     Recovery recovery =
@@ -94,31 +98,52 @@ record DeploymentFaults(
   }
 
   /**
-   * Waits until nothing of the previous fault is left: no leader or epoch has changed for as long
-   * as a failure is watched, and every partition serves.
+   * Waits until nothing of the start or of the previous fault is left: no leader or epoch has
+   * changed for as long as a failure is watched, every partition serves, and the cluster keeps up
+   * with its load.
    */
-  TopicDescription settle(String when) throws TrialException, InterruptedException {
-    long endNs = load.loop().elapsedNs() + LoadedCluster.LEVEL_MAX.toNanos();
-    while (load.loop().elapsedNs() < endNs) {
+  private TopicDescription settle(String when)
+      throws StartException, TrialException, InterruptedException {
+    long startNs = load.loop().elapsedNs();
+    String complaint = "";
+    while (load.loop().elapsedNs() - startNs < LoadedCluster.LEVEL_MAX.toNanos()) {
       load.requireRunning(REMEDY);
-      LoadedCluster.awaitLevel(cluster, clients.topic(), when);
-      clients.spreadLeaders();
+      zoned.level(when);
+      awaitZooKeeper();
       TopicDescription first = describe();
       long quietNs = load.loop().elapsedNs() + DETECTIONS_WATCHED * detection.toNanos();
       waitUntil(quietNs);
-      if (BoundedWait.until(() -> allServedSince(quietNs), LoadedCluster.SERVING_MAX)) {
-        TopicDescription second = describe();
-        if (epochs(second).equals(epochs(first))
-            && second.partitions().stream().allMatch(DeploymentFaults::isWhole)) {
-          return second;
-        }
+      if (!BoundedWait.until(() -> allServedSince(quietNs), LoadedCluster.SERVING_MAX)) {
+        complaint = "some partitions did not accept writes promptly";
+        continue;
+      }
+      TopicDescription second = describe();
+      long nowNs = load.loop().elapsedNs();
+      if (!pace.isKept(load.loop().operations(), nowNs)) {
+        complaint = "it did not keep up with its load";
+      } else if (!epochs(second).equals(epochs(first))
+          || !second.partitions().stream().allMatch(DeploymentFaults::isWhole)) {
+        complaint = "leaders or in-sync replicas kept changing";
+      } else if (second.partitions().stream().allMatch(DeploymentFaults::hasPreferredLeader)
+          || nowNs - startNs > PREFERRED_LEADERS_MAX.toNanos()) {
+        return second;
       }
     }
     throw new TrialException(
-        "leaders and replicas did not settle "
+        "the cluster did not settle "
             + when
+            + ": "
+            + complaint
             + "; raise failureDetection or lower ratePerSecond",
         null);
+  }
+
+  /** Losing a zone before the last one's server has rejoined would cost ZooKeeper its quorum. */
+  private void awaitZooKeeper() throws StartException {
+    Optional<ZooKeeperEnsemble> ensemble = zoned.cluster().zooKeeper();
+    if (ensemble.isPresent()) {
+      ensemble.get().awaitServers();
+    }
   }
 
   private boolean allServedSince(long timeNs) {
@@ -129,13 +154,18 @@ record DeploymentFaults(
     return partition.leader().isPresent() && partition.inSync().containsAll(partition.replicas());
   }
 
+  private static boolean hasPreferredLeader(TopicDescription.Partition partition) {
+    return partition.leader().equals(Optional.of(partition.replicas().get(0)));
+  }
+
   private static List<Long> epochs(TopicDescription topic) {
     return topic.partitions().stream().map(TopicDescription.Partition::epoch).toList();
   }
 
   private TopicDescription describe() throws TrialException {
-    return cluster
-        .describe(clients.topic())
+    return zoned
+        .cluster()
+        .describe(zoned.clients().topic())
         .orElseThrow(() -> new TrialException("the topic cannot be described", null));
   }
 

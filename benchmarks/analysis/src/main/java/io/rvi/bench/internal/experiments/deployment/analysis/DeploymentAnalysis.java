@@ -28,7 +28,7 @@ public final class DeploymentAnalysis implements ExperimentAnalysis {
       cell.addTrial(found.failure(), null);
       cell.addConsumers(found.load());
       cell.addAudits(Stream.ofNullable(found.load()).toList(), "loads");
-      found.audits().forEach(audit -> cell.addTrial(null, audit));
+      found.allAudits().forEach(audit -> cell.addTrial(null, audit));
     }
     for (DeploymentFigures row : DeploymentFigures.of(run)) {
       verdict.addIfPreview(name(), run.plan());

@@ -16,9 +16,11 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.CrossZoneBytes;
+import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Disturbance;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Pauses;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Victim;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
@@ -44,11 +46,11 @@ public final class DeploymentFigures {
   private final Cell cell;
   private final DeploymentPlan plan;
   private final LoadFigures figures;
-  private final boolean poolsPauses;
+  private final Rules rules;
   private final List<Recorded> clusters = new ArrayList<>();
 
-  /** A cluster's finding, and the appends of its disturbed load by partition. */
-  record Recorded(DeploymentFinding found, List<List<Line>> appends) {}
+  /** A repetition's finding, and its appends under pauses and under failures, by partition. */
+  record Recorded(DeploymentFinding found, List<List<Line>> paused, List<List<Line>> appends) {}
 
   private record Paused(OperationTimes times, List<Mark> marks) {}
 
@@ -58,7 +60,7 @@ public final class DeploymentFigures {
     this.cell = cell;
     this.plan = plan;
     this.figures = new LoadFigures(run);
-    this.poolsPauses = Rules.of(run).poolsPauses();
+    this.rules = Rules.of(run);
   }
 
   /** The configurations of a run; none if it lacks the experiment. */
@@ -86,19 +88,24 @@ public final class DeploymentFigures {
       if (row == null) {
         throw new IllegalArgumentException("no deployment of " + found.cell() + " was planned");
       }
-      row.clusters.add(new Recorded(found, row.appends(run, found)));
+      row.clusters.add(row.recorded(run, found));
     }
     return List.copyOf(rows.values());
   }
 
-  private List<List<Line>> appends(RunData run, DeploymentFinding found) {
+  private Recorded recorded(RunData run, DeploymentFinding found) {
+    Disturbance ofPauses = failsOwnClusters() ? Disturbance.PAUSES : Disturbance.FAILURES;
+    return new Recorded(
+        found,
+        found.pauses() == null ? List.of() : appends(run, found, ofPauses),
+        found.trials().isEmpty() ? List.of() : appends(run, found, Disturbance.FAILURES));
+  }
+
+  private List<List<Line>> appends(RunData run, DeploymentFinding found, Disturbance kind) {
     List<Line> lines = new ArrayList<>();
-    String file =
-        RawCheck.directory(found.cell(), found.fork()) + DeploymentFinding.DISTURBED + ".csv.gz";
+    String file = RawCheck.directory(found.cell(), found.fork()) + kind.load() + ".csv.gz";
     try {
-      if (found.pauses() != null || !found.trials().isEmpty()) {
-        OperationLines.read(run.path(file), lines::add);
-      }
+      OperationLines.read(run.path(file), lines::add);
     } catch (IOException e) {
       throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
     }
@@ -117,6 +124,16 @@ public final class DeploymentFigures {
 
   DeploymentPlan plan() {
     return plan;
+  }
+
+  /** Whether its failures hit other clusters than those whose latency was measured. */
+  boolean failsOwnClusters() {
+    return rules.separatesDeploymentFailures();
+  }
+
+  /** Whether those were node processes, which then ran without the optimizing compiler. */
+  boolean failsWithoutC2() {
+    return failsOwnClusters() && cell.topology() != Topology.EMBEDDED;
   }
 
   List<DeploymentFinding> found() {
@@ -191,7 +208,7 @@ public final class DeploymentFigures {
   long pooledPauses(Function<Victim, List<Integer>> partitions) {
     LongSummaryStatistics appends =
         paused(partitions).stream().mapToLong(one -> one.times().intended()).summaryStatistics();
-    return poolsPauses
+    return rules.poolsPauses()
             && !SampleSize.carries(P99, appends.getMin())
             && SampleSize.carries(P99, appends.getSum())
         ? appends.getSum()
@@ -219,7 +236,7 @@ public final class DeploymentFigures {
   private static OperationTimes times(Recorded cluster, Pauses pauses, List<Integer> partitions) {
     try {
       return new OperationTimes(
-          each -> partitions.forEach(one -> cluster.appends().get(one).forEach(each)),
+          each -> partitions.forEach(one -> cluster.paused().get(one).forEach(each)),
           pauses.fromNs(),
           pauses.untilNs());
     } catch (IOException e) {

@@ -7,10 +7,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one cluster recorded. Parts that it did not reach are null or empty. Latencies under pauses
- * and stalls are derived from the disturbed load's operations, whose clock the times here refer to.
+ * What one repetition of a cell recorded. Parts that it did not reach are null or empty. Latencies
+ * under pauses and stalls are derived from the operations of a {@link Disturbance}, whose clock the
+ * times here refer to.
  *
- * @param audits of the disturbed load, by partition
+ * @param pauseAudits of the load under pauses, by partition; empty if the failures shared that load
+ * @param audits of the load under failures, by partition
  */
 public record DeploymentFinding(
     String cell,
@@ -18,18 +20,45 @@ public record DeploymentFinding(
     @Nullable LoadFinding load,
     @Nullable CrossZoneBytes bytes,
     @Nullable Pauses pauses,
+    List<AckAudit> pauseAudits,
     List<Trial> trials,
     List<AckAudit> audits,
     @Nullable String failure) {
   /** The name of the files of operations without a fault. */
   public static final String STEADY = "deployment-steady";
 
-  /** The same under pauses and failures. */
-  public static final String DISTURBED = "deployment-disturbed";
+  public DeploymentFinding {
+    pauseAudits = pauseAudits == null ? List.of() : pauseAudits; // Absent before rules version 11.
+  }
 
-  /** The file of a partition's history. */
-  public static String history(int partition) {
-    return "deployment-" + partition + ".history";
+  /** The audits under pauses and under failures. */
+  public Stream<AckAudit> allAudits() {
+    return Stream.concat(pauseAudits.stream(), audits.stream());
+  }
+
+  /** The loads under faults, and their files. */
+  public enum Disturbance {
+    PAUSES("deployment-pauses", "deployment-pauses-"),
+    /** Before rules version 11, this load began with the pauses. */
+    FAILURES("deployment-disturbed", "deployment-");
+
+    private final String load;
+    private final String historyPrefix;
+
+    Disturbance(String load, String historyPrefix) {
+      this.load = load;
+      this.historyPrefix = historyPrefix;
+    }
+
+    /** The name of its file of operations, without the extension. */
+    public String load() {
+      return load;
+    }
+
+    /** The file of a partition's history. */
+    public String history(int partition) {
+      return historyPrefix + partition + ".history";
+    }
   }
 
   /** Bytes between zones, in both directions, while so many payload bytes were appended. */

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What every cluster of the experiment goes through, stored as {@code config/deployment.json}.
+ * What each repetition of a cell goes through, stored as {@code config/deployment.json}.
  *
  * @param pauseMs how long one node is paused in every second; 0 for no pauses
- * @param trials of each event on each cluster
+ * @param trials of each event in each repetition
  */
 public record DeploymentPlan(
     int partitions, int producers, long pauseMs, List<Event> events, int trials) {
@@ -30,6 +30,11 @@ public record DeploymentPlan(
 
   public DeploymentPlan {
     events = List.copyOf(events);
+  }
+
+  /** The trials of all events in one repetition. */
+  public int failures() {
+    return events.size() * trials;
   }
 
   /** The partition of an append. All loads of the experiment are round robin. */

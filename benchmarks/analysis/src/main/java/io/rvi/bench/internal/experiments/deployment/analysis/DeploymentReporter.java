@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.CrossZoneBytes;
+import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Disturbance;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Victim;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DescribedFigure;
@@ -78,9 +79,6 @@ public final class DeploymentReporter implements ExperimentReport {
     c.show("cell", row -> row.deployed().cell().name());
     c.show("event", row -> row.event().label());
     c.show("trials", FailureStalls::trials).number();
-    c.show("stalled", FailureStalls::share)
-        .cite("stalled")
-        .means("Median share of partitions that stalled.");
     c.show("led", row -> row.stall(Victim::led))
         .cite("led")
         .means("Median of the longest stall among partitions that lost their leader.");
@@ -94,6 +92,10 @@ public final class DeploymentReporter implements ExperimentReport {
     c.show("worst", FailureStalls::worst)
         .cite("worst")
         .means("The longest stall of any partition in any trial.");
+    c.show("stalled", FailureStalls::share)
+        .cite("stalled")
+        .means("Median share of partitions that stalled.")
+        .wide();
     return c;
   }
 
@@ -136,8 +138,11 @@ public final class DeploymentReporter implements ExperimentReport {
   }
 
   private static Measurement trials(FailureStalls row) {
-    return Measurement.ofTrials(NAME, row.deployed().cell().name(), row.trials())
-        .onClusters(row.clusters().stream().filter(trials -> !trials.isEmpty()).count())
+    Measurement how = Measurement.ofTrials(NAME, row.deployed().cell().name(), row.trials());
+    if (row.deployed().failsWithoutC2()) {
+      how.under("nodes without C2");
+    }
+    return how.onClusters(row.clusters().stream().filter(trials -> !trials.isEmpty()).count())
         .atPlannedRate()
         .with(Basis.Trait.OWN_MARKS)
         .under(
@@ -226,13 +231,22 @@ public final class DeploymentReporter implements ExperimentReport {
     List<FailureStalls> failures = failures(run);
     if (!failures.isEmpty()) {
       String legend =
-          "Medians over trials. stalled: partitions with a wait above a quarter of failureDetection."
-              + " led, followed: the longest stall where the lost node had that role."
-              + " Killed nodes return as cold JVMs, which later kills include.";
+          "Medians over trials. led, followed: the longest stall among the partitions for which"
+              + " the lost node had that role. stalled: partitions with a wait above a quarter of"
+              + " failureDetection. "
+              + compilers(rows.get(0));
       String lost = lost(rows);
       sections.add(failures().section("Node and zone failures", lost, failures, List.of(legend)));
     }
     return sections;
+  }
+
+  private static String compilers(DeploymentFigures row) {
+    if (!row.failsOwnClusters()) {
+      return "Failures hit the warm clusters, so stalls can include the nodes' recompilation.";
+    }
+    return "Failures hit clusters of their own"
+        + (row.failsWithoutC2() ? ", whose nodes ran without C2." : ".");
   }
 
   private static String lost(List<DeploymentFigures> rows) {
@@ -278,10 +292,12 @@ public final class DeploymentReporter implements ExperimentReport {
     }
     // Only in a run of nothing else, because one column must not mix conditions.
     if (data.conditions().value("experiment").equals(Optional.of(NAME))) {
-      outline.headlines().offer(Role.P50, NAME, "append.p50");
-      outline.headlines().offer(Role.P99, NAME, "append.p99");
-      outline.headlines().offer(Role.FAILOVER, NAME, "node-kill.led");
-      outline.headlines().offer(Role.FOLLOWER_STALL, NAME, "node-kill.followed");
+      outline.headlines().offer(Role.P50, NAME, DeploymentMetric.P50.metric());
+      outline.headlines().offer(Role.P99, NAME, DeploymentMetric.P99.metric());
+      outline.headlines().offer(Role.FAILOVER, NAME, DeploymentMetric.NODE_KILL_LED.metric());
+      outline
+          .headlines()
+          .offer(Role.FOLLOWER_STALL, NAME, DeploymentMetric.NODE_KILL_FOLLOWED.metric());
     }
   }
 
@@ -297,7 +313,10 @@ public final class DeploymentReporter implements ExperimentReport {
         check.endToEnd(steady, load, warmUpNs);
       }
       for (int i = 0; i < found.audits().size(); i++) {
-        check.audit(raw + DeploymentFinding.history(i), found.audits().get(i));
+        check.audit(raw + Disturbance.FAILURES.history(i), found.audits().get(i));
+      }
+      for (int i = 0; i < found.pauseAudits().size(); i++) {
+        check.audit(raw + Disturbance.PAUSES.history(i), found.pauseAudits().get(i));
       }
     }
   }
@@ -305,11 +324,11 @@ public final class DeploymentReporter implements ExperimentReport {
   @Override
   public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     Workload.Layout layout = Layouts.of(plan.shape());
-    return switch (name) {
-      case DeploymentFinding.STEADY ->
-          Optional.of(new ExportedLoad(plan.shape().warmUp(), Duration.ZERO, layout, false));
-      case DeploymentFinding.DISTURBED -> Optional.of(ExportedLoad.whole(layout));
-      default -> Optional.empty();
-    };
+    if (name.equals(DeploymentFinding.STEADY)) {
+      return Optional.of(new ExportedLoad(plan.shape().warmUp(), Duration.ZERO, layout, false));
+    }
+    return Stream.of(Disturbance.values()).anyMatch(kind -> kind.load().equals(name))
+        ? Optional.of(ExportedLoad.whole(layout))
+        : Optional.empty();
   }
 }

@@ -1,0 +1,53 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.CommonSettings;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How the clusters that fail differ from those whose latency is measured. */
+final class FailureRunTest {
+  private static final String BALANCE = CommonSettings.LEADER_BALANCE.key();
+
+  private static ClusterSpec spec(String backend) {
+    return ClusterSpec.of(backend, 3, Topology.PROCESSES);
+  }
+
+  @Test
+  void shouldTurnOffC2OnlyForFailures() {
+    assertThat(ZonedCluster.spec(spec("raft")).jvm()).isEqualTo(JvmSpec.DEFAULT);
+    assertThat(FailureRun.spec(spec("raft")).jvm().flags()).contains("-XX:TieredStopAtLevel=1");
+  }
+
+  @Test
+  void shouldLetOnlyABackendWithoutReassignmentRestoreItsOwnLeaders() {
+    assertThat(FailureRun.spec(spec("kafka")).settings()).containsEntry(BALANCE, "1s");
+    assertThat(FailureRun.spec(spec("raft")).settings()).isEmpty();
+  }
+
+  @Test
+  void shouldKeepTheUsersBalanceInterval() {
+    assertThat(FailureRun.spec(spec("kafka").withSettings(Map.of(BALANCE, "0ms"))).settings())
+        .containsEntry(BALANCE, "0ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({", 100", "25ms, 250"})
+  void shouldNotTakeTheDistanceBetweenZonesForABacklog(String linkDelay, long limitMs) {
+    Cell cell = new Cell("memory", 3, Flush.NONE, 64, Topology.EMBEDDED, Map.of(), true);
+    Duration second = Duration.ofSeconds(1);
+    Shape shape = new Shape(100, second, second, Duration.ZERO, second, 0, linkDelay, null, null);
+
+    assertThat(DisturbedLoad.pace(cell, shape).medianMax()).hasMillis(limitMs);
+  }
+}
