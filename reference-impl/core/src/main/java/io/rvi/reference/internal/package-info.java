@@ -1,4 +1,4 @@
-/** Locates the jars of the reference backends that have their own class path. Not public API. */
+/** What several reference backends share. Not public API. */
 @NullMarked
 package io.rvi.reference.internal;
 

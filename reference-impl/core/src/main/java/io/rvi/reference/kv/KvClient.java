@@ -8,6 +8,7 @@ import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
 import io.rvi.api.TopicDescription;
+import io.rvi.reference.internal.OneGroup;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.PollingConsumer;
@@ -16,22 +17,20 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** The log API on a {@link Store}. */
 public final class KvClient implements LogClient {
   /** A description reads all heads of a topic in one request. */
-  public static final int PARTITIONS_MAX = 1000;
+  public static final int PARTITIONS_MAX = OneGroup.PARTITIONS_MAX;
 
   static final String CLOSED = "the client is closed";
-
-  private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
   /** So that pendingBytes also bounds empty records. */
   private static final int PENDING_BYTES_MIN = 16;
@@ -80,25 +79,10 @@ public final class KvClient implements LogClient {
     if (isClosed()) {
       return failed(ErrorCode.CLOSED, CLOSED);
     }
-    if (!TOPIC.matcher(name).matches()) {
-      return failed(
-          ErrorCode.INVALID_ARGUMENT,
-          "topic \"" + name + "\" must be 1 to 100 letters, digits, dots, underscores or hyphens");
-    }
-    if (partitions < 1 || partitions > PARTITIONS_MAX) {
-      return failed(
-          ErrorCode.INVALID_ARGUMENT,
-          "partitions must be 1 to " + PARTITIONS_MAX + ", not " + partitions);
-    }
-    if (replicas != nodes.size()) {
-      return failed(
-          replicas < 1 || replicas > nodes.size()
-              ? ErrorCode.INVALID_ARGUMENT
-              : ErrorCode.UNSUPPORTED,
-          "every node holds every topic, so replicas must be "
-              + nodes.size()
-              + ", not "
-              + replicas);
+    Optional<RequestFailedException> refusal =
+        new OneGroup(nodes).refusal(name, partitions, replicas);
+    if (refusal.isPresent()) {
+      return CompletableFuture.failedFuture(refusal.get());
     }
     byte[] shape = ByteBuffer.allocate(Integer.BYTES).putInt(partitions).array();
     Store.Write write = new Store.Write(PartitionKeys.ofTopic(name), 0, shape, Map.of(), List.of());
@@ -263,7 +247,7 @@ public final class KvClient implements LogClient {
     if (known != null) {
       return CompletableFuture.completedFuture(known);
     }
-    if (!TOPIC.matcher(topic).matches()) {
+    if (!OneGroup.isTopic(topic)) {
       return CompletableFuture.failedFuture(unknown(topic));
     }
     return store

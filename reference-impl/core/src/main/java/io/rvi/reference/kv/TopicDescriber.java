@@ -2,14 +2,13 @@ package io.rvi.reference.kv;
 
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.reference.internal.OneGroup;
+import io.rvi.reference.internal.OneGroup.View;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -34,9 +33,7 @@ final class TopicDescriber {
         .thenApply(
             all -> {
               List<View> answers = views.stream().flatMap(view -> view.join().stream()).toList();
-              return new TopicDescription(
-                  topic,
-                  IntStream.range(0, partitions).mapToObj(i -> partition(i, answers)).toList());
+              return new OneGroup(client.nodes).describe(topic, partitions, answers);
             });
   }
 
@@ -54,12 +51,7 @@ final class TopicDescriber {
                     client
                         .store
                         .get(node, heads, false)
-                        .thenApply(
-                            values ->
-                                new View(
-                                    node,
-                                    status,
-                                    values.stream().map(PartitionExtent::decode).toList()))),
+                        .thenApply(values -> view(node, status, values))),
         (answer, failure) -> {
           silentSinceNanos.remove(node);
           timer.cancel(false);
@@ -68,34 +60,9 @@ final class TopicDescriber {
     return view;
   }
 
-  /** A store shows only what a node has applied, so log end and high watermark coincide. */
-  private TopicDescription.Partition partition(int partition, List<View> views) {
-    List<TopicDescription.ReplicaState> states = new ArrayList<>();
-    long newest = 0;
-    for (View view : views) {
-      long end = view.end(partition);
-      states.add(new TopicDescription.ReplicaState(view.node(), view.status().epoch(), end, end));
-      newest = Math.max(newest, view.status().epoch());
-    }
-    Optional<View> leader =
-        views.stream()
-            .filter(view -> view.status().leads())
-            .max(Comparator.comparingLong(view -> view.status().epoch()));
-    long end = leader.map(view -> view.end(partition)).orElse(0L);
-    return new TopicDescription.Partition(
-        partition,
-        leader.map(View::node),
-        leader.map(view -> view.status().epoch()).orElse(newest),
-        client.nodes,
-        Set.copyOf(client.nodes),
-        end,
-        end,
-        states);
-  }
-
-  private record View(NodeId node, Store.Status status, List<PartitionExtent> heads) {
-    long end(int partition) {
-      return heads.get(partition).end().offset();
-    }
+  private static View view(NodeId node, Store.Status status, List<Optional<byte[]>> heads) {
+    List<Long> ends =
+        heads.stream().map(head -> PartitionExtent.decode(head).end().offset()).toList();
+    return new View(node, status.leads(), status.epoch(), ends);
   }
 }

@@ -2,6 +2,7 @@ package io.rvi.reference.zookeeper;
 
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
+import io.rvi.reference.internal.OwnJars;
 import io.rvi.reference.kv.KvBackend;
 import io.rvi.reference.kv.KvClient;
 import io.rvi.spi.Capability;
@@ -19,13 +20,9 @@ import io.rvi.spi.server.Program;
 import io.rvi.spi.server.ServerId;
 import io.rvi.spi.server.ServerLaunch;
 import io.rvi.spi.server.ServerSite;
-import java.io.File;
-import java.lang.management.ManagementFactory;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,17 +50,6 @@ public final class ZooKeeperBackend extends KvBackend {
 
   /** A client reads at most 2 MB of a value, unless a JVM-wide property says otherwise. */
   private static final int PAYLOAD_BYTES_MAX = 1536 << 10;
-
-  private static final String LOGGING =
-      """
-      <configuration>
-        <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
-          <target>System.err</target>
-          <encoder><pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n%ex{short}</pattern></encoder>
-        </appender>
-        <root level="WARN"><appender-ref ref="stderr"/></root>
-      </configuration>
-      """;
 
   /** For {@link java.util.ServiceLoader}. */
   public ZooKeeperBackend() {}
@@ -131,14 +117,9 @@ public final class ZooKeeperBackend extends KvBackend {
 
   @Override
   public Installation install(Settings settings) throws StartException {
-    try {
-      Path jar = Path.of(Version.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      String version = Version.getFullVersion().replaceFirst("[-,].*", "");
-      return new Installation("Apache ZooKeeper " + version, List.of(jar));
-    } catch (URISyntaxException e) {
-      throw new StartException(
-          StartException.Kind.MACHINE, "backend zookeeper: cannot locate its jar: " + e, e);
-    }
+    String version = Version.getFullVersion().replaceFirst("[-,].*", "");
+    return new Installation(
+        "Apache ZooKeeper " + version, List.of(OwnJars.jarOf(name(), Version.class)));
   }
 
   @Override
@@ -155,20 +136,16 @@ public final class ZooKeeperBackend extends KvBackend {
     if (flush == Flush.EACH) {
       properties.put("zookeeper.maxBatchSize", "1");
     }
-    List<Path> classPath =
-        Arrays.stream(ManagementFactory.getRuntimeMXBean().getClassPath().split(File.pathSeparator))
-            .map(entry -> Path.of(entry).toAbsolutePath())
-            .toList();
     return new ServerLaunch(
         Map.of(
             configuration,
             configuration(site),
             logging,
-            LOGGING,
+            OwnJars.LOGGING,
             site.dataDir().resolve("myid"),
             site.self().number() + "\n"),
         Optional.empty(),
-        new Program.Jvm(classPath, properties, MAIN, List.of(configuration.toString())),
+        new Program.Jvm(OwnJars.classPath(), properties, MAIN, List.of(configuration.toString())),
         site.listen(site.self(), CLIENT_PORT));
   }
 
