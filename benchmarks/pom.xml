@@ -12,6 +12,8 @@
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>runtime</scope></dependency>
+    <!-- For backend ratis. It must follow raft-impl, because Ratis takes the first metrics that it finds. -->
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
@@ -105,6 +107,12 @@
                     <exclude>META-INF/maven/io.*/**</exclude>
                     <exclude>META-INF/maven/org.jctools/**</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <!-- Backend raft must find only its own metrics. Backend ratis finds none, and
+                       Ratis then loads these by name. -->
+                  <artifact>org.apache.ratis:ratis-metrics-default</artifact>
+                  <excludes><exclude>META-INF/services/**</exclude></excludes>
                 </filter>
                 <filter>
                   <artifact>io.netty:netty-common</artifact>

@@ -11,5 +11,13 @@
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId></dependency>
     <!-- javac warns about the annotations on ZooKeeper's classes unless it can read them. -->
     <dependency><groupId>com.github.spotbugs</groupId><artifactId>spotbugs-annotations</artifactId><scope>provided</scope></dependency>
+    <!-- benchmarks supplies Ratis, so that the adapters of the other backends do not inherit it. -->
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server-api</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-common</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-thirdparty-misc</artifactId><scope>provided</scope></dependency>
   </dependencies>
 </project>

@@ -20,18 +20,24 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A cell over delayed links, on processes of both backends. */
+/** A cell over delayed links, on processes. */
 @Tag("clusters")
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
 class DelayedLinksTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @CsvSource({"isr, 3, 10", "raft, 3, 10", "isr, 1, 0", "raft, 1, 0"})
+  @CsvSource({
+    "isr, NONE, 3, 10",
+    "raft, NONE, 3, 10",
+    "ratis, GROUP, 3, 10",
+    "isr, NONE, 1, 0",
+    "raft, NONE, 1, 0"
+  })
   void shouldMakeEveryAppendWaitForARoundTripWhereThereAreLinks(
-      String backend, int replicas, int leastMs) throws Exception {
+      String backend, Flush flush, int replicas, int leastMs) throws Exception {
     Duration second = Duration.ofSeconds(1);
-    Cell cell = new Cell(backend, replicas, Flush.NONE, 128, Topology.PROCESSES, Map.of(), false);
+    Cell cell = new Cell(backend, replicas, flush, 128, Topology.PROCESSES, Map.of(), false);
     Shape shape =
         new Shape(
             10, second, Duration.ofSeconds(4), Duration.ZERO, Duration.ofSeconds(5), null, "5ms");

@@ -51,7 +51,7 @@ final class SyncCallsTest {
   @TempDir Path directory;
 
   static Stream<Arguments> declared() {
-    return Stream.of("isr", "raft", "kafka", "etcd", "zookeeper")
+    return Stream.of("isr", "raft", "kafka", "etcd", "zookeeper", "ratis")
         .flatMap(
             name ->
                 Stream.of(Flush.values())

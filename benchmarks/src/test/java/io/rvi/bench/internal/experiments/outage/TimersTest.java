@@ -70,7 +70,7 @@ final class TimersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"isr", "raft", "memory", "kafka", "etcd", "zookeeper", "mysql"})
+  @ValueSource(strings = {"isr", "raft", "memory", "kafka", "etcd", "zookeeper", "mysql", "ratis"})
   void shouldGiveTheSameTimeAsABackendThatStatesOnlyText(String name) {
     LogBackend backend = Lab.backend(name);
     Settings settings = Settings.resolve(backend.settings(), Map.of("failureDetection", "1234ms"));

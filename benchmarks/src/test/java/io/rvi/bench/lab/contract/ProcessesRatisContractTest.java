@@ -1,0 +1,19 @@
+package io.rvi.bench.lab.contract;
+
+import io.rvi.bench.lab.Topology;
+import io.rvi.contract.ContractClusters;
+import io.rvi.contract.LogContract;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The contract of backend ratis in topology processes. */
+@Tag("clusters")
+final class ProcessesRatisContractTest extends LogContract {
+  @TempDir static Path base;
+
+  @Override
+  protected ContractClusters clusters() {
+    return new LabClusters("ratis", Topology.PROCESSES, base);
+  }
+}

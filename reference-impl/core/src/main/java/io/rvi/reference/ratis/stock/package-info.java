@@ -1,0 +1,8 @@
+/**
+ * A log written against Ratis's public API. Only {@link io.rvi.reference.ratis.StockLoader} may
+ * load these classes. Not public API.
+ */
+@NullMarked
+package io.rvi.reference.ratis.stock;
+
+import org.jspecify.annotations.NullMarked;
