@@ -1,10 +1,10 @@
 package io.rvi.bench.internal.experiments.deployment;
 
-import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.AckAudit;
@@ -41,21 +41,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** A topic with spread leaders on one node per zone: latency, traffic, pauses and failures. */
 public final class DeploymentExperiment implements Experiment {
-  private static final String EVERY = "every";
-
-  private static final Setting<List<String>> CHOICES =
-      new Setting<>(
-          "deployments",
-          KeyChecks.listOf(SettingType.TEXT),
-          EVERY,
-          "Limits backends to some flush classes in the deployment experiment, such as raft/group."
-              + " A backend that is not named runs every class.",
-          KeyChecks::validateList);
-
   private static final Setting<Duration> PAUSE =
       new Setting<>(
           "deploymentPause",
@@ -104,7 +92,7 @@ public final class DeploymentExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(CHOICES, PAUSE, TRIALS);
+    return List.of(FlushChoices.KEY, PAUSE, TRIALS);
   }
 
   @Override
@@ -119,21 +107,7 @@ public final class DeploymentExperiment implements Experiment {
 
   @Override
   public void check(RunConfig config) {
-    List<String> flushes = Stream.of(Flush.values()).map(DeploymentExperiment::label).toList();
-    for (String choice : choices(config)) {
-      String[] parts = choice.split("/", -1);
-      if (parts.length != 2 || !flushes.contains(parts[1])) {
-        throw config.refusal(
-            CHOICES, "\"" + choice + "\" is not backend/flush with a class among " + flushes);
-      }
-      // A preset's choices must not get in the way of -P backend or -P flush.
-      if (config.origin(CHOICES).isUsers()
-          && config.grid().points().stream().noneMatch(point -> label(point).equals(choice))) {
-        throw config.refusal(
-            CHOICES,
-            "\"" + choice + "\" is not in this run; add it to backend and flush, or drop it");
-      }
-    }
+    FlushChoices.check(config);
     if (config.value(Experiments.KEY).contains(name()) && config.value(TRIALS) > 0) {
       config.grid().backends().forEach(backend -> checkResolution(config, backend));
     }
@@ -150,20 +124,6 @@ public final class DeploymentExperiment implements Experiment {
               + (long) Math.ceil(least)
               + ", raise failureDetection, or use fewer partitions");
     }
-  }
-
-  private static List<String> choices(RunConfig config) {
-    List<String> given =
-        config.value(CHOICES).stream().map(text -> text.strip().toLowerCase(Locale.ROOT)).toList();
-    return given.equals(List.of(EVERY)) ? List.of() : given;
-  }
-
-  private static String label(Flush flush) {
-    return flush.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static String label(Grid.Point point) {
-    return point.backend() + "/" + label(point.flush());
   }
 
   @Override
@@ -231,14 +191,11 @@ public final class DeploymentExperiment implements Experiment {
                 point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.LINK_FAULTS))
             .filter(point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.PLACEMENT))
             .toList();
-    List<String> choices = choices(draft.config());
-    List<Grid.Point> chosen = points.stream().filter(one -> choices.contains(label(one))).toList();
     List<Cell> cells = new ArrayList<>();
-    for (Grid.Point point : points) {
+    for (Grid.Point point : FlushChoices.among(draft.config(), points)) {
       if (point.replicas() == 1) {
         draft.note("deployment skips one replica: it has no zones to compare");
-      } else if (chosen.contains(point)
-          || chosen.stream().noneMatch(one -> one.backend().equals(point.backend()))) {
+      } else {
         Cell cell = draft.cell(point, Map.of());
         cells.add(cell);
         if (cell.has(Cell.Trait.CONTROLLERS)) {

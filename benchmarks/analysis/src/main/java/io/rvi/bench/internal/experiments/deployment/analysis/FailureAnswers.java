@@ -8,7 +8,6 @@ import io.rvi.bench.internal.experiments.deployment.analysis.DeployedReadings.Gr
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
 import io.rvi.bench.report.internal.Contrast;
 import io.rvi.bench.report.internal.MetricByBackend;
-import io.rvi.bench.report.internal.MetricByBackend.Reading;
 import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
@@ -154,7 +153,8 @@ record FailureAnswers(DeployedReadings readings, Outline outline) {
             .between(
                 failure.subject() + " stalled partitions that lost a follower " + comparison, "");
     if (!followed.isEmpty()) {
-      outline.conclude(Topic.STALLS, split.map(this::cause).orElse(Cause.NONE), followed);
+      Cause cause = split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE);
+      outline.conclude(Topic.STALLS, cause, followed);
     }
 
     Sentence both =
@@ -179,28 +179,5 @@ record FailureAnswers(DeployedReadings readings, Outline outline) {
     return Collections.disjoint(
         split.high().rows().stream().map(Row::backend).toList(),
         split.low().rows().stream().map(Row::backend).toList());
-  }
-
-  /** A cause counts only if two designs that differ in nothing but their backend show it too. */
-  private Cause cause(Contrast split) {
-    Cause cause = split.cause(ReplicationProtocol.IN_SYNC_SET);
-    for (Reading high : split.high().all()) {
-      for (Reading low : split.low().all()) {
-        Contrast pair =
-            new Contrast(split.high().where(high::equals), split.low().where(low::equals));
-        if (areAlike(high.row(), low.row())
-            && pair.cause(ReplicationProtocol.IN_SYNC_SET) == cause) {
-          return cause;
-        }
-      }
-    }
-    return Cause.NONE;
-  }
-
-  private boolean areAlike(Row one, Row other) {
-    boolean sameProtocol = data().protocol(one.backend()) == data().protocol(other.backend());
-    return one.replicas() == other.replicas()
-        && one.flush().equals(other.flush())
-        && (!sameProtocol || data().minIsr(one).equals(data().minIsr(other)));
   }
 }

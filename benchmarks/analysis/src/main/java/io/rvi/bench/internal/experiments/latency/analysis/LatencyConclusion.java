@@ -153,10 +153,12 @@ record LatencyConclusion(ReportData data, Outline outline) {
   }
 
   private Sentence rulesInWords(CitedFigure ratio) {
+    boolean isDelayed = !new ConditionsText(data).linkDelay().isEmpty();
+    String jitter = isDelayed ? Floors.CHOSEN_JITTER : Floors.OWN_JITTER;
     return inWords(ratio)
         .between(
             "in a minimal implementation of both rules, waiting for all replicas takes ",
-            " as long as waiting for a majority");
+            " as long as waiting for a majority (" + jitter + ")");
   }
 
   /** Searches, because a backend's name need not make a valid id. */

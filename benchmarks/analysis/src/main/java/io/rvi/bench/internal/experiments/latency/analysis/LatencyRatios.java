@@ -214,11 +214,17 @@ final class LatencyRatios {
         all,
         Floors.name(all, shape),
         Floors.name(majority, shape),
-        shape.linkDelay() == null ? direct : "links of " + shape.linkDelay());
-    addRules(all, Floors.jitterName(all), Floors.jitterName(majority), "links of " + Floors.JITTER);
+        shape.linkDelay() == null ? direct : "links of " + shape.linkDelay(),
+        shape.linkDelay() == null ? Floors.OWN_JITTER : Floors.CHOSEN_JITTER);
+    addRules(
+        all,
+        Floors.jitterName(all),
+        Floors.jitterName(majority),
+        "links of " + Floors.JITTER,
+        Floors.CHOSEN_JITTER);
   }
 
-  private void addRules(FloorSpec spec, String all, String majority, String links) {
+  private void addRules(FloorSpec spec, String all, String majority, String links, String jitter) {
     String what =
         "all of "
             + spec.replicas()
@@ -233,7 +239,9 @@ final class LatencyRatios {
             "a majority",
             "Median latency of the baseline when it waits for all followers, over that for a majority ("
                 + what
-                + ").",
+                + "); "
+                + jitter
+                + ".",
             List.of()),
         baseline(all),
         baseline(majority),
@@ -285,7 +293,7 @@ final class LatencyRatios {
             rules
                 .sections(
                     "All against majority",
-                    "The baseline (bare sockets and files) under both acknowledgement rules")
+                    "The baseline (bare sockets and files) under both acknowledgement rules; each ratio follows from the jitter of its links, which is chosen where they are delayed")
                 .stream())
         .toList();
   }
