@@ -65,6 +65,15 @@ public interface ServerBackend extends LogBackend {
   }
 
   /**
+   * Whether the product distrusts every replica that crashed, and compares no logs. If all in-sync
+   * replicas have crashed, it waits for them and then elects the last leader, even if that replica
+   * lost records which another still holds.
+   */
+  default boolean electsLastLeader() {
+    return false;
+  }
+
+  /**
    * The mean time to detect a crash, if the product cannot be configured to follow {@code
    * failureDetection}. Trials then use this time, and reports do not compare the outages.
    */

@@ -81,7 +81,9 @@ public record Cell(
     /** Its group expels crashed nodes, which lowers the quorum. */
     NO_FIXED_MEMBERSHIP,
     /** Its nodes run in JVMs of rvi, but no two in the same one. */
-    NEEDS_OWN_JVM
+    NEEDS_OWN_JVM,
+    /** After all in-sync replicas have crashed, it elects the last leader, whatever that holds. */
+    ELECTS_LAST_LEADER
   }
 
   /** A cell with what its backend declares for these settings. */

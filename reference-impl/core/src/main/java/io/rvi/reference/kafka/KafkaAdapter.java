@@ -1,7 +1,12 @@
 package io.rvi.reference.kafka;
 
+import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
+import io.rvi.api.RequestFailedException;
 import io.rvi.spi.ClientSpec;
+import io.rvi.spi.OfflineLog;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** What needs Kafka's jars. The implementation lives in their class loader. */
@@ -16,4 +21,10 @@ public interface KafkaAdapter {
    * @throws io.rvi.spi.SettingException if Kafka would ignore the key or reject the value
    */
   void check(String key, String value);
+
+  /** See {@link io.rvi.spi.LogBackend#readOffline}. The default keeps released adapters valid. */
+  default OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
+    throw new RequestFailedException(
+        ErrorCode.UNSUPPORTED, "this adapter cannot read a stopped broker's directory");
+  }
 }

@@ -6,6 +6,7 @@ import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
+import io.rvi.spi.OfflineLog;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.Setting;
@@ -16,6 +17,8 @@ import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
 import io.rvi.spi.server.ServerLaunch;
 import io.rvi.spi.server.ServerSite;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +45,7 @@ public final class KafkaBackend implements ServerBackend {
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.IDEMPOTENT_APPENDS, Capability.DURABLE);
+    return Set.of(Capability.IDEMPOTENT_APPENDS, Capability.DURABLE, Capability.OFFLINE_READING);
   }
 
   @Override
@@ -58,8 +61,8 @@ public final class KafkaBackend implements ServerBackend {
   }
 
   @Override
-  public Map<String, String> unsupportedExperiments() {
-    return Map.of("durability", "rvi does not read the files of a stopped Kafka broker");
+  public boolean electsLastLeader() {
+    return true;
   }
 
   @Override
@@ -146,6 +149,15 @@ public final class KafkaBackend implements ServerBackend {
       return withAdapter(adapter -> adapter.connect(spec, producer));
     } catch (SettingException e) {
       throw unusable(e);
+    }
+  }
+
+  @Override
+  public OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
+    try {
+      return withAdapter(adapter -> adapter).readOffline(dataDir, topic, partition);
+    } catch (StartException e) {
+      throw new IOException("cannot read " + dataDir + ": " + e.getMessage(), e);
     }
   }
 

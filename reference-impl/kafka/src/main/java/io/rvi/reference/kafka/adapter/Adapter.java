@@ -4,8 +4,11 @@ import io.rvi.api.LogClient;
 import io.rvi.reference.kafka.KafkaAdapter;
 import io.rvi.reference.kafka.KafkaSettings;
 import io.rvi.spi.ClientSpec;
+import io.rvi.spi.OfflineLog;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +32,11 @@ public final class Adapter implements KafkaAdapter {
   @Override
   public LogClient connect(ClientSpec spec, Map<String, String> producer) {
     return new KafkaLogClient(spec, producer);
+  }
+
+  @Override
+  public OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
+    return new StoredPartition(dataDir, topic, partition);
   }
 
   @Override

@@ -34,6 +34,8 @@ public record BackendSupport(LogBackend backend) {
       case KEY_VALUE_STORE -> backend instanceof ServerBackend servers && servers.isKeyValueStore();
       case CONTROLLERS -> backend instanceof ServerBackend servers && servers.hasCoordinators();
       case NOTICES_KILLS -> backend instanceof ServerBackend servers && servers.noticesKills();
+      case ELECTS_LAST_LEADER ->
+          backend instanceof ServerBackend servers && servers.electsLastLeader();
       case NO_LINK_FAULTS -> lacks(Feature.LINK_FAULTS).isPresent();
       case NO_PLACEMENT -> lacks(Feature.PLACEMENT).isPresent();
       case FIXED_DETECTION ->
