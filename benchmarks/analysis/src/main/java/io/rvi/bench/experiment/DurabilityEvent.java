@@ -59,7 +59,8 @@ public enum DurabilityEvent {
 
   /**
    * Whether it says something of a cell. A leader alone acknowledges in an in-sync set only; what a
-   * setting shows that has nothing to do with disks is shown without an fsync.
+   * setting shows that has nothing to do with disks is shown without an fsync, and only on nodes
+   * that rvi implements.
    */
   public boolean appliesTo(Cell cell) {
     boolean inSync = Replication.of(cell) == Replication.IN_SYNC_SET;
@@ -68,7 +69,10 @@ public enum DurabilityEvent {
           case FOLLOWER, LEADER, ACK_SET, ALL, ACKER_WITH_LAGGARDS -> true;
           case LAST_STANDING -> inSync && cell.minInSync() == 1;
           case UNCLEAN_ELECTION, TRUNCATION ->
-              inSync && cell.minInSync() == 1 && cell.flush() == Flush.NONE;
+              inSync
+                  && cell.minInSync() == 1
+                  && cell.flush() == Flush.NONE
+                  && !cell.has(Cell.Trait.EXTERNAL);
         };
     return isMet && cell.replicas() >= replicasMin;
   }
@@ -76,7 +80,8 @@ public enum DurabilityEvent {
   /**
    * What a cell's protocol and flush class promise. Class {@code none} promises nothing of power
    * losses by itself: there the copies that others have count, and an in-sync set's rule that a
-   * replica that may have lost bytes is a new one.
+   * replica that may have lost bytes is a new one. That rule is of no use to a backend that {@link
+   * Cell.Trait#ELECTS_LAST_LEADER} once the intact replicas have crashed too.
    */
   public Promise promise(Cell cell) {
     if (this == UNCLEAN_ELECTION) {
@@ -88,7 +93,9 @@ public enum DurabilityEvent {
     boolean othersKeep =
         this == FOLLOWER
             || this == LEADER
-            || (this == ACKER_WITH_LAGGARDS && Replication.of(cell) == Replication.IN_SYNC_SET);
+            || (this == ACKER_WITH_LAGGARDS
+                && Replication.of(cell) == Replication.IN_SYNC_SET
+                && !cell.has(Cell.Trait.ELECTS_LAST_LEADER));
     return cell.flush() != Flush.NONE || othersKeep ? Promise.KEPT : Promise.MAY_BE_LOST;
   }
 }

@@ -54,6 +54,10 @@ public record DurabilityFinding(
    * @param remarks what else was seen, such as a replica that refused to start
    * @param lostSeconds from sending the first lost record to acknowledging the last, 0 if none was
    *     lost; null unless power was cut, and in bundles older than rules version 5
+   * @param heldBefore the records that each victim reported holding shortly before it lost power,
+   *     all of them acknowledged; empty if none lost power, and before rules version 11
+   * @param resumedMs from the start of the restart that let writes resume to the first
+   *     acknowledgement; null when there was none, and before rules version 11
    */
   public record Trial(
       List<NodeId> acknowledging,
@@ -69,7 +73,46 @@ public record DurabilityFinding(
       @Nullable Long nodesCountLost,
       @Nullable Long nodesCountCut,
       List<String> remarks,
-      @Nullable Double lostSeconds) {
+      @Nullable Double lostSeconds,
+      Map<String, Long> heldBefore,
+      @Nullable Long resumedMs) {
+    /**
+     * A trial without the victims' logs before the fault and the time that writes took to resume.
+     */
+    public Trial(
+        List<NodeId> acknowledging,
+        List<NodeId> victims,
+        List<String> proofs,
+        long acked,
+        Map<String, Long> heldByVictims,
+        @Nullable Boolean servedWithoutRest,
+        boolean served,
+        @Nullable Long outageMs,
+        AckAudit audit,
+        long countedLost,
+        @Nullable Long nodesCountLost,
+        @Nullable Long nodesCountCut,
+        List<String> remarks,
+        @Nullable Double lostSeconds) {
+      this(
+          acknowledging,
+          victims,
+          proofs,
+          acked,
+          heldByVictims,
+          servedWithoutRest,
+          served,
+          outageMs,
+          audit,
+          countedLost,
+          nodesCountLost,
+          nodesCountCut,
+          remarks,
+          lostSeconds,
+          Map.of(),
+          null);
+    }
+
     /** A trial without the seconds of writes lost. */
     public Trial(
         List<NodeId> acknowledging,
@@ -108,6 +151,8 @@ public record DurabilityFinding(
       proofs = List.copyOf(proofs);
       heldByVictims = Map.copyOf(heldByVictims);
       remarks = List.copyOf(remarks);
+      // Older bundles lack it.
+      heldBefore = heldBefore == null ? Map.of() : Map.copyOf(heldBefore);
     }
 
     /** Whether checker, the count of payloads and, where they say anything, nodes agree. */

@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.KeyChecks;
@@ -22,7 +23,10 @@ import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.experiments.durability.analysis.DurabilityAnalysis;
 import io.rvi.bench.internal.experiments.durability.analysis.DurabilityTables;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.LoopVolume;
+import io.rvi.bench.report.internal.ConditionsText;
+import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -141,6 +145,9 @@ public final class DurabilityExperiment implements Experiment {
       }
     }
     cells.removeIf(cell -> !cell.declaresProtocol());
+    cells.stream()
+        .filter(cell -> cell.has(Cell.Trait.EXTERNAL))
+        .forEach(cell -> noteSkipped(draft, cell.backend(), events));
     boolean waits =
         cells.stream()
             .anyMatch(
@@ -152,6 +159,16 @@ public final class DurabilityExperiment implements Experiment {
         new DurabilityPlan(
             cells, events, chosen.trials(), DURABILITY_RECORDS, waits ? writeBack(draft) : null);
     draft.trials(all -> new Plan.Trials(all.outages(), own, all.slow(), all.rate()));
+  }
+
+  private static void noteSkipped(PlanDraft draft, String backend, List<DurabilityEvent> events) {
+    String unsafe =
+        Sentence.names(
+            events.stream().filter(event -> !event.takesPower()).map(DurabilityEvent::label));
+    if (!unsafe.isEmpty()) {
+      draft.note(
+          backend + " skips " + unsafe + ": the trials need the unsafe settings of backend isr");
+    }
   }
 
   /** A preset goes without power loss where it is impossible; a run that asks for it is refused. */
@@ -215,22 +232,28 @@ public final class DurabilityExperiment implements Experiment {
         };
     double seconds = seconds(plan.shape(), own.cell(), own.event());
     WriteBack writeBack = durability.writeBack();
+    // The other events' labels say what happens.
+    String scenario =
+        own.event() == DurabilityEvent.ACKER_WITH_LAGGARDS
+            ? Scenarios.describe(own.event(), own.cell().replicas(), own.cell().minInSync())
+            : "";
     if (writeBack == null || !WriteBacks.matter(own.cell(), own.event())) {
-      return Optional.of(new Task("", seconds, work));
+      return Optional.of(new Task(scenario, seconds, work));
     }
     // The phase is half a period on average.
     double writing =
         Estimates.seconds(WriteBacks.untilFirst(writeBack))
             + Estimates.seconds(writeBack.period()) / 2;
-    return Optional.of(
-        new Task(DurabilityTables.writeBackInWords(writeBack), seconds + writing, work));
+    String size = ConditionsText.join(scenario, DurabilityTables.writeBackInWords(writeBack));
+    return Optional.of(new Task(size, seconds + writing, work));
   }
 
   private static double seconds(Shape shape, Cell cell, DurabilityEvent event) {
-    boolean shrinks = DurabilityTrial.acknowledging(event, cell) < cell.replicas();
+    boolean shrinks = Scenarios.acknowledging(event, cell) < cell.replicas();
     boolean mayEnd =
         event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
-            && Replication.of(cell) == Replication.IN_SYNC_SET;
+            && Replication.of(cell) == Replication.IN_SYNC_SET
+            && !cell.has(Cell.Trait.ELECTS_LAST_LEADER);
     // In these two events, some replicas restart while an electable one is still down.
     boolean isPartial =
         event == DurabilityEvent.UNCLEAN_ELECTION || event == DurabilityEvent.ACKER_WITH_LAGGARDS;
@@ -239,7 +262,10 @@ public final class DurabilityExperiment implements Experiment {
         + recoveryWaits * Estimates.seconds(CellSettings.recoveryWait(cell))
         + (event.takesPower() ? VOLUME_S * cell.replicas() : 0)
         + (shrinks ? Estimates.UNNOTICED_S : 0)
-        + Estimates.RESTART_S
+        + (isPartial ? 2 : 1) * Estimates.restart(cell)
+        + (RestartProbe.withFirstBack(event, cell) == StopTheory.PREDICTED
+            ? Estimates.seconds(shape.resumeMax())
+            : 0)
         + 2 * Estimates.READ_BACK_S
         // Where nobody may lead any more, appends and the scan are waited for in vain.
         + (mayEnd ? 2 * Estimates.seconds(shape.resumeMax()) : 0);
@@ -258,8 +284,19 @@ public final class DurabilityExperiment implements Experiment {
                 ? ""
                 : String.format(Locale.ROOT, " (%.3f s)", trial.lostSeconds()),
             trial.audit().unavailable(),
-            trial.outageMs() == null
-                ? "no append acknowledged afterwards"
-                : "appends again after " + trial.outageMs() + " ms");
+            resumption(trial));
+  }
+
+  private static String resumption(DurabilityFinding.Trial trial) {
+    if (trial.resumedMs() == null) {
+      return "no append acknowledged afterwards";
+    }
+    Boolean withoutRest = trial.servedWithoutRest();
+    String resumed = "appends again " + trial.resumedMs() + " ms after ";
+    if (withoutRest == null) {
+      return resumed + "the restart";
+    }
+    return resumed
+        + (withoutRest ? "the restart, without the old leader" : "the old leader's restart");
   }
 }

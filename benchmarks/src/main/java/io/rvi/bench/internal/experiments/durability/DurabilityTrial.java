@@ -2,11 +2,14 @@ package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Appended;
 import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
 import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.RequestFailedException;
+import io.rvi.api.TopicDescription;
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
@@ -31,6 +34,7 @@ import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.internal.trial.recovery.RetriedRequest;
 import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Injected;
@@ -45,6 +49,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -129,7 +134,7 @@ final class DurabilityTrial {
       requireLevel();
       seen = harm(client, history);
       LogScan scan = new LogScan(history, HistoryClock::nowNs);
-      readBack(scan, RestartProbe.forReads(event, cell, seen.outageMs() == null));
+      readBack(scan, RestartProbe.forReads(event, cell, seen.resumption().outageMs() == null));
       readDisks(scan);
     }
     Path ledger = directory.resolve("acked.csv");
@@ -142,15 +147,17 @@ final class DurabilityTrial {
         proofs,
         count.acked(),
         seen.held(),
-        seen.servedWithoutRest(),
+        seen.resumption().withoutRest(),
         isServed,
-        seen.outageMs(),
+        seen.resumption().outageMs(),
         audit,
         count.lost(),
         said == null ? null : (Long) said.least(),
         said == null ? null : (Long) said.most(),
         remarks,
-        event.takesPower() ? (Double) AckFile.lostSeconds(ledger, file) : null);
+        event.takesPower() ? (Double) AckFile.lostSeconds(ledger, file) : null,
+        seen.heldBefore(),
+        seen.resumption().afterRestartMs());
   }
 
   /** What was seen until all replicas had come back. */
@@ -158,9 +165,13 @@ final class DurabilityTrial {
       long faultNs,
       List<NodeId> acknowledging,
       List<NodeId> victims,
+      Map<String, Long> heldBefore,
       Map<String, Long> held,
-      @Nullable Boolean servedWithoutRest,
-      @Nullable Long outageMs) {}
+      Resumption resumption) {}
+
+  /** When writes resumed; both times are null if they did not. */
+  private record Resumption(
+      @Nullable Boolean withoutRest, @Nullable Long outageMs, @Nullable Long afterRestartMs) {}
 
   private void requireLevel() throws TrialException {
     Clusters.awaitCaughtUp(cluster, TOPIC, LEVEL_MAX, "before " + event.label());
@@ -174,7 +185,7 @@ final class DurabilityTrial {
       append(producer, records);
       requireLevel();
       List<NodeId> order = Clusters.leaderFirst(cluster, TOPIC, random);
-      List<NodeId> acknowledging = order.subList(0, acknowledging(event, cell));
+      List<NodeId> acknowledging = order.subList(0, Scenarios.acknowledging(event, cell));
       List<NodeId> others = order.subList(acknowledging.size(), order.size());
       if (!others.isEmpty()) {
         prove(Harm.kill(cluster, others));
@@ -190,32 +201,39 @@ final class DurabilityTrial {
         remark("wrote for " + phase.toMillis() + " ms beyond the write-back period");
       }
       List<NodeId> victims = victims(acknowledging);
+      Map<String, Long> heldBefore = event.takesPower() ? reportedLogEnds(victims) : Map.of();
       long faultNs = takeDownUnderLoad(producer, acknowledging, victims);
       Map<String, Long> held = held(victims);
-      List<NodeId> last = comesLast(acknowledging, victims);
-      start(cluster.nodes().stream().filter(node -> isDown(node) && !last.contains(node)).toList());
-      Long ackNs =
-          comeback.awaitAppends(() -> appendOne(producer), RestartProbe.withFirstBack(event, cell));
-      Boolean servedWithoutRest = last.isEmpty() ? null : ackNs != null;
-      if (!last.isEmpty()) {
-        start(last);
-        if (ackNs == null) {
-          ackNs =
-              comeback.awaitAppends(
-                  () -> appendOne(producer), RestartProbe.withAllBack(event, cell));
-        }
-      }
-      if (ackNs != null) {
-        remark(new Health(cluster, TOPIC).await(resumeMax).orElse(""));
-      }
-      return new Seen(
-          faultNs,
-          acknowledging,
-          victims,
-          held,
-          servedWithoutRest,
-          ackNs == null ? null : (ackNs - faultNs) / 1_000_000);
+      Resumption resumption = restart(producer, comesLast(acknowledging, victims), faultNs);
+      return new Seen(faultNs, acknowledging, victims, heldBefore, held, resumption);
     }
+  }
+
+  /** Keeps the last replicas down until the others have either resumed writes or shown a stop. */
+  private Resumption restart(RecordedProducer producer, List<NodeId> last, long faultNs)
+      throws TrialException, InterruptedException {
+    long restartNs = System.nanoTime();
+    start(cluster.nodes().stream().filter(node -> isDown(node) && !last.contains(node)).toList());
+    Long ackNs =
+        comeback.awaitAppends(() -> appendOne(producer), RestartProbe.withFirstBack(event, cell));
+    Boolean withoutRest = last.isEmpty() ? null : ackNs != null;
+    if (!last.isEmpty()) {
+      remarkLeader("without " + last);
+      long lastRestartNs = System.nanoTime();
+      start(last);
+      if (ackNs == null) {
+        restartNs = lastRestartNs;
+        ackNs =
+            comeback.awaitAppends(() -> appendOne(producer), RestartProbe.withAllBack(event, cell));
+      }
+    }
+    remarkLeader("with all replicas back");
+    if (ackNs == null) {
+      return new Resumption(withoutRest, null, null);
+    }
+    remark(new Health(cluster, TOPIC).await(resumeMax).orElse(""));
+    return new Resumption(
+        withoutRest, (ackNs - faultNs) / 1_000_000, (ackNs - restartNs) / 1_000_000);
   }
 
   /** Returns when it was begun. */
@@ -280,6 +298,11 @@ final class DurabilityTrial {
 
   private void takeDown(List<NodeId> acknowledging, List<NodeId> victims) throws TrialException {
     if (event == DurabilityEvent.ACKER_WITH_LAGGARDS) {
+      if (cell.topology() == Topology.PROCESSES) {
+        // A machine without power is silent at once. If the victim's heartbeats outlasted the
+        // leader's, the harness would decide which of them the cluster takes for the last alive.
+        victims.forEach(cluster::pause);
+      }
       if (cell.flush() == Flush.NONE) {
         // Killing the others takes long enough for write-back on the victim to finish.
         victims.forEach(node -> cluster.volume(node).orElseThrow().fail());
@@ -295,6 +318,30 @@ final class DurabilityTrial {
     proofs.add(injected.what() + ": " + Clusters.evidence(injected));
   }
 
+  /** No append is in flight, so each record that a victim reports has been acknowledged. */
+  private Map<String, Long> reportedLogEnds(List<NodeId> victims) {
+    Map<String, Long> ends = new TreeMap<>();
+    partition().stream()
+        .flatMap(partition -> partition.replicaStates().stream())
+        .filter(replica -> victims.contains(replica.node()))
+        .forEach(replica -> ends.put(replica.node().toString(), replica.logEnd()));
+    return ends;
+  }
+
+  private Optional<TopicDescription.Partition> partition() {
+    return cluster.describe(TOPIC).map(topic -> topic.partitions().get(0));
+  }
+
+  /** Who leads tells a stop from a slow client, and shows whose log the cluster adopted. */
+  private void remarkLeader(String when) {
+    remark(
+        when
+            + ", "
+            + partition()
+                .map(one -> one.leader().map(node -> node + " leads").orElse("no replica leads"))
+                .orElse("the topic cannot be described"));
+  }
+
   private Map<String, Long> held(List<NodeId> victims) {
     Map<String, Long> held = new TreeMap<>();
     for (NodeId victim : victims) {
@@ -302,7 +349,10 @@ final class DurabilityTrial {
         held.put(victim.toString(), (long) count.held(log).size());
       } catch (IOException | RequestFailedException e) {
         remark("the disk of " + victim + " after the fault: " + e.getMessage());
-        held.put(victim.toString(), -1L);
+        boolean isGone =
+            e instanceof RequestFailedException refused
+                && refused.code() == ErrorCode.UNKNOWN_PARTITION;
+        held.put(victim.toString(), isGone ? 0L : -1L);
       }
     }
     return held;
@@ -369,19 +419,5 @@ final class DurabilityTrial {
     if (!words.isEmpty()) {
       remarks.add(words);
     }
-  }
-
-  /**
-   * How many replicas acknowledge the records that count, the leader among them; the others are
-   * down meanwhile.
-   */
-  static int acknowledging(DurabilityEvent event, Cell cell) {
-    return switch (event) {
-      case FOLLOWER, LEADER, ALL, TRUNCATION -> cell.replicas();
-      // Fewer than min.insync.replicas would acknowledge nothing.
-      case ACK_SET, ACKER_WITH_LAGGARDS ->
-          Math.max(cell.replicas() / 2 + 1, Math.min(cell.replicas(), cell.minInSync()));
-      case LAST_STANDING, UNCLEAN_ELECTION -> 1;
-    };
   }
 }

@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.experiments.durability;
 
+import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.Replication;
@@ -28,17 +30,25 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
         : StopTheory.EXCLUDED;
   }
 
-  /**
-   * The same after the first restart, while replicas that acknowledged may still be down: an
-   * in-sync set needs one of them, and a quorum needs a majority.
-   */
+  /** The same after the first restart, while replicas that acknowledged may still be down. */
   static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
-    int back = cell.replicas() - (DurabilityTrial.acknowledging(event, cell) - 1);
-    boolean mustWait =
-        Replication.of(cell) == Replication.IN_SYNC_SET || back <= cell.replicas() / 2;
-    return event == DurabilityEvent.ACKER_WITH_LAGGARDS && mustWait
+    return event == DurabilityEvent.ACKER_WITH_LAGGARDS && needsIntactReplica(cell)
         ? StopTheory.PREDICTED
         : withAllBack(event, cell);
+  }
+
+  private static boolean needsIntactReplica(Cell cell) {
+    int acknowledging = Scenarios.acknowledging(DurabilityEvent.ACKER_WITH_LAGGARDS, cell);
+    int back = cell.replicas() - (acknowledging - 1);
+    if (Replication.of(cell) == Replication.MAJORITY) {
+      return back <= cell.replicas() / 2;
+    }
+    if (cell.has(Cell.Trait.ELECTS_LAST_LEADER)) {
+      // It waits for the replicas that stayed eligible, and min ISR of them do.
+      return acknowledging <= cell.minInSync() || back < cell.minInSync();
+    }
+    // With fsync, the follower that lost power has kept its records and may lead.
+    return cell.flush() == Flush.NONE || back < cell.minInSync();
   }
 
   /** Once appends have shown a permitted stop, reads need not prove it a second time. */

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.durability;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
@@ -34,10 +35,13 @@ public final class WriteBacks {
 
   /**
    * Whether the outcome depends on write-back. Where nothing may be lost, an early power loss is
-   * the harder test, because it destroys everything that was not synced.
+   * the harder test, because it destroys everything that was not synced. One event tells the
+   * protocols apart, so without fsync all of them must meet it at the same moments.
    */
   public static boolean matter(Cell cell, DurabilityEvent event) {
-    return event.takesPower() && event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
+    return event == DurabilityEvent.ACKER_WITH_LAGGARDS
+        ? cell.flush() == Flush.NONE
+        : event.takesPower() && event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
   }
 
   /** This kernel's period; empty if it is unknown or periodic write-back is off. */

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
+import io.rvi.bench.analysis.internal.Scenarios;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
@@ -18,8 +21,12 @@ import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
 import io.rvi.bench.internal.experiments.durability.analysis.DurabilityTables;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.TruncatedRecords;
 import java.io.IOException;
@@ -124,6 +131,54 @@ class DurabilityTest {
       }
     }
     assertThat(DurabilityEvent.ALL.promise(cell("isr", Flush.NONE))).isEqualTo(Promise.MAY_BE_LOST);
+  }
+
+  @Test
+  void shouldPromiseOnePowerLossOnlyOfAnInSyncSetThatTrustsACrashedReplica() {
+    DurabilityEvent event = DurabilityEvent.ACKER_WITH_LAGGARDS;
+
+    assertThat(event.promise(cell("isr", Flush.NONE))).isEqualTo(Promise.KEPT);
+    assertThat(event.promise(cell("raft", Flush.NONE))).isEqualTo(Promise.MAY_BE_LOST);
+    assertThat(event.promise(cell("kafka", Flush.NONE))).isEqualTo(Promise.MAY_BE_LOST);
+    assertThat(event.promise(cell("kafka", Flush.EACH))).isEqualTo(Promise.KEPT);
+    assertThat(DurabilityEvent.LEADER.promise(cell("kafka", Flush.NONE))).isEqualTo(Promise.KEPT);
+    assertThat(List.of("isr", "raft", "kafka"))
+        .as("all meet the power loss at the same moments")
+        .allMatch(backend -> WriteBacks.matter(cell(backend, Flush.NONE), event));
+  }
+
+  @Test
+  void shouldPlanOnlyPowerLossesForKafkaAndSaySo() {
+    PlannedRun run =
+        PlanDraft.plan(
+            new RunConfigReader(Lab.backends())
+                .read(
+                    new ConfigSources(
+                        null, Map.of(), List.of("backend=kafka", "experiment=durability"))));
+
+    assertThat(run.plan().steps().stream().map(step -> ((Step.DurabilityStep) step).event()))
+        .hasSameElementsAs(
+            Stream.of(DurabilityEvent.values()).filter(DurabilityEvent::takesPower).toList());
+    assertThat(run.notes())
+        .anyMatch(note -> note.startsWith("kafka skips unclean-election and truncation: "))
+        .anyMatch(note -> note.startsWith("kafka skips flush=group: "));
+    assertThat(run.trials())
+        .anyMatch(
+            trial -> trial.description().contains("one follower lags, the other loses power"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "3 | 2 | one follower lags, the other loses power, and the leader crashes",
+        "3 | 3 | one follower loses power, and the other replicas crash",
+        "5 | 1 | 2 followers lag, another loses power, and the other replicas crash",
+        "5 | 4 | one follower lags, another loses power, and the other replicas crash"
+      })
+  void shouldNameTheScenarioThatACellGets(int replicas, int minInSync, String scenario) {
+    assertThat(Scenarios.describe(DurabilityEvent.ACKER_WITH_LAGGARDS, replicas, minInSync))
+        .isEqualTo(scenario);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.durability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.internal.trial.recovery.Recovery;
@@ -31,7 +32,11 @@ final class RestartProbeTest {
     "raft, 3, GROUP, ACKER_WITH_LAGGARDS, EXCLUDED, EXCLUDED",
     "raft, 3, NONE, ACKER_WITH_LAGGARDS, PERMITTED, PERMITTED",
     "raft, 4, GROUP, ACKER_WITH_LAGGARDS, PREDICTED, EXCLUDED",
-    "isr, 3, NONE, ACKER_WITH_LAGGARDS, PREDICTED, EXCLUDED"
+    "isr, 3, NONE, ACKER_WITH_LAGGARDS, PREDICTED, EXCLUDED",
+    "isr, 3, GROUP, ACKER_WITH_LAGGARDS, EXCLUDED, EXCLUDED",
+    "kafka, 3, NONE, ACKER_WITH_LAGGARDS, PREDICTED, PERMITTED",
+    "kafka, 3, EACH, ACKER_WITH_LAGGARDS, PREDICTED, EXCLUDED",
+    "kafka, 5, NONE, ACKER_WITH_LAGGARDS, PERMITTED, PERMITTED"
   })
   void shouldPredictAStopOnlyWhileANeededReplicaIsDown(
       String backend,
@@ -40,7 +45,9 @@ final class RestartProbeTest {
       DurabilityEvent event,
       StopTheory first,
       StopTheory all) {
-    Cell cell = new Cell(backend, replicas, flush, 64, Topology.PROCESSES, Map.of(), false);
+    Map<String, String> settings =
+        backend.equals("raft") ? Map.of() : Map.of(Cell.MIN_IN_SYNC, "2");
+    Cell cell = new Cell(backend, replicas, flush, 64, Topology.PROCESSES, settings, false);
 
     assertThat(RestartProbe.withFirstBack(event, cell)).isEqualTo(first);
     assertThat(RestartProbe.withAllBack(event, cell)).isEqualTo(all);
@@ -61,8 +68,7 @@ final class RestartProbeTest {
             Map.of("min.insync.replicas", minInSync),
             false);
 
-    assertThat(DurabilityTrial.acknowledging(DurabilityEvent.ACK_SET, cell))
-        .isEqualTo(acknowledging);
+    assertThat(Scenarios.acknowledging(DurabilityEvent.ACK_SET, cell)).isEqualTo(acknowledging);
   }
 
   @Test

@@ -5,7 +5,6 @@ import io.rvi.bench.analysis.internal.Verdicts;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.DurabilityEvent;
-import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
@@ -35,11 +34,7 @@ final class DurabilityClaims {
   }
 
   private boolean isInSync(DurabilityTable.Row row) {
-    DurabilityPlan durability = plan.durability();
-    return durability != null
-        && durability.cells().stream()
-            .filter(cell -> cell.name().equals(row.cell()))
-            .anyMatch(cell -> Replication.of(cell) == Replication.IN_SYNC_SET);
+    return Replication.of(DurabilityTables.cell(plan, row)) == Replication.IN_SYNC_SET;
   }
 
   private List<DurabilityTable.Row> rows(
@@ -217,14 +212,10 @@ final class DurabilityClaims {
     List<DurabilityTable.Row> seen = rows(row -> true, DurabilityEvent.ALL);
     String id = "C12";
     String claim = "both protocols can lose unflushed records when all nodes lose power";
-    long backends =
-        seen.stream()
-            .filter(DurabilityClaims::isUnflushed)
-            .map(DurabilityTable.Row::backend)
-            .distinct()
-            .count();
-    return backends < 2
-        ? Verdicts.notRun(id, claim, "not tried without an fsync on both backends")
+    long protocols =
+        seen.stream().filter(DurabilityClaims::isUnflushed).map(this::isInSync).distinct().count();
+    return protocols < 2
+        ? Verdicts.notRun(id, claim, "not tried without an fsync on both protocols")
         : losesWithoutFsync(
             id, claim, "records lost in class none by both, none with an fsync", seen);
   }

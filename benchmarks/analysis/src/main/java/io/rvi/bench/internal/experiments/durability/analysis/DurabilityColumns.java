@@ -1,8 +1,12 @@
 package io.rvi.bench.internal.experiments.durability.analysis;
 
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityFinding.Trial;
@@ -15,10 +19,12 @@ import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.result.internal.csv.Csv;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
-import java.util.Locale;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +36,7 @@ final class DurabilityColumns {
   static Columns<Row> events(RunData run) {
     Columns<Row> c =
         new Columns<>(row -> "durability/" + row.cell() + "/" + row.event().label() + ".");
-    c.about(row -> LossAnswer.name(row.event()).toLowerCase(Locale.ROOT));
+    c.about(row -> scenario(run, row));
     c.show("cell", Row::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
     c.show("promised", Row::promise).csv("promise").text(DurabilityColumns::promise);
@@ -71,6 +77,10 @@ final class DurabilityColumns {
         .wide();
     c.csv("nodes_count_cut", Row::nodesCountCut);
     addRecovery(c);
+    if (Rules.of(run.plan()).observesRecovery()) {
+      addErasure(c, run);
+      addResumption(c, run);
+    }
     c.show("verdict", Row::broken).csv("broken_trials").text(DurabilityColumns::verdict);
     c.csv("losing_share_max95", Row::losingShareMax95);
     return c;
@@ -98,9 +108,86 @@ final class DurabilityColumns {
     c.show("ms until then", Row::outageMs)
         .csv("outage_p50_ms")
         .cite("outage.p50", "ms")
-        .means("Median time until appends were acknowledged again.")
+        .means(
+            "Median time from the fault until appends were acknowledged again, including the time"
+                + " for which the trial kept replicas down.")
         .text(row -> row.outageMs() == null ? "-" : Long.toString(Math.round(row.outageMs())))
         .wide();
+  }
+
+  /** The evidence that a power loss took effect on its victims' disks. */
+  private static void addErasure(Columns<Row> c, RunData run) {
+    c.show("erased", row -> overErased(run, row, LongStream::sum))
+        .csv("erased")
+        .cite("erased", "records")
+        .means("Acknowledged records that the power loss erased from its victims' disks, at least.")
+        .dropOrder(1);
+    c.csv("erasing_trials", row -> overErased(run, row, all -> all.filter(n -> n > 0).count()))
+        .cite("erasing", "trials")
+        .means("Trials in which the power loss erased acknowledged records from a victim's disk.");
+  }
+
+  private static @Nullable Long overErased(RunData run, Row row, ToLongFunction<LongStream> total) {
+    long[] erased =
+        trials(run, row)
+            .flatMap(trial -> Stream.ofNullable(erased(trial)))
+            .mapToLong(Long::longValue)
+            .toArray();
+    return erased.length == 0 ? null : (Long) total.applyAsLong(LongStream.of(erased));
+  }
+
+  /** Null unless the log of some victim is known both before and after the power loss. */
+  private static @Nullable Long erased(Trial trial) {
+    return trial.heldBefore().entrySet().stream()
+        .flatMap(
+            before ->
+                Stream.ofNullable(trial.heldByVictims().get(before.getKey()))
+                    .filter(after -> after >= 0)
+                    .map(after -> Math.max(0, before.getValue() - after)))
+        .reduce(Long::sum)
+        .orElse(null);
+  }
+
+  /** Which restart let writes resume, and how soon. */
+  private static void addResumption(Columns<Row> c, RunData run) {
+    c.show("without intact", row -> ifTried(row, row.servedWithoutRest()))
+        .cite("resumed.without-intact", "trials")
+        .means("Trials in which writes resumed while the intact replicas were still down.")
+        .wide();
+    c.csv("resumed_with_intact", row -> ifTried(row, row.resumed() - row.servedWithoutRest()))
+        .cite("resumed.with-intact", "trials")
+        .means("Trials in which writes stopped until the intact replicas were back.");
+    c.show("after restart", row -> afterRestart(run, row))
+        .csv("after_restart_p50_ms")
+        .cite("resumed.after-restart.p50")
+        .means(
+            "Median time from restarting the replicas that writes needed to the first"
+                + " acknowledgement, including the start of their processes.")
+        .wide();
+  }
+
+  private static @Nullable Integer ifTried(Row row, int trials) {
+    return row.triedWithoutRest() == 0 ? null : (Integer) trials;
+  }
+
+  private static @Nullable Figure afterRestart(RunData run, Row row) {
+    List<Long> times =
+        trials(run, row).flatMap(trial -> Stream.ofNullable(trial.resumedMs())).toList();
+    return times.isEmpty()
+        ? null
+        : new LoadFigures(run.plan()).median(times, Long::doubleValue, "ms");
+  }
+
+  /** A row's event in words. */
+  static String scenario(RunData run, Row row) {
+    Cell cell = DurabilityTables.cell(run.plan(), row);
+    return Scenarios.describe(row.event(), cell.replicas(), cell.minInSync());
+  }
+
+  private static Stream<Trial> trials(RunData run, Row row) {
+    return run.findings().durability().stream()
+        .filter(found -> found.cell().equals(row.cell()) && found.event() == row.event())
+        .flatMap(found -> Stream.ofNullable(found.trial()));
   }
 
   /** A statistic of the seconds of writes that each trial of a row lost. */
@@ -121,9 +208,7 @@ final class DurabilityColumns {
   private static @Nullable Figure seconds(
       RunData run, Row row, ToDoubleFunction<DoubleSummaryStatistics> statistic) {
     DoubleSummaryStatistics lost =
-        run.findings().durability().stream()
-            .filter(found -> found.cell().equals(row.cell()) && found.event() == row.event())
-            .flatMap(found -> Stream.ofNullable(found.trial()))
+        trials(run, row)
             .flatMap(trial -> Stream.ofNullable(trial.lostSeconds()))
             .mapToDouble(Double::doubleValue)
             .summaryStatistics();
@@ -175,7 +260,10 @@ final class DurabilityColumns {
             "at_risk",
             ifRun(
                 trial -> trial.audit().lastFault() == null ? null : (Long) trial.audit().atRisk()))
-        .column("lost_s", ifRun(Trial::lostSeconds));
+        .column("lost_s", ifRun(Trial::lostSeconds))
+        .column("held_before", ifRun(trial -> words(new TreeMap<>(trial.heldBefore()).entrySet())))
+        .column("erased", ifRun(DurabilityColumns::erased))
+        .column("after_restart_ms", ifRun(Trial::resumedMs));
   }
 
   private static Csv.Field<DurabilityFinding> ifRun(Csv.Field<Trial> field) {

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.durability.analysis;
 import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 
 /** Reports which acknowledged records power losses and unsafe settings took. */
 public final class DurabilityReporter implements ExperimentReport {
@@ -33,9 +33,7 @@ public final class DurabilityReporter implements ExperimentReport {
           "Each trial uses a fresh cluster. A power loss discards unflushed data and"
               + " kills the processes; unclean-election and truncation only kill"
               + " processes. ack-set: the majority that acknowledged while the others were"
-              + " down. acker-with-laggards: one of that majority loses power and restarts"
-              + " with the replicas that were down. last-standing: only the leader"
-              + " acknowledged.",
+              + " down. last-standing: only the leader acknowledged.",
           "lost: acknowledged records that the checker found missing or replaced. by"
               + " payload: an independent count. by nodes: what replicas reported truncating,"
               + " from committed records to all records. unavailable: on a disk but not"
@@ -75,6 +73,23 @@ public final class DurabilityReporter implements ExperimentReport {
     notes.addAll(LEGEND);
     List<DurabilityTable.Row> rows = rows(run);
     DurabilityPlan plan = run.plan().durability();
+    rows.stream()
+        .filter(row -> row.event() == DurabilityEvent.ACKER_WITH_LAGGARDS)
+        .map(
+            row ->
+                row.event().label()
+                    + ": "
+                    + DurabilityColumns.scenario(run, row)
+                    + ". The replicas that crashed are intact, and restart last.")
+        .distinct()
+        .forEach(notes::add);
+    if (Rules.of(run.plan()).observesRecovery()) {
+      notes.add(
+          "erased: acknowledged records that the victims held before the power loss, but not after"
+              + " it. without intact: trials in which writes resumed before the intact replicas"
+              + " returned. after restart: from the restart that writes needed to the first"
+              + " acknowledgement.");
+    }
     if (Rules.of(run.plan()).countsRecordsAtRisk()) {
       notes.add(
           "acked: records acknowledged before the fault. s lost: from sending the first lost record to acknowledging the last.");
@@ -89,7 +104,7 @@ public final class DurabilityReporter implements ExperimentReport {
         .anyMatch(
             row ->
                 row.served() < row.trials()
-                    && usesInSyncSet(run, row)
+                    && staysOffline(DurabilityTables.cell(run.plan(), row))
                     && LossAnswer.hitsAllInSync(row.flush(), row.event()))) {
       notes.add(LossAnswer.OFFLINE_POLICY);
     }
@@ -98,11 +113,9 @@ public final class DurabilityReporter implements ExperimentReport {
         : List.of(DurabilityColumns.events(run).section("Power loss", finding(rows), rows, notes));
   }
 
-  private static boolean usesInSyncSet(RunData run, DurabilityTable.Row row) {
-    return Objects.requireNonNull(run.plan().durability()).cells().stream()
-        .anyMatch(
-            cell ->
-                cell.name().equals(row.cell()) && Replication.of(cell) == Replication.IN_SYNC_SET);
+  private static boolean staysOffline(Cell cell) {
+    return Replication.of(cell) == Replication.IN_SYNC_SET
+        && !cell.has(Cell.Trait.ELECTS_LAST_LEADER);
   }
 
   private static String finding(List<DurabilityTable.Row> rows) {
@@ -125,6 +138,7 @@ public final class DurabilityReporter implements ExperimentReport {
 
   @Override
   public void describe(ReportData data, Outline outline) {
+    new OnePowerLossAnswer(data, outline).add();
     new LossAnswer(data, outline).add();
     String event = DurabilityEvent.ALL.label();
     outline.headlines().offer(Role.POWER_LOSSES, "durability", event + ".losing");

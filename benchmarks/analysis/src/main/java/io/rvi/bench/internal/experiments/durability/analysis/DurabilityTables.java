@@ -46,6 +46,14 @@ public final class DurabilityTables {
     return new DurabilityTable(rows);
   }
 
+  /** The cell of a row of this plan's table. */
+  static Cell cell(Plan plan, Row row) {
+    return Objects.requireNonNull(plan.durability()).cells().stream()
+        .filter(cell -> cell.name().equals(row.cell()))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** A log that lost its end reuses those offsets, so an allowed loss allows divergence too. */
   private static boolean isBroken(Promise promise, DurabilityFinding.Trial trial) {
     Set<String> allowed = promise == Promise.KEPT ? Set.of() : Set.of("LOST", "DIVERGED");

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.durability.analysis;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.report.internal.ConditionsText;
@@ -7,7 +8,6 @@ import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.MetricByBackend;
 import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.Outline.Cause;
 import io.rvi.bench.report.internal.Outline.Topic;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.BarPlot;
@@ -38,65 +38,24 @@ record LossAnswer(ReportData data, Outline outline) {
             .contains(event);
   }
 
-  static String name(DurabilityEvent event) {
-    return switch (event) {
-      case FOLLOWER -> "A follower loses power";
-      case LEADER -> "The leader loses power";
-      case ACK_SET -> "All that acknowledged lose power";
-      case ALL -> "All replicas lose power";
-      case ACKER_WITH_LAGGARDS -> "One of a bare majority loses power";
-      case LAST_STANDING -> "The last in-sync replica loses power";
-      case UNCLEAN_ELECTION -> "Unclean election (unsafe setting)";
-      case TRUNCATION -> "Truncation to the high watermark (unsafe)";
-    };
-  }
-
   void add() {
-    List<CitedFigure> losing = data.book().matching(DURABILITY, ".*\\.losing").toList();
-    List<Row> rows = data.rows(losing);
-    if (rows.isEmpty()) {
+    List<EventOutcome> all = EventOutcome.of(data);
+    if (all.isEmpty()) {
       outline.unmeasured("Data loss after a power failure", "-P experiment=durability");
       return;
     }
+    List<Row> rows = rows(all.stream());
     int replicas = Collections.min(rows, ReportData.PREFERRED).replicas();
     BarPlot plot = new BarPlot(data.backends(), "Trials that lost records");
-    for (DurabilityEvent event : DurabilityEvent.values()) {
-      rows.stream()
-          .filter(row -> row.replicas() == replicas)
-          .forEach(row -> bar(plot, row, event, rows));
-    }
-    answer(losing, plot);
-  }
+    all.stream()
+        .filter(one -> one.row().replicas() == replicas)
+        .forEach(one -> bar(plot, one, rows));
 
-  private void answer(List<CitedFigure> losing, BarPlot plot) {
-    String trials = Figures.count(fewestTrials(), "trial", "trials");
-    // The finding covers every replica count, so that a loss outside the chart is not hidden.
-    String losses = losses(losing);
-    String offline = offlineByPolicy(losing);
-    Sentence finding =
-        Sentence.of(
-                losses.isEmpty()
-                    ? "No durability trial lost an acknowledged record, but "
-                        + trials
-                        + " per case cannot rule it out"
-                    : "Acknowledged records were lost "
-                        + losses
-                        + scope(losing)
-                        + "; "
-                        + trials
-                        + " per case cannot show that any other case is safe")
-            .append(seconds())
-            .say(
-                offline.isEmpty()
-                    ? ""
-                    : "; unlike Kafka, " + offline + " then stays offline by policy");
-
-    List<CitedFigure> lost = losing.stream().filter(one -> Figures.value(one) > 0).toList();
-    if (!lost.isEmpty()) {
-      boolean lackedFsync =
-          lost.stream().allMatch(LossAnswer::isPowerLoss)
-              && data.rows(lost).stream().allMatch(row -> row.flush().equals("none"));
-      outline.conclude(Topic.POWER_LOSS, lackedFsync ? Cause.FLUSH_CLASS : Cause.NONE, finding);
+    // One node's power loss has conclusions of its own.
+    List<EventOutcome> others =
+        all.stream().filter(one -> one.event() != DurabilityEvent.ACKER_WITH_LAGGARDS).toList();
+    if (others.stream().anyMatch(EventOutcome::hasLost)) {
+      outline.conclude(Topic.POWER_LOSS, EventOutcome.flushCause(others), finding(others));
     }
     outline.answer(
         Topic.POWER_LOSS,
@@ -104,18 +63,49 @@ record LossAnswer(ReportData data, Outline outline) {
         new ConditionsText(data)
             .chart(
                 "data-loss",
-                finding,
+                finding(all),
                 "Trials that lost acknowledged records",
                 plot,
                 "",
                 "a fresh cluster per trial"));
   }
 
+  /** It covers every replica count, so that a loss outside the chart is not hidden. */
+  private Sentence finding(List<EventOutcome> all) {
+    int fewest = all.stream().mapToInt(one -> one.count("trials")).min().orElseThrow();
+    String trials = Figures.count(fewest, "trial", "trials");
+    List<EventOutcome> lost = all.stream().filter(EventOutcome::hasLost).toList();
+    String offline = offlineByPolicy(all);
+    return Sentence.of(
+            lost.isEmpty()
+                ? "No durability trial lost an acknowledged record, but "
+                    + trials
+                    + " per case cannot rule it out"
+                : "Acknowledged records were lost "
+                    + losses(lost)
+                    + scope(lost)
+                    + "; "
+                    + trials
+                    + " per case cannot show that any other case is safe")
+        .append(seconds(all))
+        .say(
+            offline.isEmpty()
+                ? ""
+                : "; unlike Kafka, " + offline + " then stays offline by policy");
+  }
+
+  /** The cells of some outcomes, in the order of the table. */
+  private List<Row> rows(Stream<EventOutcome> outcomes) {
+    return data.table().rows().stream()
+        .filter(outcomes.map(EventOutcome::row).toList()::contains)
+        .toList();
+  }
+
   /** The longest loss of each cell whose trials outlasted write-back; may be empty. */
-  private Sentence seconds() {
+  private Sentence seconds(List<EventOutcome> all) {
     List<CitedFigure> figures =
-        data.book()
-            .matching(DURABILITY, ".*\\.lost-seconds\\.max")
+        all.stream()
+            .flatMap(one -> one.figure("lost-seconds.max").stream())
             .filter(one -> !one.note().isEmpty())
             .toList();
     List<Row> rows = data.rows(figures);
@@ -140,49 +130,27 @@ record LossAnswer(ReportData data, Outline outline) {
   }
 
   /** The in-sync backends that a power loss left offline; may be empty. */
-  private String offlineByPolicy(List<CitedFigure> losing) {
-    List<DurabilityEvent> events = List.of(DurabilityEvent.values());
+  private String offlineByPolicy(List<EventOutcome> all) {
     return Sentence.names(
-        data.rows(losing).stream()
-            .filter(row -> data.usesInSyncSet(row.backend()))
-            .filter(
-                row ->
-                    events.stream()
-                        .anyMatch(
-                            event -> hitsAllInSync(row.flush(), event) && isOffline(row, event)))
-            .map(Row::backend));
+        rows(
+                all.stream()
+                    .filter(
+                        one -> hitsAllInSync(one.row().flush(), one.event()) && one.isOffline()))
+            .stream()
+            .map(Row::backend)
+            .filter(data::usesInSyncSet)
+            .filter(backend -> !data.has(backend, Cell.Trait.ELECTS_LAST_LEADER)));
   }
 
-  private int fewestTrials() {
-    return data.book()
-        .matching(DURABILITY, ".*\\.trials")
-        .mapToInt(one -> (int) Figures.value(one))
-        .min()
-        .orElse(1);
-  }
-
-  private boolean isOffline(Row row, DurabilityEvent event) {
-    List<CitedFigure> counts =
-        data.book().find(DURABILITY, row, event.label() + ".served", event.label() + ".trials");
-    return counts.size() == 2 && Figures.value(counts.get(0)) < Figures.value(counts.get(1));
-  }
-
-  private static boolean isPowerLoss(CitedFigure figure) {
-    return Stream.of(DurabilityEvent.values())
-        .anyMatch(
-            event -> event.takesPower() && figure.id().metric().startsWith(event.label() + "."));
-  }
-
-  /** Who lost records and to what; empty if nobody did. */
-  private String losses(List<CitedFigure> losing) {
-    List<CitedFigure> lost = losing.stream().filter(one -> Figures.value(one) > 0).toList();
+  /** Who lost records and to what. */
+  private String losses(List<EventOutcome> lost) {
     String power =
         Sentence.names(
-            data.rows(lost.stream().filter(LossAnswer::isPowerLoss).toList()).stream()
+            rows(lost.stream().filter(one -> one.event().takesPower())).stream()
                 .map(row -> row.backend() + " with " + ConditionsText.flush(row)));
     String unsafe =
         Sentence.names(
-            data.rows(lost.stream().filter(one -> !isPowerLoss(one)).toList()).stream()
+            rows(lost.stream().filter(one -> !one.event().takesPower())).stream()
                 .map(Row::backend));
     return (power.isEmpty() ? "" : "to power failures on " + power)
         + (power.isEmpty() || unsafe.isEmpty() ? "" : " and ")
@@ -190,35 +158,31 @@ record LossAnswer(ReportData data, Outline outline) {
   }
 
   /** Some events exist only for an in-sync set. Losses in those alone are no comparison. */
-  private String scope(List<CitedFigure> losing) {
+  private String scope(List<EventOutcome> lost) {
     boolean isShared =
-        losing.stream()
-            .filter(one -> Figures.value(one) > 0)
-            .map(one -> MetricByBackend.of(data, DURABILITY, one.id().metric()))
+        lost.stream()
+            .map(one -> MetricByBackend.of(data, DURABILITY, one.event().label() + ".losing"))
             .anyMatch(event -> event.all().size() == data.backends().size());
     return isShared ? "" : ", only in events that were not run on every backend";
   }
 
-  private void bar(BarPlot plot, Row row, DurabilityEvent event, List<Row> rows) {
-    String prefix = event.label();
-    List<CitedFigure> figures =
-        data.book()
-            .find(DURABILITY, row, prefix + ".losing", prefix + ".trials", prefix + ".served");
-    if (figures.size() == 3) {
-      CitedFigure losing = figures.get(0);
-      CitedFigure trials = figures.get(1);
-      Optional<CitedFigure> seconds =
-          data.book().positive(DURABILITY, row.cell(), prefix + ".lost-seconds.max");
-      String text =
-          ConditionsText.join(
-              losing.bareText() + " of " + trials.bareText(),
-              seconds.map(one -> "up to " + one.shortText()).orElse(""),
-              isOffline(row, event) ? "offline" : "");
-      List<CitedFigure> shown = Stream.concat(figures.stream(), seconds.stream()).toList();
-      String name =
-          ConditionsText.join(row.backend(), data.minIsr(row), ReportData.differences(row, rows));
-      plot.add(
-          new BarPlot.Bar(name(event), row.backend(), name, Figures.value(losing), text, shown));
-    }
+  private void bar(BarPlot plot, EventOutcome one, List<Row> rows) {
+    Optional<CitedFigure> seconds =
+        one.figure("lost-seconds.max").filter(figure -> Figures.value(figure) > 0);
+    String text =
+        ConditionsText.join(
+            one.count("losing") + " of " + one.count("trials"),
+            seconds.map(figure -> "up to " + figure.shortText()).orElse(""),
+            one.isOffline() ? "offline" : "");
+    List<CitedFigure> shown =
+        Stream.concat(
+                Stream.of("losing", "trials", "served").flatMap(name -> one.figure(name).stream()),
+                seconds.stream())
+            .toList();
+    Row row = one.row();
+    String name =
+        ConditionsText.join(row.backend(), data.minIsr(row), ReportData.differences(row, rows));
+    String group = Character.toUpperCase(one.scenario().charAt(0)) + one.scenario().substring(1);
+    plot.add(new BarPlot.Bar(group, row.backend(), name, one.count("losing"), text, shown));
   }
 }
