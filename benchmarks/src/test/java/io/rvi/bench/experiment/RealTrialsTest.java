@@ -106,7 +106,8 @@ class RealTrialsTest {
     LossFinding finding;
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
-      finding = new LossTrial(cluster, cell, SHAPE, variant, directory, 5).run();
+      finding =
+          new LossTrial(cluster, cell, SHAPE, variant, directory, 5).run(Variants.revives(variant));
     }
 
     assertThat(finding.promiseBroken()).as("%s", finding).isFalse();
@@ -114,9 +115,8 @@ class RealTrialsTest {
     if (Variants.revives(variant)) {
       LossFinding.Revival revived = Objects.requireNonNull(finding.revived());
       assertThat(revived.served()).as("%s", revived).isTrue();
-    } else {
-      assertThat(finding.permanentLossFull()).isEqualTo(theory.permanentLossFull());
     }
+    assertThat(finding.permanentLossFull()).isEqualTo(theory.permanentLossFull());
     if (Variants.triesLeftBehind(variant)) {
       LossFinding.Revival behind = Objects.requireNonNull(finding.leftBehind());
       assertThat(behind.served()).as("%s", behind).isFalse();

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param leftBehind what the replicas that were cut off did alone; null when that was not tried
  * @param revived what the replicas left did after so many losses as theory grants; null when that
  *     was not tried
+ * @param replaced what a second, healthy cluster did after all its replicas but one had lost their
+ *     disks and restarted empty; null when that was not tried
  */
 public record LossFinding(
     long seed,
@@ -33,7 +35,36 @@ public record LossFinding(
     List<Stage> stages,
     List<String> proofs,
     @Nullable Revival leftBehind,
-    @Nullable Revival revived) {
+    @Nullable Revival revived,
+    @Nullable Revival replaced) {
+  /** A trial in which no disks were replaced. */
+  public LossFinding(
+      long seed,
+      LossVariant variant,
+      List<NodeId> ackSet,
+      List<NodeId> cutOff,
+      List<NodeId> order,
+      long ackedFull,
+      long ackedLeast,
+      List<Stage> stages,
+      List<String> proofs,
+      @Nullable Revival leftBehind,
+      @Nullable Revival revived) {
+    this(
+        seed,
+        variant,
+        ackSet,
+        cutOff,
+        order,
+        ackedFull,
+        ackedLeast,
+        stages,
+        proofs,
+        leftBehind,
+        revived,
+        null);
+  }
+
   public LossFinding {
     ackSet = List.copyOf(ackSet);
     cutOff = List.copyOf(cutOff);
@@ -45,7 +76,7 @@ public record LossFinding(
   /**
    * What is left after some losses, as the disks of the replicas left have it.
    *
-   * @param losses directories emptied so far
+   * @param losses disks that count as lost so far
    * @param read the replicas whose disks were read to their end
    * @param lostFull acked records of the first topic that none of them has
    * @param lostLeast acked records of the second topic that none of them has
@@ -57,11 +88,12 @@ public record LossFinding(
   }
 
   /**
-   * Some replicas brought back without the others.
+   * Some replicas brought back, without the others or with empty disks.
    *
    * @param losses directories emptied before
-   * @param served whether they served the whole log within the time given
-   * @param lost acked records of the second topic that a finished scan did not find
+   * @param served whether they served the log to its end; with empty disks, they must also have
+   *     acknowledged an append
+   * @param lost acked records that a finished scan did not find
    * @param complaint why it was not served; empty when it was
    */
   public record Revival(

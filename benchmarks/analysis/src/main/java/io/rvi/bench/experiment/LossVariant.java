@@ -2,9 +2,7 @@ package io.rvi.bench.experiment;
 
 /** How replicas are lost in a trial; repetitions go through these in turn. */
 public enum LossVariant {
-  /**
-   * The acknowledging set dies at once; the leader's disk is lost first. Nobody is brought back.
-   */
+  /** The acknowledging set dies at once; the leader's disk is lost first. */
   AT_ONCE_LEADER_FIRST,
   /** One after the other, the leader last. Those that were cut off are tried alone before. */
   IN_TURN_LEADER_LAST,

@@ -26,15 +26,17 @@ final class CellTrial {
   private final Shape shape;
   private final List<Cell> cells;
   private final int fork;
+  private final LossSteps steps;
   private final Map<Cell, LossFinding> losses = new HashMap<>();
   private final Map<Cell, @Nullable String> lossFailures = new HashMap<>();
 
   /** The narrowest of the cells comes first. */
-  CellTrial(TrialContext context, Shape shape, List<Cell> cells, int fork) {
+  CellTrial(TrialContext context, Shape shape, List<Cell> cells, int fork, LossSteps steps) {
     this.context = context;
     this.shape = shape;
     this.cells = List.copyOf(cells);
     this.fork = fork;
+    this.steps = steps;
   }
 
   /** Disk losses start from the smallest acknowledging set, which only the protocol tells. */
@@ -59,7 +61,7 @@ final class CellTrial {
     for (Cell cell : cells) {
       String failure = failed.contains(cell) && common != null ? common : lossFailures.get(cell);
       if (runs && failure == null) {
-        failure = StepWork.failure(() -> loseDisksUnlessDone(cell));
+        failure = StepWork.failure(() -> finishDiskLosses(cell));
       }
       all.add(
           new CellFinding(
@@ -74,11 +76,17 @@ final class CellTrial {
   }
 
   /** Disk losses destroy a cluster, so only the widest cell can use that of the crashes. */
-  private void loseDisksUnlessDone(Cell cell)
+  private void finishDiskLosses(Cell cell)
       throws StartException, TrialException, IOException, InterruptedException {
     if (triesLosses(shape, cell) && !losses.containsKey(cell)) {
       try (Cluster cluster = context.lab().start(context.spec(cell).startingOften())) {
         loseDisks(cell, cluster);
+      }
+    }
+    LossFinding counted = losses.get(cell);
+    if (counted != null && steps.replacesDisks(cell)) {
+      try (Cluster cluster = context.lab().start(context.spec(cell).startingOften())) {
+        losses.put(cell, lossTrial(cell, cluster).replaceDisks(counted));
       }
     }
   }
@@ -86,12 +94,13 @@ final class CellTrial {
   private void loseDisks(Cell cell, Cluster cluster)
       throws StartException, TrialException, IOException, InterruptedException {
     if (triesLosses(shape, cell)) {
-      Path history = context.raw().file(new Step.CellStep(cell, fork), "loss-appends.history");
-      Path directory = Objects.requireNonNull(history.getParent());
-      losses.put(
-          cell,
-          new LossTrial(cluster, cell, shape, Variants.loss(fork), directory, context.seed())
-              .run());
+      losses.put(cell, lossTrial(cell, cluster).run(steps.revives(cell)));
     }
+  }
+
+  private LossTrial lossTrial(Cell cell, Cluster cluster) throws IOException {
+    Path history = context.raw().file(new Step.CellStep(cell, fork), "loss-appends.history");
+    Path directory = Objects.requireNonNull(history.getParent());
+    return new LossTrial(cluster, cell, shape, steps.variant(), directory, context.seed());
   }
 }

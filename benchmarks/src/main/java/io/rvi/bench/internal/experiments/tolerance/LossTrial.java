@@ -36,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Counts permanent losses that an acknowledged record survives. Records are acknowledged while all
@@ -46,10 +48,16 @@ import java.util.Set;
  * <p>The others are cut off by a kill, which every topology and wiring can do; on their disks they
  * keep what they had. A replica is lost by its directory being emptied while it is down: to those
  * that run, a dead replica and a lost one are the same until it comes back, which it never does.
+ * Survivors that are restarted would copy their records to each other, so the losses beyond that
+ * point are counted beforehand, by leaving disks unread instead of emptying them.
  */
 public final class LossTrial {
   private static final String FULL = "loss-full";
   private static final String LEAST = "loss-least";
+  private static final String REPLACED = "loss-replaced";
+
+  /** Shows whether writes work, without adding records to the topic that is checked. */
+  private static final String PROBE = "loss-probe";
 
   /** Kills in turn leave this many detection times for the others to take note. */
   private static final int DETECTIONS_BETWEEN = 2;
@@ -58,6 +66,7 @@ public final class LossTrial {
   private final Cell cell;
   private final Shape shape;
   private final LossVariant variant;
+  private final Path directory;
   private final long seed;
   private final Random random;
   private final LossHistory full;
@@ -77,6 +86,7 @@ public final class LossTrial {
     this.cell = cell;
     this.shape = shape;
     this.variant = variant;
+    this.directory = directory;
     this.seed = seed;
     this.random = new Random(seed);
     this.full = new LossHistory(cluster, FULL, directory);
@@ -86,10 +96,11 @@ public final class LossTrial {
   /**
    * Runs the trial.
    *
+   * @param revives whether the replicas that are left at the predicted limit are restarted
    * @throws TrialException when it shows nothing: no leader, records that the smallest set does not
    *     acknowledge, a fault that did not land, a disk that cannot be read
    */
-  public LossFinding run()
+  public LossFinding run(boolean revives)
       throws TrialException, InterruptedException, StartException, IOException {
     if (!cluster.backend().capabilities().contains(Capability.OFFLINE_READING)) {
       throw new TrialException(
@@ -115,7 +126,58 @@ public final class LossTrial {
       least.append(client, Loads.lossRecords(shape), cell.recordBytes());
       killAckSet(ackSet);
     }
-    return lose(ackSet, cutOff);
+    return lose(ackSet, cutOff, revives);
+  }
+
+  /**
+   * Instead of {@link #run}: all replicas but one follower lose their disks while they are in sync,
+   * and restart empty.
+   *
+   * @param counted what the same repetition showed on another cluster
+   * @return that finding, with the outcome of this trial
+   */
+  LossFinding replaceDisks(LossFinding counted)
+      throws TrialException, InterruptedException, StartException, IOException {
+    LossHistory history = new LossHistory(cluster, REPLACED, directory);
+    try (LogClient client = patientClient("loss")) {
+      Topics.create(client, REPLACED, cell.replicas());
+      Topics.create(client, PROBE, cell.replicas());
+      LoadedCluster.awaitLevel(cluster, PROBE, "before the disk losses");
+      history.append(client, Loads.lossRecords(shape), cell.recordBytes());
+      LoadedCluster.awaitLevel(cluster, REPLACED, "before the disk losses");
+    }
+    List<NodeId> lost =
+        Clusters.leaderFirst(cluster, REPLACED, random).subList(0, cell.replicas() - 1);
+    proofs.addAll(counted.proofs());
+    prove(Harm.kill(cluster, lost));
+    for (NodeId node : lost) {
+      prove(Harm.wipe(cluster, node));
+    }
+    Clusters.start(cluster, lost);
+    LossFinding.Revival replaced;
+    try (LogClient client = patientClient("replaced")) {
+      ReplicatedLog probe = client.open(PROBE, 0);
+      // Only a majority of the old members can admit new ones, and one replica is no majority.
+      boolean mayStop = Replication.of(cell) == Replication.MAJORITY;
+      Recovery recovery = await(PROBE, () -> probe.append(new byte[1]), mayStop);
+      Verdict verdict =
+          history.served("served", cluster.nodes(), client, recovery.patienceForReading());
+      boolean served = recovery == Recovery.RESUMED && verdict.unavailable() == 0;
+      replaced = revival(lost, lost.size(), served, verdict);
+    }
+    return new LossFinding(
+        counted.seed(),
+        counted.variant(),
+        counted.ackSet(),
+        counted.cutOff(),
+        counted.order(),
+        counted.ackedFull(),
+        counted.ackedLeast(),
+        counted.stages(),
+        proofs,
+        counted.leftBehind(),
+        counted.revived(),
+        replaced);
   }
 
   private void killAckSet(List<NodeId> ackSet) throws TrialException, InterruptedException {
@@ -142,27 +204,24 @@ public final class LossTrial {
     proofs.add(injected.what() + ": " + Clusters.evidence(injected));
   }
 
-  private LossFinding lose(List<NodeId> ackSet, List<NodeId> cutOff)
+  private LossFinding lose(List<NodeId> ackSet, List<NodeId> cutOff, boolean revives)
       throws TrialException, InterruptedException, StartException, IOException {
     LossFinding.Revival leftBehind =
         Variants.triesLeftBehind(variant) && !cutOff.isEmpty()
             ? revive("left-behind", cutOff, 0)
             : null;
-    LossFinding.Revival revived = null;
     List<NodeId> order = inOrder(ackSet);
     order.addAll(cutOff);
-    int limit =
-        Variants.revives(variant) ? Predictions.tolerance(cell).permanentLoss() : order.size() - 1;
-    List<NodeId> left = new ArrayList<>(order);
+    int limit = revives ? Predictions.tolerance(cell).permanentLoss() : order.size() - 1;
     List<LossFinding.Stage> stages = new ArrayList<>();
-    stages.add(stage(0, left));
-    for (int losses = 1; losses <= limit; losses++) {
-      prove(Harm.wipe(cluster, left.remove(0)));
-      stages.add(stage(losses, left));
+    for (int losses = 0; losses < order.size(); losses++) {
+      if (losses > 0 && losses <= limit) {
+        prove(Harm.wipe(cluster, order.get(losses - 1)));
+      }
+      stages.add(stage(losses, order.subList(losses, order.size())));
     }
-    if (Variants.revives(variant)) {
-      revived = revive("revived", left, limit);
-    }
+    LossFinding.Revival revived =
+        revives ? revive("revived", order.subList(limit, order.size()), limit) : null;
     return new LossFinding(
         seed,
         variant,
@@ -188,31 +247,48 @@ public final class LossTrial {
   private LossFinding.Revival revive(String name, List<NodeId> replicas, int losses)
       throws TrialException, InterruptedException, StartException, IOException {
     Clusters.start(cluster, replicas);
-
-    Duration window = shape.resumeMax().plus(CellSettings.recoveryWait(cell));
     Verdict verdict;
     try (LogClient reader = patientClient(name)) {
       ReplicatedLog log = reader.open(LEAST, 0);
-      RetriedRequest end =
-          new RetriedRequest(() -> log.highWatermark(CheckedLoad.strongestRead(cluster)));
-      // An in-sync set needs a replica that acknowledged, and a quorum needs a majority.
-      boolean isLeftBehind = losses == 0 && replicas.size() < cell.replicas();
-      boolean mayStop =
-          Replication.of(cell) == Replication.MAJORITY
-              ? replicas.size() <= cell.replicas() / 2
-              : isLeftBehind;
       Recovery recovery =
-          new RecoveryWatch(cluster, LEAST, window)
-              .await(end::hasSucceeded, StopTheory.predicted(mayStop), Set.of());
-      if (recovery == Recovery.UNDECIDED) {
-        throw new TrialException("after the disk losses, " + RecoveryWatch.TOO_SLOW, null);
-      }
+          await(
+              LEAST,
+              () -> log.highWatermark(CheckedLoad.strongestRead(cluster)),
+              mayStop(replicas, losses));
       verdict = least.served(name, replicas, reader, recovery.patienceForReading());
     }
     prove(Harm.kill(cluster, replicas));
-    boolean served = verdict.unavailable() == 0;
+    return revival(replicas, losses, verdict.unavailable() == 0, verdict);
+  }
+
+  /**
+   * A quorum needs a majority, and an in-sync set one replica that acknowledged, or all of them.
+   */
+  private boolean mayStop(List<NodeId> replicas, int losses) {
+    if (Replication.of(cell) == Replication.MAJORITY) {
+      return replicas.size() <= cell.replicas() / 2;
+    }
+    return replicas.size() < cell.replicas()
+        && (losses == 0 || cell.has(Cell.Trait.ELECTS_LAST_LEADER));
+  }
+
+  private Recovery await(String topic, Supplier<CompletableFuture<?>> request, boolean mayStop)
+      throws TrialException, InterruptedException {
+    Duration window = shape.resumeMax().plus(CellSettings.recoveryWait(cell));
+    Recovery recovery =
+        new RecoveryWatch(cluster, topic, window)
+            .await(
+                new RetriedRequest(request)::hasSucceeded, StopTheory.predicted(mayStop), Set.of());
+    if (recovery == Recovery.UNDECIDED) {
+      throw new TrialException("after the disk losses, " + RecoveryWatch.TOO_SLOW, null);
+    }
+    return recovery;
+  }
+
+  private static LossFinding.Revival revival(
+      List<NodeId> started, int losses, boolean served, Verdict verdict) {
     return new LossFinding.Revival(
-        replicas, losses, served, verdict.lost(), served ? "" : firstRemark(verdict));
+        started, losses, served, verdict.lost(), served ? "" : firstRemark(verdict));
   }
 
   /** Nothing here is timed, so a busy machine must not fail a request by its deadline. */

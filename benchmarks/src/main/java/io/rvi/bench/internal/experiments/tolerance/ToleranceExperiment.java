@@ -10,8 +10,8 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
@@ -244,14 +244,15 @@ public final class ToleranceExperiment implements Experiment {
       return Optional.empty();
     }
     String counts = Sentence.names(cells.stream().map(cell -> Integer.toString(cell.replicas())));
+    LossSteps steps = LossSteps.of(plan, own.fork());
     return Optional.of(
         new Task(
             cells.size() == 1 ? "" : "with topics of " + counts + " replicas",
-            widest.crashes() ? seconds(shape, cells, own.fork()) : 0,
-            trial -> TrialLines.of(new CellTrial(trial, shape, cells, own.fork()).run())));
+            widest.crashes() ? seconds(shape, cells, own.fork(), steps) : 0,
+            trial -> TrialLines.of(new CellTrial(trial, shape, cells, own.fork(), steps).run())));
   }
 
-  private static double seconds(Shape shape, List<Cell> cells, int fork) {
+  private static double seconds(Shape shape, List<Cell> cells, int fork, LossSteps steps) {
     Cell widest = cells.get(cells.size() - 1);
     double seconds =
         Estimates.start(widest, 1)
@@ -260,13 +261,13 @@ public final class ToleranceExperiment implements Experiment {
             + (FollowerCrash.precedes(Variants.crash(fork, widest), widest)
                 ? 2 * KILL_S + Estimates.restart(widest)
                 : 0)
-            + (CellTrial.triesLosses(shape, widest) ? loss(shape, widest, fork) : 0);
+            + (CellTrial.triesLosses(shape, widest) ? loss(shape, widest, steps) : 0);
     for (Cell cell : cells.subList(0, cells.size() - 1)) {
       seconds +=
           Estimates.READ_BACK_S
               + stop(shape, cell, Predictions.tolerance(cell).writesResume())
               + (CellTrial.triesLosses(shape, cell)
-                  ? Estimates.start(cell, 1) + loss(shape, cell, fork)
+                  ? Estimates.start(cell, 1) + loss(shape, cell, steps)
                   : 0);
     }
     return seconds;
@@ -288,18 +289,26 @@ public final class ToleranceExperiment implements Experiment {
     return writesResume < cell.replicas() - 1 ? Estimates.seconds(shape.resumeMax()) : 0;
   }
 
-  private static double loss(Shape shape, Cell cell, int fork) {
-    LossVariant variant = Variants.loss(fork);
-    boolean starts = Variants.revives(variant) || Variants.triesLeftBehind(variant);
+  private static double loss(Shape shape, Cell cell, LossSteps steps) {
+    boolean starts = steps.revives(cell) || Variants.triesLeftBehind(steps.variant());
     // Restarted replicas wait for those that acknowledged and are still down.
     boolean waits =
-        Variants.revives(variant)
+        steps.revives(cell)
             ? Predictions.tolerance(cell).permanentLoss() > 0
             : starts && Predictions.smallestAckSet(cell) < cell.replicas();
     return LOSS_S
         + (waits ? Estimates.seconds(CellSettings.recoveryWait(cell)) : 0)
         + (starts
-            ? Estimates.SERVER_S * cell.replicas() + Estimates.seconds(shape.resumeMax()) / 2
-            : 0);
+            ? Estimates.server(cell) * cell.replicas() + Estimates.seconds(shape.resumeMax()) / 2
+            : 0)
+        + (steps.replacesDisks(cell) ? replacement(shape, cell) : 0);
+  }
+
+  /** A majority stops, which takes a window of evidence. */
+  private static double replacement(Shape shape, Cell cell) {
+    return Estimates.start(cell, 1)
+        + Estimates.restart(cell)
+        + 2 * Estimates.READ_BACK_S
+        + (Replication.of(cell) == Replication.MAJORITY ? Estimates.seconds(shape.resumeMax()) : 0);
   }
 }

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
+import io.rvi.bench.internal.experiments.tolerance.analysis.DiskRecovery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -51,16 +52,15 @@ final class TrialLines {
       clauses.add(losses(trials) + (trials.size() > 1 ? " in " + trials.size() + " trials" : ""));
     }
     if (loss != null) {
-      clauses.add("worst-case disk losses tolerated: " + survived(loss, loss.permanentLoss()));
+      clauses.add("worst-case disk losses tolerated: " + loss.permanentLoss());
+      LossFinding.Revival replaced = loss.replaced();
+      if (replaced != null) {
+        clauses.add("from one disk: " + DiskRecovery.outcome(replaced));
+      }
     }
     if (failure != null) {
       clauses.add("FAILED: " + failure);
     }
     return String.join("; ", clauses);
-  }
-
-  /** A trial that restarted replicas ended before it could show more. */
-  private static String survived(LossFinding loss, int losses) {
-    return loss.decides(losses) ? Integer.toString(losses) : losses + " or more";
   }
 }

@@ -49,7 +49,8 @@ class LossTrialTest {
   private LossFinding lose(Cell cell, LossVariant variant) throws Exception {
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
-      return new LossTrial(cluster, cell, SHAPE, variant, directory, 7).run();
+      return new LossTrial(cluster, cell, SHAPE, variant, directory, 7)
+          .run(Variants.revives(variant));
     }
   }
 
@@ -77,13 +78,13 @@ class LossTrialTest {
 
     // then
     assertThat(finding.permanentLoss()).isEqualTo(2);
+    assertThat(finding.decides(2)).isTrue();
     assertThat(finding.promiseBroken()).isFalse();
     if (Variants.revives(variant)) {
       LossFinding.Revival revived = Objects.requireNonNull(finding.revived());
       assertThat(revived.started()).hasSize(2);
       assertThat(revived.served()).isFalse();
       assertThat(revived.lost()).isZero();
-      assertThat(finding.decides(2)).isFalse();
     }
     if (Variants.triesLeftBehind(variant)) {
       assertThat(Objects.requireNonNull(finding.leftBehind()).served()).isFalse();
@@ -97,6 +98,32 @@ class LossTrialTest {
     LossFinding.Revival revived = Objects.requireNonNull(finding.revived());
     assertThat(revived.served()).isTrue();
     assertThat(revived.lost()).isZero();
+    // The restart copied the records to the third replica, which must not raise the count.
+    assertThat(finding.stages())
+        .extracting(LossFinding.Stage::lostLeast)
+        .containsExactly(0L, 0L, 20L);
+    assertThat(finding.permanentLossFull()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldServeFromTheLastDiskOfAnInSyncSet() throws Exception {
+    Cell cell = cell("memory", 3, "in-sync");
+    LossFinding counted = lose(cell, LossVariant.AT_ONCE_LEADER_FIRST);
+
+    LossFinding finding;
+    try (Lab lab = Lab.open(directory.resolve("second"));
+        Cluster cluster = lab.start(CellCluster.spec(cell))) {
+      finding =
+          new LossTrial(cluster, cell, SHAPE, counted.variant(), directory, 7)
+              .replaceDisks(counted);
+    }
+
+    LossFinding.Revival replaced = Objects.requireNonNull(finding.replaced());
+    assertThat(replaced.started()).hasSize(2);
+    assertThat(replaced.served()).isTrue();
+    assertThat(replaced.lost()).isZero();
+    assertThat(finding.stages()).isEqualTo(counted.stages());
+    assertThat(finding.proofs()).hasSize(counted.proofs().size() + 3);
   }
 
   @Test

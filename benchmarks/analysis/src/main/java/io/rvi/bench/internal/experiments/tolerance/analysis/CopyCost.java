@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance.analysis;
 
+import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
@@ -17,6 +18,9 @@ final class CopyCost {
   /** Crashes that the table of costs goes up to. */
   private static final int CRASHES_MAX = 3;
 
+  /** The metric, under {@code cost}, of the copies that a healthy cluster waits for. */
+  static final String AT_ACK = "copies.acknowledged";
+
   private static final String STORED = "Copies of each record that are stored, in theory.";
   private static final String SENT = "Copies of each record that the leader sends, in theory.";
 
@@ -32,6 +36,15 @@ final class CopyCost {
               .permanentLossFull();
       figures.add(theory(cell.name(), "copies.stored", cell.replicas(), "bytes/byte", STORED));
       figures.add(theory(cell.name(), "copies.sent", cell.replicas() - 1.0, "bytes/byte", SENT));
+      figures.add(
+          theory(
+              cell.name(),
+              AT_ACK,
+              Replication.of(cell) == Replication.IN_SYNC_SET
+                  ? cell.replicas()
+                  : Predictions.smallestAckSet(cell),
+              "copies",
+              "Copies that a record is certain to have when a healthy cluster acknowledges it, in theory."));
       figures.add(
           theory(
               cell.name(),

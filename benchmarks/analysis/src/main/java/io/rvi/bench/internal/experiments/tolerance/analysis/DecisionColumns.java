@@ -38,9 +38,23 @@ record DecisionColumns(
     if (view == DecisionView.REPORT) {
       count("L_full", "tolerance", "permanent-loss-full.measured")
           .legend("the same for a record that all replicas have");
+      count("served, L", "tolerance", DiskRecovery.WORST_CASE.served())
+          .text(row -> served(row, DiskRecovery.WORST_CASE))
+          .legend("trials in which the survivors of L losses served the log after a restart");
+      count("served, L_full", "tolerance", DiskRecovery.IN_SYNC.served())
+          .text(row -> served(row, DiskRecovery.IN_SYNC))
+          .legend(
+              "trials in which service returned after L_full disks were replaced by empty ones");
+      count("at ack", "cost", CopyCost.AT_ACK)
+          .legend("copies of a record when a healthy cluster acknowledges it (theory)");
       count("stored", "cost", "copies.stored").legend("bytes on disks per byte appended (theory)");
       count("sent", "cost", "copies.sent").legend("bytes that the leader sends per byte (theory)");
     }
+  }
+
+  private String served(Row row, DiskRecovery recovery) {
+    List<CitedFigure> counts = book.find("tolerance", row, recovery.served(), recovery.tried());
+    return counts.size() < 2 ? "-" : counts.get(0).bareText() + " of " + counts.get(1).bareText();
   }
 
   private void machines() {

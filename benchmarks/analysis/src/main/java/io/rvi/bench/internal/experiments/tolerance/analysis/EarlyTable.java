@@ -8,6 +8,7 @@ import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.document.Section;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The failure results that a run prints before it measures latency. */
 final class EarlyTable {
@@ -58,6 +59,11 @@ final class EarlyTable {
     }
     c.show("disk losses", row -> DecisionColumns.measuredOrTheory(row.faults().permanentLoss()))
         .number();
+    if (rows.stream().anyMatch(row -> fromOneDisk(run, row) != null)) {
+      notes.add(
+          "From one disk: after all replicas but one lost their disks while in sync, and restarted empty.");
+      c.show("from one disk", row -> fromOneDisk(run, row)).dropOrder(3);
+    }
     c.show(
             "follower stall",
             row ->
@@ -73,5 +79,12 @@ final class EarlyTable {
         .number()
         .dropOrder(2);
     return List.of(c.section("Failures tolerated", "", rows, notes));
+  }
+
+  private static @Nullable String fromOneDisk(RunData run, Row row) {
+    return DiskRecovery.IN_SYNC.trials(run, row.cell()).stream()
+        .map(DiskRecovery::outcome)
+        .findFirst()
+        .orElse(null);
   }
 }

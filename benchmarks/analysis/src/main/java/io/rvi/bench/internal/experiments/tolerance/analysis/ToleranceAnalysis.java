@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.experiment.internal.marks.Warning;
@@ -79,6 +80,15 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
       }
     }
     for (Cell planned : run.plan().cells()) {
+      // A majority that has lost its disks promises nothing, but one in-sync replica must suffice.
+      verdict
+          .cell(name(), planned.name(), planned.name() + ": replaced disks")
+          .addIf(
+              Replication.of(planned) == Replication.IN_SYNC_SET
+                  && DiskRecovery.IN_SYNC.trials(run, planned).stream()
+                      .anyMatch(one -> one.lost() > 0),
+              Severity.UNSAFE,
+              new Warning(Mark.PROMISE_BROKEN));
       DecisionTable.Tolerance seen = Colocation.tolerance(run, planned);
       CellVerdict cell =
           verdict.cell(name(), planned.name(), planned.name()).part(ToleranceFigures.MACHINES);

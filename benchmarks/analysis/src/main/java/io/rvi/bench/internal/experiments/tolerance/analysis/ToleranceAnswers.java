@@ -38,6 +38,7 @@ record ToleranceAnswers(ReportData data, Outline outline) {
     MetricByBackend crashes = MetricByBackend.of(data, NAME, CRASHES);
     if (crashes.isEmpty()) {
       outline.unmeasured("Crashes and disk losses tolerated", RUN);
+      concludeDisks(MetricByBackend.of(data, NAME, LOSSES));
       return;
     }
 
@@ -206,6 +207,11 @@ record ToleranceAnswers(ReportData data, Outline outline) {
       return;
     }
 
+    Optional<Contrast> split = Contrast.of(worst, 1);
+    // Equal counts alone would suggest that the designs are equally durable.
+    if (split.isEmpty()) {
+      concludeRecovery(worst);
+    }
     Sentence counts = new Sentence();
     for (int i = 0; i < worst.all().size(); i++) {
       CitedFigure full = inSync.all().get(i).figure();
@@ -218,7 +224,6 @@ record ToleranceAnswers(ReportData data, Outline outline) {
           .show(least, least.bareText())
           .say(" at worst");
     }
-    Optional<Contrast> split = Contrast.of(worst, 1);
     String opening =
         split
             .map(
@@ -233,6 +238,39 @@ record ToleranceAnswers(ReportData data, Outline outline) {
         Topic.DISK_LOSS,
         split.map(one -> cause(one, ReplicationProtocol.MAJORITY)).orElse(Cause.NONE),
         words);
+    if (split.isPresent()) {
+      concludeRecovery(worst);
+    }
+  }
+
+  /** Says who served again from the last disk, and how many copies each design waits for. */
+  private void concludeRecovery(MetricByBackend cells) {
+    MetricByBackend tried = cells.with(NAME, DiskRecovery.IN_SYNC.served());
+    if (tried.isEmpty()) {
+      return;
+    }
+    MetricByBackend served = tried.where(one -> one.value() > 0);
+    MetricByBackend offline = tried.where(one -> one.value() == 0);
+    Sentence words =
+        Sentence.of(served.isEmpty() ? "" : served.names() + " served every record again");
+    if (!offline.isEmpty()) {
+      words
+          .separate(", but ")
+          .say(
+              offline.names()
+                  + (served.isEmpty() ? " did not serve every record again" : " did not"));
+    }
+    Sentence copies = tried.with("cost", CopyCost.AT_ACK).values();
+    outline.conclude(
+        Topic.DISK_LOSS,
+        served.isEmpty() || offline.isEmpty()
+            ? Cause.NONE
+            : new Contrast(served, offline).cause(ReplicationProtocol.IN_SYNC_SET),
+        words
+            .between(
+                "After all but one of " + tried.replicas() + " lost their disks, ",
+                tried.limits("trial"))
+            .append(copies.between("; in theory, a healthy cluster acknowledges with ", "")));
   }
 
   private void chart(List<Row> rows, Sentence finding) {

@@ -61,6 +61,11 @@ public final class ToleranceReporter implements ExperimentReport {
         figures.addAll(Timeline.figures(run, finding));
       }
     }
+    for (Cell cell : run.plan().cells()) {
+      for (DiskRecovery recovery : DiskRecovery.values()) {
+        figures.addAll(recovery.figures(run, cell));
+      }
+    }
     for (Row row : run.table().rows()) {
       FigureId id = new FigureId("tolerance", row.cell(), "loss-share.max95");
       if (row.faults().lostShareMax95() != null) {
@@ -162,6 +167,7 @@ public final class ToleranceReporter implements ExperimentReport {
         }
         checkRevival(check, raw + "loss-least-left-behind.history", loss.leftBehind());
         checkRevival(check, raw + "loss-least-revived.history", loss.revived());
+        checkReplacement(check, raw + "loss-replaced-served.history", loss.replaced());
       }
     }
   }
@@ -177,6 +183,22 @@ public final class ToleranceReporter implements ExperimentReport {
 
   private static RawCheck.FileCheck lost(long stored) {
     return file -> RawCheck.lost(Checker.check(file).lost(), stored);
+  }
+
+  /** Its history has only the reads, so it cannot show that writes stopped. */
+  private static void checkReplacement(
+      RawCheck check, String path, LossFinding.@Nullable Revival replaced) {
+    if (replaced != null) {
+      check.file(path, lost(replaced.lost()));
+      if (replaced.served()) {
+        check.file(
+            path,
+            file ->
+                RawCheck.expect(
+                    Checker.check(file).unavailable() == 0,
+                    "does not show that the log was served"));
+      }
+    }
   }
 
   private static void checkRevival(
