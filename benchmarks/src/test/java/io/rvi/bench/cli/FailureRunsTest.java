@@ -13,6 +13,7 @@ import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -114,6 +115,53 @@ final class FailureRunsTest {
             "with ZooKeeper on the same machines",
             "3 replicas, ZooKeeper co-located",
             "min ISR 1, no fsync wait, ZooKeeper co-located");
+  }
+
+  @Test
+  @Tag("clusters")
+  void shouldServeFromTheLastDiskOnlyWithAnInSyncSet() throws IOException {
+    tolerance(
+            "run",
+            "backend=isr,raft",
+            "replicas=3",
+            "isr.min.insync.replicas=2",
+            "isr.replica.recovery.wait.max=500ms",
+            "lossRecords=20",
+            "resumeMax=8s")
+        .expect(ExitCode.FINE, "from one disk: serves again", "from one disk: stays offline");
+
+    Bundle bundle = verified();
+    for (String cell : List.of("tolerance/isr-n3-m2-none-1024/", "tolerance/raft-n3-none-1024/")) {
+      assertThat(value(bundle, cell + "permanent-loss.measured")).isEqualTo(1);
+      assertThat(value(bundle, cell + "permanent-loss-full.measured")).isEqualTo(2);
+      assertThat(value(bundle, cell + "permanent-loss.served")).isEqualTo(1);
+    }
+    assertThat(value(bundle, "tolerance/isr-n3-m2-none-1024/permanent-loss-full.served")).isOne();
+    assertThat(value(bundle, "tolerance/raft-n3-none-1024/permanent-loss-full.served")).isZero();
+  }
+
+  @Test
+  @Tag("clusters")
+  void shouldEraseRecordsFromAKafkaBrokerThatLosesPower() throws IOException {
+    Waits.assume(LoopVolume.unavailable(temp));
+    SmallRun.of(
+            "run",
+            temp,
+            "backend=kafka",
+            "kafka.min.insync.replicas=2",
+            "experiment=durability",
+            "durabilityEvents=acker-with-laggards",
+            "durabilityTrials=1",
+            "durabilityFlush=none",
+            "resumeMax=3s",
+            "writeBack=2s")
+        .expect(ExitCode.FINE, "one follower lags, the other loses power, and the leader crashes");
+
+    // Whether records are lost depends on which of two sessions expires first.
+    Bundle bundle = verified();
+    String event = "durability/kafka-n3-m2-none-1024/acker-with-laggards.";
+    assertThat(value(bundle, event + "erased")).isPositive();
+    assertThat(value(bundle, event + "resumed.with-intact")).isOne();
   }
 
   @Test
