@@ -1,10 +1,10 @@
 package io.rvi.bench.internal.experiments.deployment;
 
-import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.AckAudit;
@@ -41,21 +41,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** A topic with spread leaders on one node per zone: latency, traffic, pauses and failures. */
 public final class DeploymentExperiment implements Experiment {
-  private static final String EVERY = "every";
-
-  private static final Setting<List<String>> CHOICES =
-      new Setting<>(
-          "deployments",
-          KeyChecks.listOf(SettingType.TEXT),
-          EVERY,
-          "Limits backends to some flush classes in the deployment experiment, such as raft/group."
-              + " A backend that is not named runs every class.",
-          KeyChecks::validateList);
-
   private static final Setting<Duration> PAUSE =
       new Setting<>(
           "deploymentPause",
@@ -73,12 +61,18 @@ public final class DeploymentExperiment implements Experiment {
           3,
           0,
           30,
-          "Zone losses, and as many node kills, on each cluster of the deployment experiment.");
+          "Zone losses, and as many node kills, in each repetition of the deployment experiment.");
 
   /** Several for each partition of a usual deployment. */
   private static final int SLICE_APPENDS = 60;
 
   private static final int SLICES_MAX = 30;
+
+  /** A warm-up with several partitions takes this share longer than one with a single leader. */
+  private static final double SPREAD_WARM_UP = 0.5;
+
+  /** Creating a partition, placing its leader and reading it back. */
+  private static final double PARTITION_S = 0.75;
 
   @Override
   public String name() {
@@ -98,7 +92,7 @@ public final class DeploymentExperiment implements Experiment {
 
   @Override
   public List<Setting<?>> keys() {
-    return List.of(CHOICES, PAUSE, TRIALS);
+    return List.of(FlushChoices.KEY, PAUSE, TRIALS);
   }
 
   @Override
@@ -113,21 +107,7 @@ public final class DeploymentExperiment implements Experiment {
 
   @Override
   public void check(RunConfig config) {
-    List<String> flushes = Stream.of(Flush.values()).map(DeploymentExperiment::label).toList();
-    for (String choice : choices(config)) {
-      String[] parts = choice.split("/", -1);
-      if (parts.length != 2 || !flushes.contains(parts[1])) {
-        throw config.refusal(
-            CHOICES, "\"" + choice + "\" is not backend/flush with a class among " + flushes);
-      }
-      // A preset's choices must not get in the way of -P backend or -P flush.
-      if (config.origin(CHOICES).isUsers()
-          && config.grid().points().stream().noneMatch(point -> label(point).equals(choice))) {
-        throw config.refusal(
-            CHOICES,
-            "\"" + choice + "\" is not in this run; add it to backend and flush, or drop it");
-      }
-    }
+    FlushChoices.check(config);
     if (config.value(Experiments.KEY).contains(name()) && config.value(TRIALS) > 0) {
       config.grid().backends().forEach(backend -> checkResolution(config, backend));
     }
@@ -146,20 +126,6 @@ public final class DeploymentExperiment implements Experiment {
     }
   }
 
-  private static List<String> choices(RunConfig config) {
-    List<String> given =
-        config.value(CHOICES).stream().map(text -> text.strip().toLowerCase(Locale.ROOT)).toList();
-    return given.equals(List.of(EVERY)) ? List.of() : given;
-  }
-
-  private static String label(Flush flush) {
-    return flush.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static String label(Grid.Point point) {
-    return point.backend() + "/" + label(point.flush());
-  }
-
   @Override
   public void plan(PlanDraft draft) {
     RunConfig config = draft.config();
@@ -168,15 +134,18 @@ public final class DeploymentExperiment implements Experiment {
     draft.parameters(RunFiles.write(plan));
     List<Cell> cells = cells(draft);
     Random order = new Random(config.seed());
-    String size =
-        plan.events().size() * plan.trials() + " failures" + (cells.size() > 1 ? " each" : "");
+    String size = plan.failures() + " failures" + (cells.size() > 1 ? " each" : "");
     double seconds = cells.stream().mapToDouble(cell -> seconds(cell, shape, plan)).sum();
     for (int fork = 0; fork < config.repetitions() && !cells.isEmpty(); fork++) {
       Collections.shuffle(cells, order);
       double scalable =
           fork == 0
               ? 0
-              : cells.stream().mapToDouble(cell -> Estimates.scalableWarmUp(shape, cell)).sum();
+              : cells.stream()
+                  .mapToDouble(
+                      cell ->
+                          Estimates.scalableWarmUp(shape, cell) + longerWarmUp(cell, shape, plan))
+                  .sum();
       draft.trial(
           cells,
           fork,
@@ -189,7 +158,7 @@ public final class DeploymentExperiment implements Experiment {
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return List.of(
         trial.cells().stream()
-            .map(cell -> MemoryBudget.Need.of(DeploymentRun.spec(specs.apply(cell)), cell))
+            .map(cell -> MemoryBudget.Need.of(ZonedCluster.spec(specs.apply(cell)), cell))
             .toList());
   }
 
@@ -222,14 +191,11 @@ public final class DeploymentExperiment implements Experiment {
                 point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.LINK_FAULTS))
             .filter(point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.PLACEMENT))
             .toList();
-    List<String> choices = choices(draft.config());
-    List<Grid.Point> chosen = points.stream().filter(one -> choices.contains(label(one))).toList();
     List<Cell> cells = new ArrayList<>();
-    for (Grid.Point point : points) {
+    for (Grid.Point point : FlushChoices.among(draft.config(), points)) {
       if (point.replicas() == 1) {
         draft.note("deployment skips one replica: it has no zones to compare");
-      } else if (chosen.contains(point)
-          || chosen.stream().noneMatch(one -> one.backend().equals(point.backend()))) {
+      } else {
         Cell cell = draft.cell(point, Map.of());
         cells.add(cell);
         if (cell.has(Cell.Trait.CONTROLLERS)) {
@@ -243,30 +209,57 @@ public final class DeploymentExperiment implements Experiment {
     return cells;
   }
 
+  /** One repetition of a cell: its warm cluster, and the one that fails. */
   private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
     double watched =
         DeploymentFaults.DETECTIONS_WATCHED
             * Estimates.seconds(CellSettings.failureDetection(cell));
-    return Estimates.start(cell, Layouts.zooKeeperServers(cell.replicas()))
-        + Estimates.warmUp(shape, cell)
-        + Estimates.furtherWarmUp(shape)
-        + (plan.pauseMs() > 0 ? 2 : 1) * Estimates.seconds(shape.measured())
-        + plan.events().size() * plan.trials() * (3 * watched + Estimates.restart(cell))
-        + Estimates.READ_BACK_S;
+    double cluster =
+        Estimates.start(cell, Layouts.zooKeeperServers(cell.replicas()))
+            + plan.partitions() * PARTITION_S
+            + Estimates.READ_BACK_S;
+    double warmUp =
+        Estimates.warmUp(shape, cell)
+            + longerWarmUp(cell, shape, plan)
+            + Estimates.furtherWarmUp(shape);
+    double measured = Estimates.seconds(shape.measured());
+    double pauses = plan.pauseMs() > 0 ? 2 * watched + measured : 0;
+    double failures =
+        plan.failures() > 0
+            ? cluster + plan.failures() * (3 * watched + Estimates.restart(cell))
+            : 0;
+    return cluster
+        + warmUp
+        + measured
+        + Loads.rounds(shape) * Estimates.SLICE_S
+        + pauses
+        + failures;
   }
 
+  private static double longerWarmUp(Cell cell, Shape shape, DeploymentPlan plan) {
+    double room = Estimates.seconds(shape.warmUpLimits().max()) - Estimates.warmUp(shape, cell);
+    return plan.partitions() > 1
+        ? Math.min(room, SPREAD_WARM_UP * Estimates.scalableWarmUp(shape, cell))
+        : 0;
+  }
+
+  /** The warm clusters are closed before the first failure, so that only one cluster runs then. */
   private static String run(
       TrialContext trial, List<Plan.Extra> places, Shape shape, DeploymentPlan plan)
       throws InterruptedException {
-    List<DeploymentFinding> found =
+    List<DeploymentFinding> warm =
         DeploymentRun.run(
             places.stream().map(place -> new DeploymentRun(trial, place, shape, plan)).toList(),
             MemoryBudget.here(),
             new Random(trial.seed()));
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
-      trial.store(places.get(i), found.get(i));
-      lines.add((places.size() > 1 ? found.get(i).cell() + " " : "") + progress(found.get(i)));
+      DeploymentFinding found =
+          plan.failures() > 0
+              ? new FailureRun(trial, places.get(i), shape, plan).addTo(warm.get(i))
+              : warm.get(i);
+      trial.store(places.get(i), found);
+      lines.add((places.size() > 1 ? found.cell() + " " : "") + progress(found));
     }
     return String.join("; ", lines);
   }
@@ -281,8 +274,8 @@ public final class DeploymentExperiment implements Experiment {
         "p50 %s%s; %d of %d acked records lost in %d failures",
         load.p50().text(),
         Mark.suffix(load.marks(load.p50())),
-        found.audits().stream().mapToLong(AckAudit::lost).sum(),
-        found.audits().stream().mapToLong(AckAudit::atRisk).sum(),
+        found.allAudits().mapToLong(AckAudit::lost).sum(),
+        found.allAudits().mapToLong(AckAudit::atRisk).sum(),
         found.trials().size());
   }
 }
