@@ -221,7 +221,9 @@ final class ReviewTest {
 
     assertThat(verdict(oneSite(Need.POWER, Need.ONE_NODE), source))
         .contains("Raft without fsync does not qualify. It lost 473 acknowledged records")
-        .contains("ISR without fsync qualifies.", "but stopped until the crashed leader returned.");
+        .contains(
+            "ISR without fsync qualifies.",
+            "another lags and the leader crashes, but stopped until that leader returned.");
   }
 
   @Test

@@ -151,14 +151,14 @@ record FailureRules(Evidence evidence, Candidate design) {
   }
 
   Rule power() {
-    Judgement one = powerLoss(DurabilityEvent.ACKER_WITH_LAGGARDS, "one node");
-    Judgement all = powerLoss(DurabilityEvent.ALL, "all nodes");
+    Judgement one = powerLoss(DurabilityEvent.ACKER_WITH_LAGGARDS);
+    Judgement all = powerLoss(DurabilityEvent.ALL);
     Judgement unasked = Judgement.SILENT;
     if (one.status() == Status.FAILS) {
-      unasked = unasked.or(wouldRuleOut("a power loss on one node"));
+      unasked = unasked.or(wouldRuleOut(Words.powerLoss(DurabilityEvent.ACKER_WITH_LAGGARDS)));
     }
     if (all.status() == Status.FAILS) {
-      Change warning = wouldRuleOut("a power loss on all nodes");
+      Change warning = wouldRuleOut(Words.powerLoss(DurabilityEvent.ALL));
       unasked = unasked.or(warning);
       one = one.status() == Status.FAILS ? one : one.or(warning);
     }
@@ -176,7 +176,9 @@ record FailureRules(Evidence evidence, Candidate design) {
   boolean mayLose(DurabilityEvent event) {
     // With min ISR 1 the leader may acknowledge alone, so its own power loss is enough.
     boolean mayBeAlone = design.usesInSyncSet() && design.cell().minInSync() == 1;
-    return event.promise(design.cell()) != Promise.KEPT || (mayBeAlone && !design.syncs());
+    // A run that tested the event knows a product's recovery, which older bundles did not declare.
+    Cell cell = evidence.powerLosses(event).of(design).map(Reading::cell).orElse(design.cell());
+    return event.promise(cell) != Promise.KEPT || (mayBeAlone && !design.syncs());
   }
 
   /**
@@ -199,33 +201,37 @@ record FailureRules(Evidence evidence, Candidate design) {
         && lost.sibling(event.label() + ".erasing").filter(one -> one.count() == 0).isPresent();
   }
 
-  private Judgement powerLoss(DurabilityEvent wanted, String nodes) {
+  /** Such as {@code 5 trials}; empty if the bundle does not count them. */
+  static Optional<String> trials(Reading lost, DurabilityEvent event) {
+    return lost.sibling(event.label() + ".trials").map(one -> Words.trials(one.count()));
+  }
+
+  private Judgement powerLoss(DurabilityEvent wanted) {
     DurabilityEvent event = event(wanted);
+    String failure = Words.powerLoss(event);
     Optional<Reading> lost = evidence.powerLosses(event).of(design);
-    String when = " when " + nodes + " lost power";
+    String when =
+        " in " + lost.flatMap(one -> trials(one, event)).orElse("trials") + " of " + failure;
     if (lost.isPresent() && lost.get().count() > 0) {
       return fails(
           cite(lost.get(), Words.records(lost.get().count())).between("It lost ", when + "."));
     }
     // Trials without a loss do not make a design safe that acknowledges before it syncs.
     if (mayLose(event)) {
-      return fails(
-          Sentence.of("In theory, a power loss on " + nodes + " can lose acknowledged records."));
+      return fails(Sentence.of("In theory, it can lose acknowledged records to " + failure + "."));
     }
-    if (lost.isPresent() && erasedNothing(lost.get(), event)) {
-      return undecided(
-              Sentence.of("Its power losses came after write-back, so they tested nothing."))
-          .or(new Gaps(design).powerLoss(event));
-    }
-    if (lost.isPresent()) {
-      String wait =
-          waited(lost.get(), event) ? ", but stopped until the crashed leader returned." : ".";
+    if (lost.isPresent() && !erasedNothing(lost.get(), event)) {
+      String wait = waited(lost.get(), event) ? ", but stopped until that leader returned." : ".";
       return meets(cite(lost.get(), "no record").between("It lost ", when + wait));
     }
-    String reason =
-        hasTheory(event)
-            ? "In theory it survives a power loss on " + nodes + ", which was not measured."
-            : "A power loss on " + nodes + " was not measured.";
+    String reason;
+    if (lost.isPresent()) {
+      reason = "Its power losses came after write-back, so they tested nothing.";
+    } else if (hasTheory(event)) {
+      reason = "In theory it survives " + failure + ", which was not measured.";
+    } else {
+      reason = "No run tested it against " + failure + ".";
+    }
     return undecided(Sentence.of(reason)).or(new Gaps(design).powerLoss(event));
   }
 

@@ -242,8 +242,7 @@ final class FigureTable {
           .filter(unused -> rules.hasTheory(event));
     }
     Reading lost = found.get();
-    String trials =
-        lost.sibling(event.label() + ".trials").map(one -> Words.trials(one.count())).orElse("");
+    String trials = FailureRules.trials(lost, event).orElse("");
     if (lost.count() > 0) {
       return Optional.of(measured(lost, lostText(lost), trials));
     }

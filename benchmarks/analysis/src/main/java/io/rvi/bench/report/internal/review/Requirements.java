@@ -1,5 +1,6 @@
 package io.rvi.bench.report.internal.review;
 
+import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Sentence;
 import java.util.ArrayList;
@@ -45,7 +46,10 @@ public record Requirements(
     addIf(
         failures,
         of(Need.POWER),
-        "a power loss on " + (of(Need.POWER) == Need.ALL_NODES ? "all nodes" : "one node"));
+        Words.powerLoss(
+            of(Need.POWER) == Need.ALL_NODES
+                ? DurabilityEvent.ALL
+                : DurabilityEvent.ACKER_WITH_LAGGARDS));
     List<String> duties = new ArrayList<>();
     addIf(duties, failures.size(), "survive " + Sentence.names(failures.stream()));
     addIf(duties, of(Need.STALL), "stall for at most " + Figures.plain(of(Need.STALL)) + " ms");

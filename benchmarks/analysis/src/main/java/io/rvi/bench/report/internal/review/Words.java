@@ -1,5 +1,6 @@
 package io.rvi.bench.report.internal.review;
 
+import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.report.internal.Figures;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -62,6 +63,15 @@ final class Words {
 
   static String diskLosses(int count) {
     return count == 0 ? "no disk loss" : Figures.count(count, "disk loss", "disk losses");
+  }
+
+  /** One node's power loss is named with its whole scenario, without which it loses nothing. */
+  static String powerLoss(DurabilityEvent event) {
+    return switch (event) {
+      case ALL -> "a power loss on all nodes";
+      case LEADER -> "a power loss on the leader";
+      default -> "a follower's power loss while another lags and the leader crashes";
+    };
   }
 
   static String records(int count) {
