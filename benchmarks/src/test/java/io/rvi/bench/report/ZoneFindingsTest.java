@@ -77,12 +77,14 @@ final class ZoneFindingsTest {
     assertThat(finding("lost a follower")).endsWith("Cause: the protocol.");
   }
 
-  @Test
-  void shouldBlameTheImplementationBetweenEqualDesigns() {
+  @ParameterizedTest
+  @CsvSource({"zk:2181, 'the implementation, not the protocol.'", "own, no single cause."})
+  void shouldBlameTheImplementationOnlyIfBothKeptTheirCoordinators(String zooKeeper, String cause) {
     survives(KAFKA, 4_000);
     survives(ISR_WITHOUT_FSYNC, 800);
+    facts.add(new Conditions.Fact("zookeeper", zooKeeper));
 
-    assertThat(finding("lost a follower")).endsWith("the implementation, not the protocol.");
+    assertThat(finding("lost a follower")).endsWith(cause);
   }
 
   @Test

@@ -145,7 +145,7 @@ public final class ConditionMarks {
   /** The conditions that exceeded their limits. */
   public static List<Warning> warnings(LoadConditions seen) {
     List<Warning> warnings = new ArrayList<>();
-    starvation(seen).or(() -> steal(seen.steal())).ifPresent(warnings::add);
+    starvation(seen, true).or(() -> steal(seen.steal())).ifPresent(warnings::add);
     if (seen.senderCores() != null && seen.senderCores() > SenderCost.CORES_MAX) {
       String detail =
           String.format(
@@ -182,9 +182,13 @@ public final class ConditionMarks {
         .toList();
   }
 
-  /** The warning for CPU time that a hypervisor or a quota withheld, which no load can cause. */
+  /**
+   * The warning for CPU time that a hypervisor, a quota or other programs withheld: a shortage that
+   * the load's own CPU time does not explain.
+   */
   public static Optional<Warning> ofWithheldCpu(LoadFinding load) {
-    return Optional.ofNullable(load.conditions()).flatMap(seen -> steal(seen.steal()));
+    return Optional.ofNullable(load.conditions())
+        .flatMap(seen -> steal(seen.steal()).or(() -> starvation(seen, false)));
   }
 
   private static Optional<Warning> steal(LoadConditions.@Nullable Steal steal) {
@@ -220,13 +224,13 @@ public final class ConditionMarks {
         : Optional.empty();
   }
 
-  private static Optional<Warning> starvation(LoadConditions seen) {
+  private static Optional<Warning> starvation(LoadConditions seen, boolean includesOwn) {
     if (seen.processors() == null || seen.cores() == null) {
       return Optional.empty();
     }
     List<ProcessorUse> all = seen.processors();
     if (seen.machines() == null) {
-      return starvation(all, seen.cores(), seen.measuredNs());
+      return starvation(all, seen.cores(), seen.measuredNs(), includesOwn);
     }
     return seen.machines().stream()
         .flatMap(
@@ -236,12 +240,12 @@ public final class ConditionMarks {
                         .filter(use -> machine.processes().contains(use.process()))
                         .toList(),
                     machine.cores(),
-                    seen.measuredNs())
+                    seen.measuredNs(), includesOwn)
                     .stream())
         .findFirst();
   }
 
-  private static Optional<Warning> starvation(List<ProcessorUse> uses, int cores, long measuredNs) {
+  private static Optional<Warning> starvation(List<ProcessorUse> uses, int cores, long measuredNs, boolean includesOwn) {
     double running = uses.stream().mapToDouble(ProcessorUse::ranNs).sum() / measuredNs;
     double waiting = uses.stream().mapToDouble(ProcessorUse::waitedNs).sum() / measuredNs;
     String detail =
@@ -251,7 +255,8 @@ public final class ConditionMarks {
             running,
             cores,
             waiting);
-    return running > UTILIZATION_MAX * cores || waiting > WAITING_MAX * cores
+    boolean isStarved = running > UTILIZATION_MAX * cores ? includesOwn : waiting > WAITING_MAX * cores;
+    return isStarved
         ? Optional.of(new Warning(Mark.CPU_STARVED, detail))
         : Optional.empty();
   }

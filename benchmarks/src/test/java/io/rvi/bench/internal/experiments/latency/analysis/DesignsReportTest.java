@@ -199,6 +199,20 @@ final class DesignsReportTest {
   }
 
   @Test
+  void shouldDegradeAHighRateThatWaitedForOtherPrograms() throws IOException {
+    add(ISR, 0.5, 1);
+    List<ProcessorUse> waiting = List.of(new ProcessorUse("n1", SECOND_NS / 2, 3 * SECOND_NS));
+    changeHighRate(
+        ISR,
+        Map.of(
+            "conditions",
+            new LoadConditions(SECOND_NS, true, 0.01, 0.1, 0L, List.of(), waiting, 2)));
+
+    assertThat(verdict().validity()).isEqualTo(Validity.DEGRADED);
+    assertThat(page()).doesNotContain("filled this machine at this rate");
+  }
+
+  @Test
   void shouldCallALossAtTheHighRateUnsafe() throws IOException {
     add(ISR, 0.5, 1);
     LoadFinding.Records lost = new LoadFinding.Records(99, 1, 0, 0, "offset 7 is missing");

@@ -5,6 +5,7 @@ import io.rvi.bench.analysis.internal.PooledPercentile;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
@@ -27,6 +28,7 @@ import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.CommonSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,6 +144,9 @@ public final class DeploymentReporter implements ExperimentReport {
     if (row.deployed().failsWithoutC2()) {
       how.under("nodes without C2");
     }
+    if (balancesItself(row.deployed())) {
+      how.under("leader balancing every second");
+    }
     return how.onClusters(row.clusters().stream().filter(trials -> !trials.isEmpty()).count())
         .atPlannedRate()
         .with(Basis.Trait.OWN_MARKS)
@@ -149,6 +154,13 @@ public final class DeploymentReporter implements ExperimentReport {
             Measurement.Condition.WORKLOAD,
             Measurement.Condition.LINK_DELAY,
             Measurement.Condition.FAILURE_DETECTION);
+  }
+
+  /** The harness cannot move another product's leaders back between failures. */
+  private static boolean balancesItself(DeploymentFigures row) {
+    return row.failsOwnClusters()
+        && row.cell().has(Cell.Trait.EXTERNAL)
+        && !row.cell().settings().containsKey(CommonSettings.LEADER_BALANCE.key());
   }
 
   private static EndToEnd endToEnd(RunData run) {
@@ -216,6 +228,16 @@ public final class DeploymentReporter implements ExperimentReport {
         .flatMap(row -> row.found().stream())
         .forEach(
             one -> notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure())));
+    for (DeploymentFigures row : rows) {
+      long lost =
+          row.found().stream()
+              .flatMap(one -> one.pauseAudits().stream())
+              .mapToLong(AckAudit::lost)
+              .sum();
+      if (lost > 0) {
+        notes.add(row.cell().name() + " lost " + lost + " acknowledged records during the pauses.");
+      }
+    }
     notes.add(
         "paused: partitions with a follower that is paused for "
             + rows.get(0).plan().pauseMs()

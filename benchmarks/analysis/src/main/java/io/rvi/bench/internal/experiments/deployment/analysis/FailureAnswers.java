@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether each design survived the loss of a zone, and how long failures stalled its partitions.
@@ -104,8 +105,8 @@ record FailureAnswers(DeployedReadings readings, Outline outline) {
                   + " writes while the zone was down");
       case UNDECIDED ->
           Sentence.of(
-              " cannot be said to survive the loss of a zone: a cluster failed or could not be read"
-                  + " back");
+              " cannot be said to survive the loss of a zone: a cluster failed, broke a promise or"
+                  + " could not be read back");
       case SURVIVED ->
           losses(rows)
               .between(
@@ -153,7 +154,7 @@ record FailureAnswers(DeployedReadings readings, Outline outline) {
             .between(
                 failure.subject() + " stalled partitions that lost a follower " + comparison, "");
     if (!followed.isEmpty()) {
-      Cause cause = split.map(one -> one.cause(ReplicationProtocol.IN_SYNC_SET)).orElse(Cause.NONE);
+      Cause cause = split.map(one -> cause(failure.event(), one)).orElse(Cause.NONE);
       outline.conclude(Topic.STALLS, cause, followed);
     }
 
@@ -172,6 +173,21 @@ record FailureAnswers(DeployedReadings readings, Outline outline) {
             new Group("A follower was lost", failure.followed()),
             new Group("Worst trial", failure.worst()))
         .ifPresent(chart -> outline.answer(Topic.STALLS, failure.question(), chart));
+  }
+
+  /** Implementations are no single cause if a zone loss spared the coordinators of only some. */
+  private Cause cause(Event event, Contrast split) {
+    Cause cause = split.cause(ReplicationProtocol.IN_SYNC_SET);
+    long treatments =
+        Stream.concat(split.high().rows().stream(), split.low().rows().stream())
+            .map(Row::backend)
+            .filter(data()::usesInSyncSet)
+            .map(this::isSpared)
+            .distinct()
+            .count();
+    return cause == Cause.IMPLEMENTATION && event == Event.ZONE_LOSS && treatments > 1
+        ? Cause.SETTINGS
+        : cause;
   }
 
   /** A backend on both sides shows that something else makes the difference. */

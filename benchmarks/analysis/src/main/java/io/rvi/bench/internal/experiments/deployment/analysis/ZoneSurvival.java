@@ -13,7 +13,7 @@ public enum ZoneSurvival {
   LOST_RECORDS,
   /** Some partition accepted no writes for as long as a zone was lost. */
   STOPPED,
-  /** A cluster failed or could not be read back, so the other trials prove nothing. */
+  /** A cluster failed, broke a promise or could not be read back, so no trial proves survival. */
   UNDECIDED,
   /** Every partition resumed in every trial, and every acknowledged record was read back. */
   SURVIVED;
@@ -39,7 +39,7 @@ public enum ZoneSurvival {
   }
 
   private static boolean fails(Problem problem, String cell) {
-    return problem.severity() == Severity.INVALID
+    return (problem.severity() == Severity.INVALID || problem.severity() == Severity.UNSAFE)
         && problem.scope().experiment().equals(DeploymentPlan.NAME)
         && problem.scope().cell().equals(cell);
   }

@@ -31,7 +31,7 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
       CellVerdict cell =
           verdict.cell(name(), row.cell().name(), where).part(row.design().part(row.distance()));
       cell.addMarks(row.p50().marks());
-      cell.addIfApart(rows.stream().anyMatch(row::wasApartFrom));
+      cell.addIfApart(rows.stream().anyMatch(other -> row.wasApartFrom(other) && needsPairing(row, other, rows)));
       Floors.rules(row.cell()).stream()
           .flatMap(rule -> row.baseline(rule).stream())
           .forEach(
@@ -39,6 +39,17 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
                   cell.addIf(
                       found.failure() != null, Severity.DEGRADED, "no baseline", found.failure()));
     }
+  }
+
+  /** Another flush class is needed only where the other backend does not run the row's own. */
+  private static boolean needsPairing(
+      DistanceFigures row, DistanceFigures other, List<DistanceFigures> rows) {
+    return other.cell().flush() == row.cell().flush()
+        || rows.stream()
+            .noneMatch(
+                one ->
+                    one.cell().backend().equals(other.cell().backend())
+                        && one.cell().flush() == row.cell().flush());
   }
 
   @Override

@@ -226,7 +226,7 @@ public final class DistanceReporter implements ExperimentReport {
     c.show("over", share -> share.behind().cell().name());
     c.show("added", share -> share.behind().distance().added()).number();
     c.show("share", WindowShare::figure).links(share -> List.of(cited(share)));
-    c.show("95 % interval", share -> cited(share).shortInterval());
+    c.show("interval", share -> cited(share).shortInterval());
     List<WindowShare> shares = WindowShare.of(DistanceFigures.of(run));
     String finding = "The share of a lead in median latency that matched windows remove";
     return shares.isEmpty()

@@ -7,6 +7,7 @@ import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
@@ -104,7 +105,7 @@ final class HighRateSection {
     if (run.directory() != null) {
       addTail(c).ifPresent(notes::add);
     }
-    if (rows.stream().anyMatch(row -> median(row).marks().contains(Mark.CPU_STARVED))) {
+    if (rows.stream().anyMatch(this::filledTheMachine)) {
       notes.add(STARVED);
     }
     long sustained =
@@ -112,6 +113,11 @@ final class HighRateSection {
     String rate = Measurement.rate(LEVEL.shape(run.plan()).ratePerSecond());
     String finding = "Configurations that sustained this rate: " + sustained + " of " + rows.size();
     return List.of(c.section("Latency at " + rate, finding, rows, notes));
+  }
+
+  private boolean filledTheMachine(Row row) {
+    return median(row).marks().contains(Mark.CPU_STARVED)
+        && row.loads().stream().allMatch(load -> ConditionMarks.ofWithheldCpu(load).isEmpty());
   }
 
   /** Adds the column, and returns a note on its method if it is pooled. */

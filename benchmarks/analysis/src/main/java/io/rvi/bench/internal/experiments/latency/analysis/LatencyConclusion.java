@@ -98,8 +98,9 @@ record LatencyConclusion(ReportData data, Outline outline) {
 
   /** Appends the evidence for the cause that it returns. */
   private Cause explain(MetricByBackend medians, Contrast contrast, Sentence words) {
-    if (contrast.cause(ReplicationProtocol.IN_SYNC_SET) == Cause.IMPLEMENTATION) {
-      return Cause.IMPLEMENTATION;
+    Cause byDesign = contrast.cause(ReplicationProtocol.IN_SYNC_SET);
+    if (byDesign == Cause.IMPLEMENTATION || byDesign == Cause.SETTINGS) {
+      return byDesign;
     }
 
     Row slow = contrast.high().rows().get(0);
