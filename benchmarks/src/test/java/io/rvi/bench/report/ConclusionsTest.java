@@ -125,6 +125,15 @@ final class ConclusionsTest {
   }
 
   @Test
+  void shouldAssumeThatZooKeeperStaysUpOnlyIfNoZoneWasLost() throws IOException {
+    assertThat(page(SharedRuns.ZONES).select(".decision + p").text())
+        .contains("a zone loss pauses any ZooKeeper server in that zone")
+        .doesNotContain("assumed to stay up");
+    assertThat(page(SharedRuns.WARM).select(".decision + p").text())
+        .contains("ZooKeeper, assumed to stay up");
+  }
+
+  @Test
   void shouldBlameTheImplementationIfOneProtocolIsOnBothSides() throws IOException {
     Element page = page(SharedRuns.REFERENCE);
 

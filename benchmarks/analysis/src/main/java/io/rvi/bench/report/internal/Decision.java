@@ -48,6 +48,29 @@ record Decision(Designs designs) {
         : "To survive " + Figures.count(crashes, "crash", "crashes");
   }
 
+  private boolean lostZone(Row row) {
+    return designs.headlines().measured(Role.ZONE_LOSS_STALL, row).isPresent();
+  }
+
+  /** That experiment starts three controllers. */
+  private boolean isOnlyDeployment() {
+    return designs.data().conditions().value("experiment").filter("deployment"::equals).isPresent();
+  }
+
+  private String services(List<Row> rows) {
+    ReportData data = designs.data();
+    if (data.services().isEmpty()) {
+      return "";
+    }
+    boolean pausesZooKeeper =
+        rows.stream().anyMatch(row -> lostZone(row) && data.needsZooKeeper(row.backend()));
+    return " Machines include three for "
+        + data.services().replace(" and ", " or ")
+        + (pausesZooKeeper
+            ? ". Crashes spare them, but a zone loss pauses any ZooKeeper server in that zone."
+            : ", assumed to stay up.");
+  }
+
   private String legend(List<Row> rows) {
     ReportData data = designs.data();
     String stores =
@@ -61,15 +84,13 @@ record Decision(Designs designs) {
             data.backends().stream().filter(name -> data.has(name, Cell.Trait.FIXED_DETECTION)));
     return "Disk losses: with all replicas in sync / worst case. Power loss: of all replicas at once."
         + " Parentheses: theory. -: not measured."
-        + (data.services().isEmpty()
-            ? ""
-            : " Machines include three for "
-                + data.services().replace(" and ", " or ")
-                + ", assumed to stay up.")
+        + services(rows)
         + (rows.stream().anyMatch(designs::borrowsLatency)
             ? " Latency was measured at min ISR 1; appends wait for the whole ISR either way."
             : "")
-        + (data.hasControllers() ? " Crash and latency trials ran one controller." : "")
+        + (data.hasControllers() && !isOnlyDeployment()
+            ? " Crash and latency trials ran one controller."
+            : "")
         + (stores.isEmpty() ? "" : " Key-value stores used as a log: " + stores + ".")
         + (noticing.isEmpty()
             ? ""

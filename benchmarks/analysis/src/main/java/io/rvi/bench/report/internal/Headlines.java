@@ -36,7 +36,9 @@ public final class Headlines {
     P50_RATIO,
     P99,
     FOLLOWER_STALL,
-    FAILOVER
+    FAILOVER,
+    /** The longest stall of any partition after the loss of a zone. */
+    ZONE_LOSS_STALL
   }
 
   private record Offer(String experiment, String metric, boolean holdsForAnyMinIsr) {}

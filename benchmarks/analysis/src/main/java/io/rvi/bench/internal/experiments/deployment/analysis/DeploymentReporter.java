@@ -312,6 +312,9 @@ public final class DeploymentReporter implements ExperimentReport {
     if (data.book().matching(NAME, ".*").findAny().isPresent()) {
       outline.measuredSteadyLoad();
     }
+    outline
+        .headlines()
+        .offer(Role.ZONE_LOSS_STALL, NAME, DeploymentMetric.ZONE_LOSS_WORST.metric());
     // Only in a run of nothing else, because one column must not mix conditions.
     if (data.conditions().value("experiment").equals(Optional.of(NAME))) {
       outline.headlines().offer(Role.P50, NAME, DeploymentMetric.P50.metric());
