@@ -240,12 +240,14 @@ public final class ConditionMarks {
                         .filter(use -> machine.processes().contains(use.process()))
                         .toList(),
                     machine.cores(),
-                    seen.measuredNs(), includesOwn)
+                    seen.measuredNs(),
+                    includesOwn)
                     .stream())
         .findFirst();
   }
 
-  private static Optional<Warning> starvation(List<ProcessorUse> uses, int cores, long measuredNs, boolean includesOwn) {
+  private static Optional<Warning> starvation(
+      List<ProcessorUse> uses, int cores, long measuredNs, boolean includesOwn) {
     double running = uses.stream().mapToDouble(ProcessorUse::ranNs).sum() / measuredNs;
     double waiting = uses.stream().mapToDouble(ProcessorUse::waitedNs).sum() / measuredNs;
     String detail =
@@ -255,10 +257,9 @@ public final class ConditionMarks {
             running,
             cores,
             waiting);
-    boolean isStarved = running > UTILIZATION_MAX * cores ? includesOwn : waiting > WAITING_MAX * cores;
-    return isStarved
-        ? Optional.of(new Warning(Mark.CPU_STARVED, detail))
-        : Optional.empty();
+    boolean isStarved =
+        running > UTILIZATION_MAX * cores ? includesOwn : waiting > WAITING_MAX * cores;
+    return isStarved ? Optional.of(new Warning(Mark.CPU_STARVED, detail)) : Optional.empty();
   }
 
   private static String pauses(LoadConditions seen, JvmPauses jvm) {

@@ -31,7 +31,9 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
       CellVerdict cell =
           verdict.cell(name(), row.cell().name(), where).part(row.design().part(row.distance()));
       cell.addMarks(row.p50().marks());
-      cell.addIfApart(rows.stream().anyMatch(other -> row.wasApartFrom(other) && needsPairing(row, other, rows)));
+      cell.addIfApart(
+          rows.stream()
+              .anyMatch(other -> row.wasApartFrom(other) && needsPairing(row, other, rows)));
       Floors.rules(row.cell()).stream()
           .flatMap(rule -> row.baseline(rule).stream())
           .forEach(
