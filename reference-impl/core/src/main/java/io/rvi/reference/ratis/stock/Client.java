@@ -182,6 +182,7 @@ final class Client implements LogClient {
   /**
    * Repeats an idempotent request until the leader gives a current reply or the deadline passes.
    */
+  @SuppressWarnings("CollectionUndefinedEquality") // A future is equal only to itself.
   CompletableFuture<Reply> ask(String what, Request request, Predicate<Reply> isCurrent) {
     CompletableFuture<Reply> result = new CompletableFuture<>();
     requests.add(result);

@@ -50,7 +50,7 @@ record Request(
 
   static Message finish(ByteBuffer to, List<byte[]> records) {
     records.forEach(record -> to.putInt(record.length).put(record));
-    return Message.valueOf(UnsafeByteOperations.unsafeWrap(to.array()));
+    return Message.valueOf(UnsafeByteOperations.unsafeWrap(to.flip()));
   }
 
   /** The records after a header. */
