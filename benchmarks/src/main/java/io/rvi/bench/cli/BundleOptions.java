@@ -71,6 +71,14 @@ final class BundleOptions {
     return catalog().find(UserPaths.expand(name, home));
   }
 
+  /**
+   * Finds a bundle in order to change or check it. A short name could stand for a published bundle
+   * where the user meant a damaged one of their own, so none is accepted.
+   */
+  Bundle findExactly(String name) throws BundleException, NoSuchBundleException {
+    return shelf().find(UserPaths.expand(name, home));
+  }
+
   /** Finds a bundle that gives only data which is as it was written. */
   Bundle findIntact(String name) throws BundleException, NoSuchBundleException {
     return intact(find(name));

@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -11,7 +13,9 @@ import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -67,6 +71,23 @@ final class FigureSearch {
     }
     matches.sort(BEST_FIRST);
     return matches;
+  }
+
+  /** Adds the marks and labels that older bundles do not store, which takes time for each. */
+  static List<Match> withLimits(List<Match> matches) throws BundleException {
+    Map<String, Match> byId = new LinkedHashMap<>();
+    matches.forEach(match -> byId.put(match.id(), match));
+    for (List<Match> own : Groups.by(matches, match -> match.bundle().id())) {
+      Bundle bundle = own.get(0).bundle();
+      FigureBasis wording = new FigureBasis(bundle);
+      List<CitedFigure> figures = StoredReport.figures(bundle, own.stream().map(Match::figure).toList());
+      for (int i = 0; i < own.size(); i++) {
+        Match match = own.get(i);
+        CitedFigure figure = figures.get(i);
+        byId.put(match.id(), new Match(bundle, match.name(), figure, wording.text(figure), match.basis(), match.wordsInId()));
+      }
+    }
+    return List.copyOf(byId.values());
   }
 
   private void addMatches(Bundle bundle, String name, List<Match> matches) throws BundleException {

@@ -59,7 +59,7 @@ final class ReportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, NoSuchBundleException {
     if (renew) {
-      renew(options.find(name));
+      renew(options.findExactly(name));
       return ExitCode.FINE;
     }
     String printed =

@@ -7,7 +7,6 @@ import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.engine.resume.RunIdentity;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.internal.stored.Catalog;
 import io.rvi.bench.result.internal.stored.Places;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,9 +45,7 @@ final class Resumption {
     if (!interrupted.isEmpty()) {
       throw new NoSuchBundleException(name + " contains bundles; use " + interrupted);
     }
-    // Other bundles that cannot be read have no bearing on the run that is resumed.
-    Catalog own = new Catalog(Path.of(UserPaths.expand(root, home)), null, skipped -> {});
-    return own.find(name).directory();
+    return new BundleShelf(Path.of(UserPaths.expand(root, home))).find(name).directory();
   }
 
   /** A line for a POSIX shell in this process's working directory. */

@@ -117,7 +117,7 @@ final class ShowCommand implements Callable<Integer> {
     if (json) {
       ObjectNode root = Json.object();
       ArrayNode nodes = root.putArray("matches");
-      for (FigureSearch.Match match : matches) {
+      for (FigureSearch.Match match : FigureSearch.withLimits(matches)) {
         ObjectNode node = match.figure().json().put("resultId", match.id());
         nodes.add(node.put("name", match.name()).put("meaning", match.basis().meaning()));
       }
@@ -125,7 +125,7 @@ final class ShowCommand implements Callable<Integer> {
       return ExitCode.FINE;
     }
     int shown = all ? matches.size() : Math.min(MATCHES_MAX, matches.size());
-    for (FigureSearch.Match match : matches.subList(0, shown)) {
+    for (FigureSearch.Match match : FigureSearch.withLimits(matches.subList(0, shown))) {
       terminal.print(match.id() + "  " + match.text());
       terminal.print(("  " + match.name() + ": " + match.basis().meaning()).stripTrailing());
     }

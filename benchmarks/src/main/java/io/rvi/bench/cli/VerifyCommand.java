@@ -92,7 +92,7 @@ final class VerifyCommand implements Callable<Integer> {
    */
   private List<String> findings(String name) throws NoSuchBundleException {
     try {
-      Bundle bundle = options.find(name);
+      Bundle bundle = options.findExactly(name);
       List<String> findings = BundleText.verify(bundle, context.terminal());
       return findings.isEmpty() ? new Rederivation(bundle).verify() : findings;
     } catch (BundleException e) {

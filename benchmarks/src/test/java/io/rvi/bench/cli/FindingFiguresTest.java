@@ -69,7 +69,7 @@ final class FindingFiguresTest {
   }
 
   @Test
-  void shouldAcceptANameInEveryCommand() {
+  void shouldAcceptANameInCommandsThatRead() {
     assertThat(rvi(0, "show", "three-zones")).startsWith(zones.id());
     assertThat(rvi(0, "show", "latest")).startsWith(standard.id());
     assertThat(rvi(0, "cite", "three-zones#" + SHARED)).contains(key(zones) + "#" + SHARED);
@@ -121,6 +121,27 @@ final class FindingFiguresTest {
     assertThat(new BundleIndex(shelf).published().orElseThrow()).contains(own.id());
     Files.move(own.directory(), elsewhere.resolve(own.id()));
     assertThat(new BundleIndex(shelf).verify()).isNotEmpty();
+  }
+
+  @Test
+  void shouldNotRenewOrVerifyABundleByItsName() {
+    rvi(2, "report", "--renew", "standard");
+    assertThat(shell.errors()).contains("standard");
+    rvi(2, "verify", "standard");
+  }
+
+  @Test
+  void shouldPublishOnlyTheBundlesThatSupersedingNames() throws IOException {
+    Bundle unrelated = write(shelf, 4, "quick", Validity.VALID);
+    Bundle successor = write(shelf, 5, "standard", Validity.VALID);
+    BundleIndex index = new BundleIndex(shelf);
+
+    index.supersede(List.of(standard), successor);
+    index.reinstate(List.of(old));
+
+    assertThat(index.published().orElseThrow())
+        .contains(successor.id())
+        .doesNotContain(unrelated.id());
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -94,9 +95,14 @@ public final class BundleIndex {
 
   /** The entries that the index must have. */
   private List<Entry> expected(Successors successors) throws BundleException {
+    return expected(successors, Set.of());
+  }
+
+  /** The same, with the bundles of some further ids. */
+  private List<Entry> expected(Successors successors, Set<String> added) throws BundleException {
     Optional<Set<String>> published = published();
     return entries(successors).stream()
-        .filter(entry -> published.map(ids -> ids.contains(entry.manifest().id())).orElse(true))
+        .filter(entry -> added.contains(entry.manifest().id()) || published.map(ids -> ids.contains(entry.manifest().id())).orElse(true))
         .toList();
   }
 
@@ -125,7 +131,9 @@ public final class BundleIndex {
                 + ("; first run rvi index with --reinstate " + successor.id()));
       }
     }
-    write(entries(successors));
+    Set<String> named = new HashSet<>(Set.of(successor.id()));
+    older.forEach(bundle -> named.add(bundle.id()));
+    write(expected(successors, named));
   }
 
   /**
@@ -138,7 +146,7 @@ public final class BundleIndex {
     for (Bundle bundle : bundles) {
       successors.remove(key(bundle));
     }
-    write(entries(successors));
+    write(expected(successors));
   }
 
   private String key(Bundle bundle) throws BundleException {

@@ -20,6 +20,7 @@ import io.rvi.bench.result.internal.stored.MeaningFiles;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,20 @@ public final class StoredReport {
   /** The same for one of its figures, which is faster. */
   public static CitedFigure figure(Bundle bundle, CitedFigure stored) throws BundleException {
     return derive(bundle, report(bundle), run -> run.shown(stored), stored);
+  }
+
+  /** The same for a few of its figures. */
+  public static List<CitedFigure> figures(Bundle bundle, List<CitedFigure> stored)
+      throws BundleException {
+    Derivation<List<CitedFigure>> each =
+        run -> {
+          List<CitedFigure> shown = new ArrayList<>();
+          for (CitedFigure figure : stored) {
+            shown.add(run.shown(figure));
+          }
+          return shown;
+        };
+    return derive(bundle, report(bundle), each, stored);
   }
 
   /** Something that is derived from a run's files. */
