@@ -142,6 +142,18 @@ final class ReviewTest {
   }
 
   @Test
+  void shouldSayIfRecordsSurviveADiskLossButAreNotServed() {
+    Source source =
+        run()
+            .total(ISR, "tolerance", "permanent-loss.measured", 1, "disks")
+            .total(ISR, "tolerance", "permanent-loss.served", 0, "trials")
+            .own();
+
+    assertThat(verdict(oneSite(Need.DISKS, 1), source))
+        .contains("It survived 1 disk loss, but service did not return.");
+  }
+
+  @Test
   void shouldRejectAViolationWhateverIsRequired() {
     Source unsafe = new MadeUpRun('b').planning(RAFT).problem(Severity.UNSAFE, RAFT).own();
 

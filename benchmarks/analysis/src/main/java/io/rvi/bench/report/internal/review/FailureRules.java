@@ -47,6 +47,7 @@ record FailureRules(Evidence evidence, Candidate design) {
             evidence.crashes.of(design),
             theory().map(Tolerance::writesResume),
             Words::crashes,
+            "",
             Optional.of(new Gaps(design).oneSite("tolerance")));
     // Writes that resumed after every kill show one crash survived, although nothing counted them.
     boolean resumed =
@@ -67,7 +68,15 @@ record FailureRules(Evidence evidence, Candidate design) {
         evidence.diskLosses.of(design),
         theory,
         Words::diskLosses,
+        evidence.diskLosses.of(design).filter(FailureRules::staysOffline).isPresent()
+            ? ", but service did not return"
+            : "",
         Optional.of(new Gaps(design).oneSite("tolerance")).filter(unused -> isMeasurable));
+  }
+
+  /** Whether the disks that were left had every record, but no trial served them. */
+  static boolean staysOffline(Reading diskLosses) {
+    return diskLosses.sibling("permanent-loss.served").filter(one -> one.count() == 0).isPresent();
   }
 
   /** An empty gap means that no run can measure the count. */
@@ -76,6 +85,7 @@ record FailureRules(Evidence evidence, Candidate design) {
       Optional<Reading> measured,
       Optional<Integer> theory,
       IntFunction<String> words,
+      String reservation,
       Optional<Change> gap) {
     Rule rule = new Rule(unasked);
     String lack = gap.isPresent() ? "was not measured." : "rvi cannot measure on it.";
@@ -101,7 +111,7 @@ record FailureRules(Evidence evidence, Candidate design) {
     }
     int count = measured.get().count();
     Sentence figure = cite(measured.get(), words.apply(count));
-    Judgement survived = meets(figure.between("It survived ", "."));
+    Judgement survived = meets(figure.between("It survived ", reservation + "."));
     // A trial that ended before the cluster failed says nothing about higher counts.
     return measured.get().figure().atLeast()
         ? rule.below(count + 1, survived)

@@ -204,8 +204,7 @@ final class FigureTable {
           .map(one -> theory(Integer.toString(one.permanentLoss())));
     }
     Reading count = measured.get();
-    boolean staysOffline =
-        count.sibling("permanent-loss.served").filter(one -> one.count() == 0).isPresent();
+    boolean staysOffline = FailureRules.staysOffline(count);
     return Optional.of(
         measured(
             count,

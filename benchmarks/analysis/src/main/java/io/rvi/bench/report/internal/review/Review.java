@@ -164,7 +164,8 @@ public final class Review {
   private static List<Block> evidence(View view) {
     Sentence legend =
         Sentence.of(
-                "A letter names the run that measured a figure. Compare times only within one run.")
+                "A letter names the run that measured a figure. Compare times only within one run."
+                    + " Unlabelled intervals have 95% confidence.")
             .label("Click a measured figure to copy its citation.", "");
     return List.of(
         new Section(
