@@ -277,14 +277,14 @@ public final class DurabilityExperiment implements Experiment {
         ? "FAILED: " + finding.failure()
         : String.format(
             Locale.ROOT,
-            "%d of %d acked records lost%s; %d unavailable; %s",
+            "%d of %d acked records lost%s; %s; %d unavailable",
             trial.audit().lost(),
             trial.audit().atRisk(),
             trial.lostSeconds() == null
                 ? ""
                 : String.format(Locale.ROOT, " (%.3f s)", trial.lostSeconds()),
-            trial.audit().unavailable(),
-            resumption(trial));
+            resumption(trial),
+            trial.audit().unavailable());
   }
 
   private static String resumption(DurabilityFinding.Trial trial) {
