@@ -67,7 +67,7 @@ final class ReferencePlanTest {
         "zookeeper | topology=embedded | zookeeper skips topology=embedded | topology=processes",
         "mysql | flush=group | mysql skips flush=group | only in memory; use flush none",
         "mysql | experiment=detection | mysql skips detection | detection time is fixed",
-        "kafka | experiment=durability | kafka skips durability | stopped",
+        "etcd | experiment=durability | etcd skips durability | stopped",
       })
   void shouldExplainAnEmptyPlan(String backend, String property, String skipped, String remedy) {
     plan(ExitCode.CONFIGURATION, "backend=" + backend, property);
@@ -81,8 +81,8 @@ final class ReferencePlanTest {
         .contains("isr-n3-group", "kafka-n3-none")
         .doesNotContain("kafka-n3-group");
     assertThat(shell.errors())
-        .contains(
-            "kafka skips flush=group", "kafka skips disk losses", "kafka skips machine failures");
+        .contains("kafka skips flush=group", "kafka skips machine failures")
+        .doesNotContain("kafka skips disk losses");
   }
 
   @ParameterizedTest

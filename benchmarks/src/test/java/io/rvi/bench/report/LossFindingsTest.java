@@ -14,6 +14,7 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.result.internal.meaning.Severity;
 import java.io.IOException;
 import java.util.List;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
 
 /** What reports conclude from power losses and disk losses follows from the trials alone. */
@@ -52,6 +53,36 @@ final class LossFindingsTest {
     assertThat(oneLoses(ISR, RAFT).findings())
         .containsExactly(
             contrast(ISR_NAME, RAFT_NAME) + " This run cannot tell protocol from implementation.");
+  }
+
+  @Test
+  void shouldTellTheDesignsApartInTheDecisionTable() throws IOException {
+    for (boolean isSwapped : new boolean[] {false, true}) {
+      Cell loser = isSwapped ? ISR : RAFT;
+      Cell keeper = isSwapped ? RAFT : ISR;
+      Element page =
+          oneLoses(loser, keeper).diskLosses(loser, false, 0).diskLosses(keeper, true, 0).page();
+
+      assertThat(cell(page, loser, "One power loss")).startsWith("lost data, resumes 210 of 500");
+      assertThat(cell(page, keeper, "One power loss")).startsWith("kept, waits 0 of 500");
+      assertThat(cell(page, loser, "Serves again")).isEqualTo("no / yes");
+      assertThat(cell(page, keeper, "Serves again")).isEqualTo("yes / yes");
+      assertThat(cell(page, ISR, "Disk losses survived"))
+          .isEqualTo("2 / 1 acknowledged on 3 copies");
+      assertThat(cell(page, RAFT, "Disk losses survived"))
+          .isEqualTo("2 / 1 acknowledged on 2 copies");
+      assertThat(page.select(".decision + p").text())
+          .contains("one follower lags, the other loses power, and the leader crashes");
+    }
+  }
+
+  private static String cell(Element page, Cell design, String column) {
+    return page.select(".decision tr.row").stream()
+        .filter(row -> row.text().matches(design.backend() + ",.* no fsync wait.*"))
+        .findFirst()
+        .orElseThrow()
+        .expectFirst("[data-label='" + column + "']")
+        .text();
   }
 
   @Test

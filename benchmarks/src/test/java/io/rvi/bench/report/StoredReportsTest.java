@@ -65,7 +65,12 @@ final class StoredReportsTest {
     assertThat(page.select("#outage text").text())
         .contains("756 (max ≥ 5023)", "longest single gap", "failure detection 600ms");
     assertThat(page.select(".answer:has(#data-loss)").text()).contains("3 of 3, offline");
-    assertThat(page.select(".findings").text()).contains("the flush class, not the protocol");
+    assertThat(page.select(".findings li:contains(power failures)").text())
+        .as("raft lost nothing in the same flush class, so that class is not the only difference")
+        .isNotEmpty()
+        .doesNotContain("Cause");
+    assertThat(page(SharedRuns.HEADLINE).select(".findings").text())
+        .contains("the flush class, not the protocol");
     assertThat(page.select(".decision [data-label='Power loss']").eachText())
         .as("trials without a loss do not make a design without fsync safe")
         .contains(

@@ -46,6 +46,8 @@ record ChooserData(ReportData data, Headlines headlines, Designs designs) {
         "Crashes survived",
         one -> one.isColocated() ? colocated(one) : designs.crashCell(one.row()));
     columns.put("Disk losses survived", one -> designs.diskCell(one.row()));
+    columns.put("Serves again", one -> designs.losses().afterDiskLosses(one.row()));
+    columns.put("One power loss", one -> designs.losses().onePowerLoss(one.row()));
     columns.put("Power loss", one -> designs.powerCell(one.row()));
     columns.put("Follower crash stall", one -> designs.stallCell(one.row(), Role.FOLLOWER_STALL));
     columns.put("p99 latency", one -> designs.latencyCell(one.row(), Role.P99));
@@ -61,6 +63,7 @@ record ChooserData(ReportData data, Headlines headlines, Designs designs) {
                 : " To survive f failures, there must be 2f + 1 servers for "
                     + data.services()
                     + ".")
+            + designs.losses().legend(rows)
             + designs.markLegend(rows, Role.FOLLOWER_STALL, Role.P99);
     return new Section(
         "pick",

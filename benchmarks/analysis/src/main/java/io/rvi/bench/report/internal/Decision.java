@@ -33,6 +33,8 @@ record Decision(Designs designs) {
     columns.put("Machines", designs::machines);
     columns.put("Crashes survived", designs::crashCell);
     columns.put("Disk losses survived", designs::diskCell);
+    columns.put("Serves again", designs.losses()::afterDiskLosses);
+    columns.put("One power loss", designs.losses()::onePowerLoss);
     columns.put("Power loss", designs::powerCell);
     columns.put("Follower crash stall", row -> designs.stallCell(row, Role.FOLLOWER_STALL));
     columns.put("Leader crash stall", row -> designs.stallCell(row, Role.FAILOVER));
@@ -83,6 +85,7 @@ record Decision(Designs designs) {
         Sentence.names(
             data.backends().stream().filter(name -> data.has(name, Cell.Trait.FIXED_DETECTION)));
     return "Disk losses: with all replicas in sync / worst case. Power loss: of all replicas at once."
+        + designs.losses().legend(rows)
         + " Parentheses: theory. -: not measured."
         + services(rows)
         + (rows.stream().anyMatch(designs::borrowsLatency)

@@ -141,9 +141,16 @@ record Designs(ReportData data, Headlines headlines) {
             diskLosses(row).stream()
                 .flatMap(worst -> Stream.concat(inSync.stream(), Stream.of(worst)))
                 .toList());
-    return both.ids().size() == 1
-        ? new Table.Cell("- / " + both.text(), both.ids(), both.detail())
-        : both;
+    return both.ids().isEmpty()
+        ? both
+        : new Table.Cell(
+            (both.ids().size() == 1 ? "- / " : "") + both.text(),
+            both.ids(),
+            ConditionsText.join(both.detail(), losses().copies(row)));
+  }
+
+  LossCells losses() {
+    return new LossCells(headlines);
   }
 
   private static Table.Cell counts(Tolerance of, List<Count> counts) {

@@ -28,6 +28,28 @@ public final class Headlines {
     DISK_LOSSES_IN_THEORY,
     DISK_LOSSES_IN_SYNC,
     DISK_LOSSES_IN_SYNC_IN_THEORY,
+    /** The copies that a healthy cluster waits for, in theory. */
+    COPIES_AT_ACK,
+    /** Of the {@link #DISK_LOSS_RESTARTS}, the trials in which every record was served again. */
+    DISK_LOSSES_SERVED,
+    DISK_LOSS_RESTARTS,
+    /** The same after all disks but one of a cluster in sync were replaced. */
+    DISK_LOSSES_IN_SYNC_SERVED,
+    DISK_LOSS_IN_SYNC_RESTARTS,
+    /** Trials in which one follower lags, the other loses power, and the leader crashes. */
+    ONE_POWER_TRIALS,
+    /** Those that lost acknowledged records. */
+    ONE_POWER_LOSSES,
+    /** Those in which the power loss erased records from the follower's disk. */
+    ONE_POWER_ERASURES,
+    ONE_POWER_RECORDS_LOST,
+    ONE_POWER_RECORDS_ACKED,
+    /** Trials in which writes resumed without the old leader. */
+    ONE_POWER_RESUMED_WITHOUT_INTACT,
+    /** Trials in which writes stopped until the old leader was back. */
+    ONE_POWER_RESUMED_WITH_INTACT,
+    /** The median time from the restart that writes needed to the first acknowledgement. */
+    ONE_POWER_RESUME_TIME,
     /** Trials in which a power loss of all replicas lost acknowledged records. */
     POWER_LOSSES,
     POWER_TRIALS,

@@ -143,6 +143,17 @@ public final class DurabilityReporter implements ExperimentReport {
     String event = DurabilityEvent.ALL.label();
     outline.headlines().offer(Role.POWER_LOSSES, "durability", event + ".losing");
     outline.headlines().offer(Role.POWER_TRIALS, "durability", event + ".trials");
+    String one = DurabilityEvent.ACKER_WITH_LAGGARDS.label() + ".";
+    Map.of(
+            Role.ONE_POWER_TRIALS, "trials",
+            Role.ONE_POWER_LOSSES, "losing",
+            Role.ONE_POWER_ERASURES, "erasing",
+            Role.ONE_POWER_RECORDS_LOST, "lost",
+            Role.ONE_POWER_RECORDS_ACKED, "acked",
+            Role.ONE_POWER_RESUMED_WITHOUT_INTACT, "resumed.without-intact",
+            Role.ONE_POWER_RESUMED_WITH_INTACT, "resumed.with-intact",
+            Role.ONE_POWER_RESUME_TIME, "resumed.after-restart.p50")
+        .forEach((role, metric) -> outline.headlines().offer(role, "durability", one + metric));
   }
 
   @Override

@@ -111,6 +111,11 @@ public final class ToleranceReporter implements ExperimentReport {
     headlines.offer(Role.DISK_LOSSES_IN_THEORY, name, "permanent-loss.theory");
     headlines.offer(Role.DISK_LOSSES_IN_SYNC, name, "permanent-loss-full.measured");
     headlines.offer(Role.DISK_LOSSES_IN_SYNC_IN_THEORY, "cost", "permanent-loss-full.theory");
+    headlines.offer(Role.COPIES_AT_ACK, "cost", CopyCost.AT_ACK);
+    headlines.offer(Role.DISK_LOSSES_SERVED, name, DiskRecovery.WORST_CASE.served());
+    headlines.offer(Role.DISK_LOSS_RESTARTS, name, DiskRecovery.WORST_CASE.tried());
+    headlines.offer(Role.DISK_LOSSES_IN_SYNC_SERVED, name, DiskRecovery.IN_SYNC.served());
+    headlines.offer(Role.DISK_LOSS_IN_SYNC_RESTARTS, name, DiskRecovery.IN_SYNC.tried());
   }
 
   @Override
