@@ -80,11 +80,20 @@ final class FigureSearch {
     for (List<Match> own : Groups.by(matches, match -> match.bundle().id())) {
       Bundle bundle = own.get(0).bundle();
       FigureBasis wording = new FigureBasis(bundle);
-      List<CitedFigure> figures = StoredReport.figures(bundle, own.stream().map(Match::figure).toList());
+      List<CitedFigure> figures =
+          StoredReport.figures(bundle, own.stream().map(Match::figure).toList());
       for (int i = 0; i < own.size(); i++) {
         Match match = own.get(i);
         CitedFigure figure = figures.get(i);
-        byId.put(match.id(), new Match(bundle, match.name(), figure, wording.text(figure), match.basis(), match.wordsInId()));
+        byId.put(
+            match.id(),
+            new Match(
+                bundle,
+                match.name(),
+                figure,
+                wording.text(figure),
+                match.basis(),
+                match.wordsInId()));
       }
     }
     return List.copyOf(byId.values());

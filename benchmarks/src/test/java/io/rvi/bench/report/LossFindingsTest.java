@@ -176,6 +176,7 @@ final class LossFindingsTest {
     assertThat(run.value("tolerance", RAFT, "permanent-loss-full.served")).isZero();
     assertThat(run.value("tolerance", RAFT, "permanent-loss-full.lost")).isEqualTo(50);
     assertThat(run.value("tolerance", RAFT, "permanent-loss.served")).isEqualTo(1);
+    assertThat(run.findings()).anyMatch(one -> one.contains("raft served a log that lacked"));
   }
 
   @Test

@@ -102,7 +102,10 @@ public final class BundleIndex {
   private List<Entry> expected(Successors successors, Set<String> added) throws BundleException {
     Optional<Set<String>> published = published();
     return entries(successors).stream()
-        .filter(entry -> added.contains(entry.manifest().id()) || published.map(ids -> ids.contains(entry.manifest().id())).orElse(true))
+        .filter(
+            entry ->
+                added.contains(entry.manifest().id())
+                    || published.map(ids -> ids.contains(entry.manifest().id())).orElse(true))
         .toList();
   }
 

@@ -36,12 +36,17 @@ public final class Headlines {
     /** The same after all disks but one of a cluster in sync were replaced. */
     DISK_LOSSES_IN_SYNC_SERVED,
     DISK_LOSS_IN_SYNC_RESTARTS,
+    /** Records missing from the log that was served after either kind of restart. */
+    DISK_LOSS_RECORDS_LOST,
+    DISK_LOSS_IN_SYNC_RECORDS_LOST,
     /** Trials in which one follower lags, the other loses power, and the leader crashes. */
     ONE_POWER_TRIALS,
     /** Those that lost acknowledged records. */
     ONE_POWER_LOSSES,
     /** Those in which the power loss erased records from the follower's disk. */
     ONE_POWER_ERASURES,
+    /** Those after which the whole log could be read. */
+    ONE_POWER_SERVED,
     ONE_POWER_RECORDS_LOST,
     ONE_POWER_RECORDS_ACKED,
     /** Trials in which writes resumed without the old leader. */

@@ -20,16 +20,25 @@ record LossCells(Headlines headlines) {
 
   /** With all replicas in sync, and in the worst case. */
   Table.Cell afterDiskLosses(Row row) {
-    String inSync = served(row, Role.DISK_LOSSES_IN_SYNC_SERVED, Role.DISK_LOSS_IN_SYNC_RESTARTS);
-    String worst = served(row, Role.DISK_LOSSES_SERVED, Role.DISK_LOSS_RESTARTS);
+    String inSync =
+        served(
+            row,
+            Role.DISK_LOSSES_IN_SYNC_SERVED,
+            Role.DISK_LOSS_IN_SYNC_RESTARTS,
+            Role.DISK_LOSS_IN_SYNC_RECORDS_LOST);
+    String worst =
+        served(row, Role.DISK_LOSSES_SERVED, Role.DISK_LOSS_RESTARTS, Role.DISK_LOSS_RECORDS_LOST);
     return inSync.equals("-") && worst.equals("-")
         ? Designs.MISSING
         : Table.Cell.of(inSync + " / " + worst);
   }
 
-  private String served(Row row, Role served, Role tried) {
+  private String served(Row row, Role served, Role tried, Role lost) {
     if (count(row, tried) == 0) {
       return "-";
+    }
+    if (count(row, lost) > 0) {
+      return "lost data";
     }
     return count(row, served) == count(row, tried) ? "yes" : "no";
   }
@@ -40,7 +49,9 @@ record LossCells(Headlines headlines) {
       return Designs.MISSING;
     }
     int losses = count(row, Role.ONE_POWER_LOSSES);
-    boolean isShown = !row.flush().equals("none") || count(row, Role.ONE_POWER_ERASURES) > 0;
+    boolean isShown =
+        count(row, Role.ONE_POWER_SERVED) == trials
+            && (!row.flush().equals("none") || count(row, Role.ONE_POWER_ERASURES) > 0);
     String records = losses > 0 ? "lost data" : isShown ? "kept" : "not shown";
     String detail =
         ConditionsText.join(

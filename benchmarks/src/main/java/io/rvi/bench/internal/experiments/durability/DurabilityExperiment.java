@@ -237,7 +237,7 @@ public final class DurabilityExperiment implements Experiment {
         own.event() == DurabilityEvent.ACKER_WITH_LAGGARDS
             ? Scenarios.describe(own.event(), own.cell().replicas(), own.cell().minInSync())
             : "";
-    if (writeBack == null || !WriteBacks.matter(own.cell(), own.event())) {
+    if (writeBack == null || !WriteBacks.matter(own.cell(), own.event(), own.fork())) {
       return Optional.of(new Task(scenario, seconds, work));
     }
     // The phase is half a period on average.

@@ -107,7 +107,7 @@ final class DurabilityTrial {
     this.cell = step.cell();
     this.event = step.event();
     this.records = plan.records();
-    this.writeBack = WriteBacks.matter(cell, event) ? plan.writeBack() : null;
+    this.writeBack = WriteBacks.matter(cell, event, step.fork()) ? plan.writeBack() : null;
     this.trial = step.fork();
     this.trials = plan.trials();
     this.resumeMax = resumeMax.plus(CellSettings.recoveryWait(cell));

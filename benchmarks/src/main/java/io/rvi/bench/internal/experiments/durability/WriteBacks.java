@@ -44,6 +44,12 @@ public final class WriteBacks {
         : event.takesPower() && event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
   }
 
+  /** The same for one trial. The first trial of a promise is always the harder test. */
+  static boolean matter(Cell cell, DurabilityEvent event, int trial) {
+    return matter(cell, event)
+        && (trial > 0 || event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST);
+  }
+
   /** This kernel's period; empty if it is unknown or periodic write-back is off. */
   static Optional<Duration> ofKernel() {
     return Linux.file("/proc/sys/vm").flatMap(WriteBacks::ofKernel);

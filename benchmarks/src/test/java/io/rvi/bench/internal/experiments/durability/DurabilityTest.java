@@ -145,6 +145,7 @@ class DurabilityTest {
     assertThat(List.of("isr", "raft", "kafka"))
         .as("all meet the power loss at the same moments")
         .allMatch(backend -> WriteBacks.matter(cell(backend, Flush.NONE), event));
+    assertThat(WriteBacks.matter(cell("raft", Flush.NONE), event, 0)).isTrue();
   }
 
   @Test

@@ -148,6 +148,7 @@ public final class DurabilityReporter implements ExperimentReport {
             Role.ONE_POWER_TRIALS, "trials",
             Role.ONE_POWER_LOSSES, "losing",
             Role.ONE_POWER_ERASURES, "erasing",
+            Role.ONE_POWER_SERVED, "served",
             Role.ONE_POWER_RECORDS_LOST, "lost",
             Role.ONE_POWER_RECORDS_ACKED, "acked",
             Role.ONE_POWER_RESUMED_WITHOUT_INTACT, "resumed.without-intact",

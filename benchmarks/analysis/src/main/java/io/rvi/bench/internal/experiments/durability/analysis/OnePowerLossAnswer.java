@@ -90,9 +90,14 @@ record OnePowerLossAnswer(ReportData data, Outline outline) {
         evidence.between(": ", ""));
   }
 
-  /** Without fsync, trials show that a design keeps its records only if the victim lost some. */
+  /**
+   * Trials show that a design keeps its records only if the log could be read afterwards and,
+   * without fsync, the victim lost some.
+   */
   private static boolean hasKept(EventOutcome one) {
-    return !one.hasLost() && (!one.row().flush().equals("none") || one.count("erasing") > 0);
+    return !one.hasLost()
+        && one.count("served") == one.count("trials")
+        && (!one.row().flush().equals("none") || one.count("erasing") > 0);
   }
 
   private static Sentence evidence(EventOutcome one) {

@@ -260,6 +260,11 @@ record ToleranceAnswers(ReportData data, Outline outline) {
               offline.names()
                   + (served.isEmpty() ? " did not serve every record again" : " did not"));
     }
+    MetricByBackend losers =
+        tried.with(NAME, DiskRecovery.IN_SYNC.lost()).where(one -> one.value() > 0);
+    if (!losers.isEmpty()) {
+      words.say(", and " + losers.names() + " served a log that lacked acknowledged records");
+    }
     Sentence copies = tried.with("cost", CopyCost.AT_ACK).values();
     outline.conclude(
         Topic.DISK_LOSS,

@@ -113,6 +113,8 @@ public final class ToleranceReporter implements ExperimentReport {
     headlines.offer(Role.DISK_LOSSES_IN_SYNC_IN_THEORY, "cost", "permanent-loss-full.theory");
     headlines.offer(Role.COPIES_AT_ACK, "cost", CopyCost.AT_ACK);
     headlines.offer(Role.DISK_LOSSES_SERVED, name, DiskRecovery.WORST_CASE.served());
+    headlines.offer(Role.DISK_LOSS_RECORDS_LOST, name, DiskRecovery.WORST_CASE.lost());
+    headlines.offer(Role.DISK_LOSS_IN_SYNC_RECORDS_LOST, name, DiskRecovery.IN_SYNC.lost());
     headlines.offer(Role.DISK_LOSS_RESTARTS, name, DiskRecovery.WORST_CASE.tried());
     headlines.offer(Role.DISK_LOSSES_IN_SYNC_SERVED, name, DiskRecovery.IN_SYNC.served());
     headlines.offer(Role.DISK_LOSS_IN_SYNC_RESTARTS, name, DiskRecovery.IN_SYNC.tried());
