@@ -146,6 +146,7 @@ class DurabilityTest {
         .as("all meet the power loss at the same moments")
         .allMatch(backend -> WriteBacks.matter(cell(backend, Flush.NONE), event));
     assertThat(WriteBacks.matter(cell("raft", Flush.NONE), event, 0)).isTrue();
+    assertThat(WriteBacks.matter(cell("isr", Flush.NONE), event, 0)).isFalse();
   }
 
   @Test
