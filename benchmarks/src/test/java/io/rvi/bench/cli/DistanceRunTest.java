@@ -129,7 +129,8 @@ final class DistanceRunTest {
     }
     assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);
     assertThat(bundle.read("report/report.md"))
-        .contains("What does distance cost?", "waits for all", "follows from the chosen jitter");
+        .contains("What does distance cost?", "follows from the chosen jitter");
+    assertThat(bundle.read("report/report.html")).contains("waits for all");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi(0, "cite -o " + results + " " + id + "#distance/isr-n3-none-1024/60ms.p50"))
         .contains("60 ms added to a round trip", "lognormal(30ms, 0.3) each way");

@@ -81,7 +81,7 @@ final class AnswersTest {
         ": all: PROMISE BROKEN in 1 of 3 trials",
         ": faults: VIOLATED"
       })
-  void shouldLeadWithAViolationAndRuleItsCellOut(String violation) {
+  void shouldLeadWithAViolation(String violation) {
     String reason = "isr-n3-none-1024" + violation;
     Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, List.of(reason));
 
@@ -93,8 +93,6 @@ final class AnswersTest {
     assertThat(page.expectFirst("header + .warning").text())
         .contains(reason)
         .doesNotContain("unreliable");
-    assertThat(page.select("#chooser tbody tr").eachAttr("data-failed"))
-        .containsExactly("violated a safety guarantee", "");
   }
 
   @Test

@@ -51,8 +51,8 @@ final class BackendCountTest {
         .doesNotContain("tolerance/other-n2-none-1024/writes-resume.theory");
     assertThat(page.text()).doesNotContain("ZooKeeper", "differ from theory");
     assertThat(page.select("tr.row.s0").eachText())
-        .as("in the decision table, the chooser and the full table")
-        .hasSize(3)
+        .as("in the decision table and the full table")
+        .hasSize(2)
         .noneMatch(text -> text.contains("(!)") || text.contains("-1"));
     assertThat(new DecisionText(Samples.table(other)).lines(200).get(3)).containsPattern(" - +1 ");
   }

@@ -37,11 +37,10 @@ final class DecisionMarkdownTest {
 
     assertThat(text)
         .contains("**Status: DEGRADED. PREVIEW: ", "Reasons: preview.**")
-        .contains("## Which should I pick?")
         .contains("## Method, limits and marks")
         .contains("tmpfs, in memory: fsync costs nothing here")
         .contains("rvi:0123456789ab#")
-        .contains("latency/isr-n3-none-1024/append.response.p50 | 0.412 ms");
+        .contains("| 0.412 ms", "`latency/<cell>/append.response.p50`");
   }
 
   @Test
@@ -71,7 +70,7 @@ final class DecisionMarkdownTest {
   void shouldGiveEveryNumberOfTheTableAnId() {
     List<CitedFigure> figures = DecisionFigures.of(Samples.table(Samples.row("isr", 3, 2, null)));
 
-    String text = text();
+    String text = file(ReportFiles.HTML);
     assertThat(figures).hasSize(15).allMatch(figure -> text.contains(figure.id().toString()));
     assertThat(figures)
         .filteredOn(figure -> figure.value() == null)
@@ -87,6 +86,10 @@ final class DecisionMarkdownTest {
   }
 
   private static String text() {
+    return file(ReportFiles.MARKDOWN);
+  }
+
+  private static String file(String name) {
     Standing standing =
         new Standing("id", "0123456789abcdef", Validity.DEGRADED, List.of("preview"));
     DecisionTable table =
@@ -96,7 +99,6 @@ final class DecisionMarkdownTest {
             Samples.row("raft", 2, 0, 0),
             Samples.row("raft", 3, 1, 1));
     Conditions conditions = Conditions.of(standing, CONFIG, ENVIRONMENT);
-    return Samples.file(
-        Samples.data(table, DecisionFigures.of(table), conditions), ReportFiles.MARKDOWN);
+    return Samples.file(Samples.data(table, DecisionFigures.of(table), conditions), name);
   }
 }

@@ -28,7 +28,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.print.PrintOptions;
 
-/** The first screen, the chooser and the downloads in a browser, mostly on measured data. */
+/** The first screen, the review and the downloads in a browser, mostly on measured data. */
 @Tag("slow")
 final class ReportLayoutTest {
   private static final int SCREEN_HEIGHT = 900;
@@ -130,25 +130,19 @@ final class ReportLayoutTest {
   }
 
   @Test
-  void shouldListQualifyingDesignsFirstByMachines() throws IOException {
+  void shouldReviewTheRunAgainstRequirements() throws IOException {
     open(SharedRuns.rendered(SharedRuns.WARM, ReportFiles.HTML), 1440);
-
-    assertThat(texts("td.verdict").subList(0, judged("yes").size()))
-        .isNotEmpty()
-        .containsOnly("Yes");
-    assertThat(
-            texts("[data-verdict=yes] [data-label=Machines]").stream()
-                .map(text -> Integer.valueOf(text.split("\n", 2)[0]))
-                .toList())
-        .isSorted();
+    assertThat(judged("meets")).containsExactly("ISR without fsync", "Raft without fsync");
 
     require("stall", "100");
-    assertThat(judged("yes")).isNotEmpty().allMatch(name -> name.startsWith("raft"));
+    assertThat(judged("fails"))
+        .as("the others have one trial")
+        .containsExactly("Raft without fsync");
 
-    find("input[name=power]").click();
-    assertThat(judged("yes")).as("this run cut no power").isEmpty();
-    assertThat(judged("unconfirmed")).isNotEmpty().allMatch(name -> name.contains("group fsync"));
-    assertThat(texts("td.verdict").get(0)).startsWith("Unconfirmed");
+    require("stall", "");
+    find("[name=power]").sendKeys("All");
+    assertThat(judged("meets")).as("this run cut no power").isEmpty();
+    assertThat(judged("undecided")).containsExactly("ISR with fsync", "Raft with fsync");
   }
 
   @ParameterizedTest
@@ -168,38 +162,13 @@ final class ReportLayoutTest {
   }
 
   @Test
-  void shouldShowWhichConfigurationsQualifyAndCountZooKeeper() throws IOException {
-    open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
-    String machines = "[data-verdict=yes] [data-label=Machines]";
-    assertThat(texts(machines)).startsWith("3", "5\n2 + 3 ZooKeeper");
-
-    require("crashes", "2");
-    assertThat(judged("yes"))
-        .containsExactly(
-            "raft, 5 replicas", "isr, 3 replicas, min ISR 1", "isr, 5 replicas, min ISR 1");
-    assertThat(texts(machines)).startsWith("5", "8\n3 + 5 ZooKeeper");
-
-    require("budget", "3");
-    assertThat(judged("yes")).containsExactly("isr, 3 replicas, min ISR 1");
-    assertThat(judged("unconfirmed")).as("its p99 is marked").containsExactly("raft, 5 replicas");
-
-    require("losses", "1");
-    assertThat(find("output").getText()).contains("0 of 8", "Unconfirmed: 1");
-
-    require("losses", "-1");
-    assertThat(find("output").getText()).startsWith("Disk losses to survive: ");
-    assertThat(judged("yes")).isEmpty();
-  }
-
-  @Test
   void shouldConfirmNothingFromTheoryOrColdJvms() throws IOException {
     open(SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.HTML), 1440);
 
-    require("budget", "1000");
+    require("p99", "1000");
 
-    assertThat(judged("yes")).isEmpty();
-    assertThat(String.join("\n", texts("td.verdict")))
-        .contains("crashes not measured", "p99 not measured", "cold JVMs");
+    assertThat(judged("meets")).isEmpty();
+    assertThat(find(".designs").getText()).contains("not measured", "cold JVMs");
   }
 
   @Test
@@ -251,12 +220,10 @@ final class ReportLayoutTest {
             List.of(text));
 
     open(Samples.file(Samples.data(Samples.table(named)), ReportFiles.HTML), 1440);
-    require("budget", "5");
     browser.driver().executeScript("document.querySelector('.m').focus()");
 
     assertThat(texts("img, b")).isEmpty();
-    assertThat(texts("td.verdict")).containsExactly("No: invalid run");
-    assertThat(texts("h1, .findings, #chooser, #tip"))
+    assertThat(texts("h1, .findings, .decision, #tip"))
         .hasSize(4)
         .allMatch(one -> one.contains(text));
   }
@@ -297,9 +264,7 @@ final class ReportLayoutTest {
   }
 
   private static List<String> judged(String verdict) {
-    return texts("[data-verdict=" + verdict + "] td:first-child").stream()
-        .map(name -> name.replace(", no fsync wait", ""))
-        .toList();
+    return texts(".designs li:has(." + verdict + ") strong");
   }
 
   private static WebElement find(String selector) {

@@ -11,6 +11,7 @@ import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
 import java.util.List;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,8 +72,10 @@ final class SampleLimitsTest {
   void shouldStateTheLimitsInTheReport() throws IOException {
     assertThat(SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.MARKDOWN))
         .contains("A follower crash stalls isr but not raft", "none (16.9 ms) for raft")
-        .contains("| none (16.9 ms; 15.0 to 21.0) |", "| 21.6 ms (range 20.7 to 67.0) |")
-        .contains("148 ms (95.4 to 200, too narrow)", "covers only the clusters measured")
+        .contains("| 21.6 ms (range 20.7 to 67.0) |")
+        .contains("covers only the clusters measured", "SHORT STEPS means that");
+    assertThat(Jsoup.parse(SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.HTML)).text())
+        .contains("none (16.9 ms; 15.0 to 21.0)", "148 ms (95.4 to 200, too narrow)")
         .contains("SHORT STEPS: each rate was offered for less than 30 s");
   }
 }

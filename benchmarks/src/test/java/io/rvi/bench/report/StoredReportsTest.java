@@ -19,6 +19,7 @@ import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports of bundles that earlier versions measured. */
 final class StoredReportsTest {
@@ -46,6 +47,23 @@ final class StoredReportsTest {
                 .lines()
                 .filter(line -> line.matches("\\| (isr|raft),.*")))
         .hasSameSizeAs(page.select(".decision tr.row"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {SharedRuns.STANDARD, SharedRuns.DEFAULT})
+  void shouldKeepTheMarkdownShortAndLinkToTheRest(String id) throws IOException {
+    String markdown = SharedRuns.rendered(id, ReportFiles.MARKDOWN);
+
+    assertThat(markdown.split("\\s+", -1).length).isLessThan(3_100);
+    assertThat(markdown)
+        .contains("(../derived/figures.csv)", "(figures/tolerance.csv)", "./rvi review " + id);
+  }
+
+  @Test
+  void shouldListOnlyTheClaimsThatARunJudged() throws IOException {
+    assertThat(page(SharedRuns.DEFAULT).select("details:has(#claims) td:eq(2)").eachText())
+        .isNotEmpty()
+        .doesNotContain("not run");
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
@@ -91,34 +90,22 @@ final class TraceTest {
 
   @Test
   void shouldTraceTheMarkdownTableByItsRowsCellAndItsColumnsIds() throws IOException {
-    DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
     String markdown = bundle.read("report/report.md");
-    List<Element> onPage = Jsoup.parse(bundle.read("report/report.html")).select("details tr.row");
+    List<Element> rows = Jsoup.parse(bundle.read("report/report.html")).select(".decision tr.row");
 
-    for (DecisionTable.Row row : table.rows()) {
-      String line =
-          markdown
-              .lines()
-              .filter(l -> l.matches("\\| \\d.*") && l.endsWith("| " + row.cell() + " |"))
-              .findFirst()
-              .orElse("");
-      String[] texts = line.substring(2).replace("\\", "").split(" \\| ", -1);
-      List<Element> cells =
-          onPage.get(table.rows().indexOf(row)).select("td.number, td.plain:gt(0)");
-      assertThat(cells).hasSizeGreaterThan(8);
-      for (Element cell : cells) {
-        String text = texts[cell.elementSiblingIndex()];
-        if (cell.hasAttr("data-id")) {
-          String[] ids = cell.attr("data-id").split(" ", -1);
-          assertThat(markdown).contains("`" + ids[0].replace(row.cell(), "<cell>") + "`");
-          assertShows(text, ids);
-        } else {
-          assertThat(text).isEqualTo("-");
-        }
+    assertThat(rows).isNotEmpty();
+    for (Element row : rows) {
+      String start = "| " + row.expectFirst("td").ownText();
+      String line = markdown.lines().filter(one -> one.startsWith(start)).findFirst().orElseThrow();
+      String[] texts = line.substring(2, line.length() - 2).replace("\\", "").split(" \\| ", -1);
+      assertThat(row.select("td[data-id]")).isNotEmpty();
+      for (Element cell : row.select("td[data-id]")) {
+        String[] ids = cell.attr("data-id").split(" ", -1);
+        String name = FigureId.parse(ids[0]).cell();
+        assertThat(markdown).contains("`" + ids[0].replace(name, "<cell>") + "`");
+        assertShows(texts[cell.elementSiblingIndex()], ids);
       }
     }
-    assertThat(markdown.lines().filter(line -> line.matches("\\| \\S+/\\S+/\\S+ \\|.*")))
-        .hasSize(book.ofSeveralTrials().size());
     Matcher ids = Pattern.compile("`(\\w+/[^`<]+/[^`]+)`").matcher(markdown);
     int count = 0;
     for (; ids.find(); count++) {

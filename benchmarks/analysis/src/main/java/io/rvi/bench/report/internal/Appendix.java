@@ -14,6 +14,7 @@ import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.document.Table;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** The collapsed reference sections at the end of a report. */
@@ -54,9 +56,12 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
           "one or two slices of the load decide this percentile",
           Mark.JVM_PAUSES,
           "a JVM was paused for more than 1% of the time",
+          Mark.SHORT_STEPS,
+          "each rate was offered for less than 30 s, so a sustained rate is not a capacity",
           Mark.SATURATED,
           "the offered rate was not reached, so no latency is reported");
 
+  /** The whole of it, for a page. */
   Section section() {
     String citing =
         "Cite a figure as "
@@ -65,14 +70,46 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     Table figures = Table.ofFigures("Figures in full precision", data.book().ofSeveralTrials());
     List<Section> sections = new ArrayList<>(List.of(limits(), decision()));
     sections.addAll(data.tables());
-    sections.add(new Section("conditions", "Machine and settings", conditions()));
+    sections.add(conditions());
     sections.add(new Section("parity", "Parity of the backends", parity()));
     sections.add(new Section("predictions", "Predictions", predictions()));
-    sections.add(new Section("claims", "Claims", claims()));
-    sections.add(new Section("repeat", "Repeat, verify and cite", commands()));
+    claims().ifPresent(sections::add);
+    sections.add(repeat());
     sections.add(new Section("ids", "All figures", new Paragraph(citing), figures));
     return new Section(
         "reference", "Reference", sections.stream().<Block>map(Details::new).toList());
+  }
+
+  /** Links to the data, and the weightiest sections that fit into so many words. */
+  Section excerpt(int wordsMax, ToIntFunction<Block> words) {
+    Sentence links =
+        Sentence.of("This file has only the sections that keep it short, and ")
+            .file(ReportDocument.HTML, ReportDocument.HTML)
+            .say(" has them all. The figures are in the bundle's ")
+            .file("figures.csv", "../" + FigureFiles.CSV_PATH)
+            .say(", and the experiments' tables and trials in the other CSV files of ")
+            .file("derived", "../derived")
+            .say(". Prefix ids with ")
+            .code(data.conditions().standing().citation() + "#")
+            .say(".");
+    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(Style.PLAIN, links), repeat()));
+    List<Section> optional = new ArrayList<>(List.of(limits()));
+    optional.addAll(data.tables());
+    claims().ifPresent(optional::add);
+    optional.addAll(List.of(conditions(), decision()));
+    int left = wordsMax - blocks.stream().mapToInt(words).sum();
+    for (Section section : optional) {
+      int size = words.applyAsInt(section);
+      if (size <= left) {
+        blocks.add(section);
+        left -= size;
+      }
+    }
+    return new Section("reference", "Reference", blocks);
+  }
+
+  private Section repeat() {
+    return new Section("repeat", "Repeat, verify and cite", commands());
   }
 
   private Section limits() {
@@ -81,6 +118,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     data.meanings()
         .problems()
         .forEach(problem -> Optional.ofNullable(problem.mark()).ifPresent(marks::add));
+    data.book().all().forEach(figure -> marks.addAll(figure.marks()));
     for (Row row : data.table().rows()) {
       marks.addAll(data.marks(row));
       row.marks().forEach(mark -> warnings.add(row.cell() + ": " + mark));
@@ -122,11 +160,14 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
         new Paragraph(Style.SOFT, columns.legend() + columns.markLegend(rows).orElse("")));
   }
 
-  private Table conditions() {
+  private Section conditions() {
     Columns<Conditions.Fact> columns = new Columns<>();
     columns.show("condition", Conditions.Fact::name);
     columns.show("value", Conditions.Fact::text);
-    return columns.table("What the figures depend on", data.conditions().facts());
+    return new Section(
+        "conditions",
+        "Machine and settings",
+        columns.table("What the figures depend on", data.conditions().facts()));
   }
 
   private Table parity() {
@@ -168,9 +209,12 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     return (seen.atLeast() ? ">= " : "") + (difference > 0 ? "+" : "") + Figures.plain(difference);
   }
 
-  private Block claims() {
-    if (data.claims().isEmpty()) {
-      return new Paragraph(Style.MISSING, "This bundle predates claims.");
+  /** Empty if the run judged no claim. */
+  private Optional<Section> claims() {
+    List<Claims.Claim> judged =
+        data.claims().stream().filter(one -> one.status() != Claims.Status.NOT_RUN).toList();
+    if (judged.isEmpty()) {
+      return Optional.empty();
     }
     Columns<Claims.Claim> columns = new Columns<>();
     columns.show("id", Claims.Claim::id);
@@ -186,8 +230,8 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     String caution =
         ". Where direction and size are not judged separately, a claim can be refuted by the size"
             + " of its effect alone: compare expected with seen.";
-    return columns.table(
-        "All claims that this version knows" + (hasSingleRefutation ? caution : ""), data.claims());
+    String caption = "The claims that this run judged" + (hasSingleRefutation ? caution : "");
+    return Optional.of(new Section("claims", "Claims", columns.table(caption, judged)));
   }
 
   private Items commands() {

@@ -29,7 +29,7 @@ record Decision(Designs designs) {
 
   private Table table(List<Row> rows) {
     Map<String, Function<Row, Table.Cell>> columns = new LinkedHashMap<>();
-    columns.put("Design", row -> designs.name(row, ""));
+    columns.put("Design", designs::name);
     columns.put("Machines", designs::machines);
     columns.put("Crashes survived", designs::crashCell);
     columns.put("Disk losses survived", designs::diskCell);

@@ -32,7 +32,7 @@ record Designs(ReportData data, Headlines headlines) {
   private static final int CRASHES_MAX = 2;
 
   /** A number of failures that was measured, or else is expected. */
-  record Count(CitedFigure figure, boolean isMeasured) {
+  private record Count(CitedFigure figure, boolean isMeasured) {
     int value() {
       return (int) Figures.value(figure);
     }
@@ -82,12 +82,12 @@ record Designs(ReportData data, Headlines headlines) {
     return crashes(row).map(Count::value).orElse(-1);
   }
 
-  Optional<Count> crashes(Row row) {
+  private Optional<Count> crashes(Row row) {
     return count(row, Role.CRASHES, Role.CRASHES_IN_THEORY)
         .filter(unused -> !row.faults().writesResume().undecided());
   }
 
-  Optional<Count> diskLosses(Row row) {
+  private Optional<Count> diskLosses(Row row) {
     return count(row, Role.DISK_LOSSES, Role.DISK_LOSSES_IN_THEORY)
         .filter(unused -> !row.faults().permanentLoss().undecided());
   }
@@ -100,7 +100,7 @@ record Designs(ReportData data, Headlines headlines) {
   }
 
   /** The design in words, and below them what restricts its latency. */
-  Table.Cell name(Row row, String deployment) {
+  Table.Cell name(Row row) {
     Caveats caveats = new Caveats(data);
     Set<String> notes = new LinkedHashSet<>(caveats.marks(row));
     notes.addAll(caveats.of(headlines.measured(Role.P50, row).stream().toList()));
@@ -112,8 +112,7 @@ record Designs(ReportData data, Headlines headlines) {
             ConditionsText.flush(row),
             DecisionView.varies(data.table().rows(), Row::recordBytes)
                 ? row.recordBytes() + " B"
-                : "",
-            deployment);
+                : "");
     return new Table.Cell(name, List.of(), String.join(", ", notes));
   }
 
@@ -165,11 +164,11 @@ record Designs(ReportData data, Headlines headlines) {
   }
 
   /** Trials without a loss do not make a design safe that acknowledges before it syncs. */
-  boolean survivesPowerLoss(Row row) {
+  private boolean survivesPowerLoss(Row row) {
     return !row.flush().equals("none") && powerLosses(row).orElse(0.0) == 0;
   }
 
-  Optional<Double> powerLosses(Row row) {
+  private Optional<Double> powerLosses(Row row) {
     return headlines.measured(Role.POWER_LOSSES, row).map(Figures::value);
   }
 
@@ -218,7 +217,7 @@ record Designs(ReportData data, Headlines headlines) {
         .isPresent();
   }
 
-  boolean isSaturated(Row row) {
+  private boolean isSaturated(Row row) {
     return data.table().rows().stream()
         .anyMatch(
             one ->

@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The figures that experiments offer to the sections which span them: the decision table and the
- * chooser.
- */
+/** The figures that experiments offer to the decision table, which spans them. */
 public final class Headlines {
   private final FigureIndex book;
   private final Map<Role, List<Offer>> offers = new EnumMap<>(Role.class);
@@ -91,12 +88,6 @@ public final class Headlines {
   /** A cell's figure in a role, if it has a value. */
   Optional<CitedFigure> measured(Role role, Row row) {
     return find(role, row).filter(figure -> figure.value() != null).findFirst();
-  }
-
-  Colocated colocated(Row row) {
-    return new Colocated(
-        find(Role.COLOCATED_CRASHES, row).findFirst(),
-        find(Role.COLOCATED_CRASHES_IN_THEORY, row).findFirst());
   }
 
   private Stream<CitedFigure> find(Role role, Row row) {

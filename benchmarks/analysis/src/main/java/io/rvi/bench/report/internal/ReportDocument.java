@@ -9,10 +9,13 @@ import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Block.Style;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.Document;
+import io.rvi.bench.report.internal.document.Form;
 import io.rvi.bench.report.internal.document.HtmlRenderer;
 import io.rvi.bench.report.internal.document.MarkdownRenderer;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.review.Review;
+import io.rvi.bench.report.internal.review.Source;
 import io.rvi.bench.result.internal.meaning.Implementations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +32,11 @@ public final class ReportDocument {
   public static final String HTML = "report.html";
   public static final String MARKDOWN = "report.md";
   public static final String DECISION_RECORD = "decision-record.md";
+
+  private static final String PICK = "Which should I pick?";
+
+  /** The Markdown has only as much of the reference part as fits into this. */
+  private static final int WORDS_MAX = 3_000;
 
   /** The arguments of a stored command that select its backends. */
   private static final Pattern BACKENDS =
@@ -48,29 +56,24 @@ public final class ReportDocument {
 
   /** The texts of all its files, by their paths under {@code report/}. */
   public Map<String, String> files() {
-    List<Block> body = new ArrayList<>();
-    if (!data.table().rows().isEmpty()) {
-      body.add(new ChooserData(data, outline.headlines(), designs()).section());
-    }
-    body.addAll(outline.answers());
-    if (!data.notes().isEmpty()) {
-      body.add(
-          new Section(
-              "skipped",
-              "Settings not honoured, skipped work and other limits",
-              Items.of(data.notes())));
-    }
-    if (!outline.unmeasured.isEmpty()) {
-      body.add(new Section("unmeasured", "Not answered by this run", unmeasured()));
-    }
-    body.add(new Appendix(reports, data).section());
-    String names = String.join(" vs ", data.backends());
-    String title = "Log replication" + (names.isEmpty() ? "" : ": " + names);
-    Document document =
-        new Document(title, firstScreen(), body, data.backends(), data.book().ids());
+    Optional<Form> review = review().inReport();
+    List<Block> head = firstScreen();
+    Appendix appendix = new Appendix(reports, data);
+
+    List<Block> page = new ArrayList<>(List.of(contents()));
+    review.ifPresent(form -> page.add(new Section("pick", PICK, form)));
+    page.addAll(answers());
+    page.add(appendix.section());
+
+    List<Block> text = new ArrayList<>();
+    review.ifPresent(unused -> text.add(new Section("pick", PICK, reviewHint())));
+    text.addAll(answers());
+    int left = WORDS_MAX - words(head) - words(text);
+    text.add(appendix.excerpt(left, block -> words(List.of(block))));
+
     Map<String, String> files = new LinkedHashMap<>();
-    files.put(HTML, HtmlRenderer.render(document));
-    files.put(MARKDOWN, MarkdownRenderer.render(document));
+    files.put(HTML, HtmlRenderer.render(document(head, page)));
+    files.put(MARKDOWN, MarkdownRenderer.render(document(head, text)));
     files.put(
         DECISION_RECORD, DecisionRecord.markdown(data, outline, new Decision(designs()).blocks()));
     for (Chart chart : outline.answers().stream().map(Block.Answer::chart).toList()) {
@@ -78,6 +81,69 @@ public final class ReportDocument {
       files.put(chart.path() + ".csv", chart.csv());
     }
     return files;
+  }
+
+  /** Of this run alone. The bundle is not closed yet, so a click copies an id, not a citation. */
+  private Review review() {
+    String key = data.conditions().standing().citation();
+    return new Review(
+        List.of(
+            new Source(name(), data, false, Optional.empty(), figure -> key + "#" + figure.id())));
+  }
+
+  private Block reviewHint() {
+    return new Paragraph(
+        Style.PLAIN,
+        Sentence.of("To check the designs against your requirements, open ")
+            .file(HTML, HTML)
+            .say(" or run ")
+            .code("./rvi review " + data.conditions().standing().id())
+            .say("."));
+  }
+
+  /** The run's preset, or its experiments if it chose others; may be empty. */
+  private String name() {
+    Conditions conditions = data.conditions();
+    boolean isOwnChoice =
+        conditions.facts().stream()
+            .anyMatch(fact -> fact.name().equals("experiment") && !fact.fromPreset());
+    return conditions.value(isOwnChoice ? "experiment" : "preset").orElse("");
+  }
+
+  private Document document(List<Block> head, List<Block> body) {
+    String backends = String.join(" vs ", data.backends());
+    String title =
+        "Log replication"
+            + (backends.isEmpty() ? "" : ": " + backends)
+            + (name().isEmpty() ? "" : " (" + name() + ")");
+    return new Document(title, head, body, data.backends(), data.book().ids());
+  }
+
+  private int words(List<Block> blocks) {
+    Document part = new Document("", List.of(), blocks, List.of(), data.book().ids());
+    return MarkdownRenderer.render(part).split("\\s+", -1).length;
+  }
+
+  private Block contents() {
+    Sentence links = new Sentence();
+    outline.answers().forEach(answer -> links.link(answer.question(), answer.chart().id()));
+    return new Group(
+        "contents", List.of(new Paragraph(Style.SOFT, links.link("Reference", "reference"))));
+  }
+
+  private List<Block> answers() {
+    List<Block> blocks = new ArrayList<>(outline.answers());
+    if (!data.notes().isEmpty()) {
+      blocks.add(
+          new Section(
+              "skipped",
+              "Settings not honoured, skipped work and other limits",
+              Items.of(data.notes())));
+    }
+    if (!outline.unmeasured.isEmpty()) {
+      blocks.add(new Section("unmeasured", "Not answered by this run", unmeasured()));
+    }
+    return blocks;
   }
 
   /** The decision table and the findings, as a terminal shows them. */

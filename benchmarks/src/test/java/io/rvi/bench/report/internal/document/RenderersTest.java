@@ -3,7 +3,6 @@ package io.rvi.bench.report.internal.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.report.internal.document.Block.Answer;
-import io.rvi.bench.report.internal.document.Block.Chooser;
 import io.rvi.bench.report.internal.document.Block.Details;
 import io.rvi.bench.report.internal.document.Block.Group;
 import io.rvi.bench.report.internal.document.Block.Items;
@@ -11,7 +10,6 @@ import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.commonmark.parser.Parser;
@@ -38,7 +36,7 @@ final class RenderersTest {
             text,
             new Paragraph(text),
             new Details(new Section("details", text, new Items(List.of(sentence)))),
-            new Group("options", List.of(new Chooser(table, List.of(Map.of("doubt", text))))),
+            new Group("options", List.of(table)),
             new Answer(text, new Chart("chart", sentence, text, text, List.of(text), plot)));
     return new Document(text, List.of(), List.of(section), List.of(text), Set.of(FIGURE.id()));
   }

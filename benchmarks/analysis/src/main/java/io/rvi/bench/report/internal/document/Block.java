@@ -1,7 +1,6 @@
 package io.rvi.bench.report.internal.document;
 
 import java.util.List;
-import java.util.Map;
 
 /** A part of a document. */
 public sealed interface Block
@@ -12,7 +11,6 @@ public sealed interface Block
         Block.Items,
         Block.Group,
         Block.Answer,
-        Block.Chooser,
         Block.Details,
         Block.Matrix,
         Block.Conclusion,
@@ -53,13 +51,6 @@ public sealed interface Block
 
   /** A question, answered by a chart's finding, the chart and a table of its values. */
   record Answer(String question, Chart chart) implements Block {}
-
-  /**
-   * A table of configurations that a page checks against the reader's requirements.
-   *
-   * @param facts for each row, the data attributes that {@code page.js} reads
-   */
-  record Chooser(Table table, List<Map<String, String>> facts) implements Block {}
 
   /** A table of sentences. The first cell of each row is its heading. */
   record Matrix(String caption, List<Sentence> head, List<List<Sentence>> rows) implements Block {}

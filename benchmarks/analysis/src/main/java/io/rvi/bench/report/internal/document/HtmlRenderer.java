@@ -1,7 +1,6 @@
 package io.rvi.bench.report.internal.document;
 
 import io.rvi.bench.report.internal.document.Block.Answer;
-import io.rvi.bench.report.internal.document.Block.Chooser;
 import io.rvi.bench.report.internal.document.Block.Conclusion;
 import io.rvi.bench.report.internal.document.Block.Group;
 import io.rvi.bench.report.internal.document.Block.Matrix;
@@ -12,7 +11,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.DataNode;
@@ -20,16 +18,6 @@ import org.jsoup.nodes.Element;
 
 /** Renders a document as one HTML file that works offline and is complete without its script. */
 public final class HtmlRenderer extends Renderer {
-  private static final String REQUIREMENTS =
-      """
-      <fieldset hidden><legend>Requirements</legend>
-      <label>Crashes to survive <input name=crashes type=number min=0 value=1 required></label>
-      <label>Disk losses to survive <input name=losses type=number min=0 value=0 required></label>
-      <label>Survive a power loss <input name=power type=checkbox></label>
-      <label>Longest stall after a follower crash (ms) <input name=stall type=number min=0 step=any placeholder=any></label>
-      <label>p99 budget (ms) <input name=budget type=number min=0 step=any placeholder=any></label>
-      <output></output></fieldset>""";
-
   private final Document document;
 
   private Element parent;
@@ -133,16 +121,6 @@ public final class HtmlRenderer extends Renderer {
     element(section, "h" + level, answer.question());
     inline(line(section, "p"), chart.finding().between("", "."));
     addTo(section, List.of(chart, chart.plot().table()));
-  }
-
-  @Override
-  void chooser(Chooser chooser) {
-    Element container = line(parent, "div").id("chooser").append(REQUIREMENTS);
-    addTo(container, List.of(chooser.table()));
-    for (Element row : container.select("tbody tr")) {
-      new TreeMap<>(chooser.facts().get(row.elementSiblingIndex()))
-          .forEach((name, value) -> row.attr("data-" + name, printable(value)));
-    }
   }
 
   @Override

@@ -62,14 +62,6 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   @Override
-  void details(Section section) {
-    heading(section);
-    text.add("<details><summary>Show</summary>");
-    add(section.blocks());
-    text.add("</details>");
-  }
-
-  @Override
   void chart(Chart chart) {
     text.add("![" + escape(chart.title()) + "](" + chart.path() + ".svg)");
     text.add("[Data and ids](" + chart.path() + ".csv)");
@@ -78,7 +70,7 @@ public final class MarkdownRenderer extends Renderer {
   @Override
   void conclusion(Conclusion conclusion) {
     Chart chart = conclusion.chart();
-    text.add("![" + escape(chart.title()) + "](" + chart.path() + ".svg)");
+    text.add("![" + escape(chart.finding().text()) + "](" + chart.path() + ".svg)");
   }
 
   @Override

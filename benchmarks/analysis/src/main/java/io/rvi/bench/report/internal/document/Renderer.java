@@ -1,7 +1,6 @@
 package io.rvi.bench.report.internal.document;
 
 import io.rvi.bench.report.internal.document.Block.Answer;
-import io.rvi.bench.report.internal.document.Block.Chooser;
 import io.rvi.bench.report.internal.document.Block.Conclusion;
 import io.rvi.bench.report.internal.document.Block.Details;
 import io.rvi.bench.report.internal.document.Block.Group;
@@ -43,8 +42,6 @@ abstract class Renderer {
         group(group);
       } else if (block instanceof Answer answer) {
         answer(answer);
-      } else if (block instanceof Chooser chooser) {
-        chooser(chooser);
       } else if (block instanceof Matrix matrix) {
         matrix(matrix);
       } else if (block instanceof Conclusion conclusion) {
@@ -74,11 +71,7 @@ abstract class Renderer {
   void answer(Answer answer) {
     Chart chart = answer.chart();
     Paragraph finding = new Paragraph(Style.PLAIN, chart.finding().between("", "."));
-    add(List.of(Section.of(answer.question(), finding, chart, chart.plot().table())));
-  }
-
-  void chooser(Chooser chooser) {
-    table(chooser.table());
+    add(List.of(Section.of(answer.question(), finding, chart)));
   }
 
   void matrix(Matrix matrix) {
