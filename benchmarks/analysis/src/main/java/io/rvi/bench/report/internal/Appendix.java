@@ -85,9 +85,9 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     Sentence links =
         Sentence.of("This file has only the sections that keep it short, and ")
             .file(ReportDocument.HTML, ReportDocument.HTML)
-            .say(" has them all. The figures are in the bundle's ")
+            .say(" has them all. The main figures are in the bundle's ")
             .file("figures.csv", "../" + FigureFiles.CSV_PATH)
-            .say(", and the experiments' tables and trials in the other CSV files of ")
+            .say(", and the rest in the other CSV files of ")
             .file("derived", "../derived")
             .say(". Prefix ids with ")
             .code(data.conditions().standing().citation() + "#")
