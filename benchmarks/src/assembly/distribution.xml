@@ -16,6 +16,19 @@
   <fileSets>
     <fileSet><directory>src/main/resources/examples</directory><outputDirectory>examples</outputDirectory></fileSet>
     <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
+    <!-- The current published bundles, whole, because cite and review check every file. Naming them keeps out superseded ones and a developer's own.
+         They are not in results/, where a user's runs from this directory would pass for published ones. -->
+    <fileSet>
+      <directory>../results</directory><outputDirectory>published</outputDirectory>
+      <includes>
+        <include>index.html</include>
+        <include>20261228T180013Z-21d4c0a3/**</include>
+        <include>20261229T021101Z-02299a9a/**</include>
+        <include>20261229T040646Z-398d9547/**</include>
+        <include>20261229T061925Z-f856886d/**</include>
+        <include>20261229T095548Z-5abcfcdc/**</include>
+      </includes>
+    </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>
     <fileSet><directory>../reference-impl/etcd/target/backend</directory><outputDirectory>lib/etcd</outputDirectory></fileSet>
     <!-- Without the JDBC driver, which is under the GPL. -->

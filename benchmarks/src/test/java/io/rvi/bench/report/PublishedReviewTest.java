@@ -8,6 +8,8 @@ import io.rvi.bench.report.internal.review.Review;
 import io.rvi.bench.report.internal.review.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jsoup.Jsoup;
@@ -33,6 +35,18 @@ final class PublishedReviewTest {
     assertThat(Jsoup.parse(PublishedReview.PAGE).select("#reports + ul a").eachAttr("href"))
         .isNotEmpty()
         .allSatisfy(link -> assertThat(PublishedReview.RESULTS.resolve(link)).isRegularFile());
+  }
+
+  @Test
+  void shouldDistributeTheBundlesOfTheResultsPage() throws IOException {
+    List<String> current =
+        Jsoup.parse(PublishedReview.PAGE).select("#reports + ul a").eachAttr("href").stream()
+            .map(link -> link.replace("/report/report.html", "/**"))
+            .toList();
+
+    assertThat(Jsoup.parse(Path.of("src/assembly/distribution.xml")).select("include").eachText())
+        .filteredOn(pattern -> pattern.endsWith("/**"))
+        .containsExactlyInAnyOrderElementsOf(current);
   }
 
   @ParameterizedTest

@@ -27,19 +27,7 @@ final class EarlyTable {
     if (rows.isEmpty()) {
       return List.of();
     }
-    List<String> notes = new ArrayList<>();
-    notes.add(
-        "Crashes and disk losses: the number tolerated in the worst case (in parentheses: theory only).");
-    notes.add(
-        "Stalls: the longest gap in writes in the crash trials, on cold JVMs; they depend on failureDetection.");
-    notes.add("Records lost: in the crash trials. -: does not apply, or writes stop.");
-    if (rows.stream()
-        .anyMatch(
-            row ->
-                row.cell().declaresProtocol()
-                    && Replication.of(row.cell()) == Replication.IN_SYNC_SET)) {
-      notes.add("min.insync.replicas is 1 unless the cell's name has it, as in -m2.");
-    }
+    List<String> notes = commonNotes(rows);
     Columns<Row> c = new Columns<>();
     c.show("cell", row -> row.cell().name());
     c.show("replicas", row -> row.cell().replicas()).number();
@@ -79,6 +67,23 @@ final class EarlyTable {
         .number()
         .dropOrder(2);
     return List.of(c.section("Failures tolerated", "", rows, notes));
+  }
+
+  private static List<String> commonNotes(List<Row> rows) {
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        "Crashes and disk losses: the number tolerated in the worst case (in parentheses: theory only).");
+    notes.add(
+        "Stalls: the longest gap in writes in the crash trials, on cold JVMs; they depend on failureDetection.");
+    notes.add("Records lost: in the crash trials. -: does not apply, or writes stop.");
+    if (rows.stream()
+        .anyMatch(
+            row ->
+                row.cell().declaresProtocol()
+                    && Replication.of(row.cell()) == Replication.IN_SYNC_SET)) {
+      notes.add("min.insync.replicas is 1 unless the cell's name has it, as in -m2.");
+    }
+    return notes;
   }
 
   private static @Nullable String fromOneDisk(RunData run, Row row) {
