@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
@@ -167,7 +168,7 @@ final class ReportInBrowserTest {
                     + " + '|' + row.cells[3].textContent); return all;");
 
     int found = 0;
-    for (CitedFigure figure : bundle.figures()) {
+    for (CitedFigure figure : StoredReport.figures(bundle)) {
       String text = shown.get(figure.id().toString());
       if (!FigureIndex.isOfOneTrial(figure)) {
         found++;
