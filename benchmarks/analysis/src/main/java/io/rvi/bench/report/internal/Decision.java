@@ -54,9 +54,10 @@ record Decision(Designs designs) {
     return designs.headlines().measured(Role.ZONE_LOSS_STALL, row).isPresent();
   }
 
-  /** That experiment starts three controllers. */
-  private boolean isOnlyDeployment() {
-    return designs.data().conditions().value("experiment").filter("deployment"::equals).isPresent();
+  /** Whether zones are the run's only experiment, which starts three controllers. */
+  private boolean hasOnlyZones(List<Row> rows) {
+    return rows.stream().anyMatch(this::lostZone)
+        && !designs.data().conditions().value("experiment").orElse("").contains(",");
   }
 
   private String services(List<Row> rows) {
@@ -91,7 +92,7 @@ record Decision(Designs designs) {
         + (rows.stream().anyMatch(designs::borrowsLatency)
             ? " Latency was measured at min ISR 1; appends wait for the whole ISR either way."
             : "")
-        + (data.hasControllers() && !isOnlyDeployment()
+        + (data.hasControllers() && !hasOnlyZones(rows)
             ? " Crash and latency trials ran one controller."
             : "")
         + (stores.isEmpty() ? "" : " Key-value stores used as a log: " + stores + ".")
