@@ -1,9 +1,15 @@
 package io.rvi.bench.analysis.internal.engine;
 
+import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.model.LatencyModel;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.internal.DescribedFigure;
+import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.review.Review;
 import io.rvi.bench.report.internal.review.Source;
@@ -15,6 +21,7 @@ import io.rvi.bench.result.internal.stored.Catalog;
 import io.rvi.bench.result.internal.stored.Integrity;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
 import io.rvi.bench.result.internal.stored.RunFiles;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +30,9 @@ import java.util.Set;
 
 /** Reads complete bundles for a review. Their figures are those that {@code cite} gives. */
 public final class StoredReview {
+  /** The experiments whose times a review shows, beyond the headline figures. */
+  private static final Set<String> TIMED = Set.of("outage", "distance", "deployment");
+
   private StoredReview() {}
 
   /**
@@ -51,7 +61,7 @@ public final class StoredReview {
             StoredReport.standing(bundle),
             bundle.read(Conditions.CONFIG_PATH),
             bundle.read(Conditions.ENV_PATH));
-    List<CitedFigure> figures = StoredReport.figures(bundle);
+    List<CitedFigure> figures = figures(bundle);
     ReportData data =
         ReportData.of(
             new Derived(table, figures, List.of(), Map.of()),
@@ -69,6 +79,34 @@ public final class StoredReview {
         entry.isPublished(),
         LatencyModel.fit(bundle),
         figure -> citation(basis, figure));
+  }
+
+  /** Like {@link StoredReport#figures}, which spends seconds on figures that no review shows. */
+  private static List<CitedFigure> figures(Bundle bundle) throws BundleException {
+    List<CitedFigure> stored = bundle.figures();
+    Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
+    if (!bundle.has(RunFiles.FINDINGS) || Rules.of(plan).limitsClaimsToSamples()) {
+      return stored;
+    }
+    Findings findings = RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class);
+    RunData run = RunData.of(plan, findings, bundle);
+    List<DescribedFigure> again = new ArrayList<>();
+    try {
+      for (ExperimentAnalysis analysis : Analyses.all()) {
+        again.addAll(analysis.report().headlineFigures(run));
+        if (TIMED.contains(analysis.name())) {
+          again.addAll(analysis.report().figures(run));
+        }
+      }
+    } catch (UncheckedIOException e) {
+      throw RunData.refusal(e);
+    } catch (IOException e) {
+      throw new BundleException("bundle " + bundle.id() + ": " + e.getMessage(), e);
+    }
+    FigureIndex derived = new FigureIndex(DescribedFigure.figures(again));
+    return stored.stream()
+        .map(one -> derived.find(one.id()).map(same -> SampleLimits.add(one, same)).orElse(one))
+        .toList();
   }
 
   private static String citation(FigureBasis basis, CitedFigure figure) {
