@@ -61,7 +61,7 @@ public final class Export {
   public static Map<String, String> of(Bundle bundle, Format format) throws BundleException {
     return switch (format) {
       case CSV -> {
-        List<CitedFigure> figures = StoredReport.figures(bundle);
+        List<CitedFigure> figures = StoredReport.figuresOrStored(bundle);
         yield figures.isEmpty()
             ? Map.of()
             : Map.of("figures.csv", FigureFiles.csv(figures, label(bundle)));

@@ -33,7 +33,7 @@ final class Side {
 
   Side(Bundle bundle) throws BundleException {
     this.bundle = bundle;
-    this.figures = new FigureIndex(StoredReport.figures(bundle));
+    this.figures = new FigureIndex(StoredReport.figuresOrStored(bundle));
     this.meanings = MeaningFiles.of(bundle);
     if (bundle.has(RunJson.FINDINGS_PATH)) {
       Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);

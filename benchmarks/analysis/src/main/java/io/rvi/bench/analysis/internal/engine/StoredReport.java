@@ -68,6 +68,22 @@ public final class StoredReport {
     return derive(bundle, report(bundle), run -> run.shown(stored), stored);
   }
 
+  /**
+   * The same for commands that need no raw files, and so must work without them. If one is damaged,
+   * the figures are as the bundle stores them.
+   */
+  public static List<CitedFigure> figuresOrStored(Bundle bundle) throws BundleException {
+    List<CitedFigure> stored = bundle.figures();
+    try {
+      return figures(bundle);
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      return stored;
+    }
+  }
+
   /** The same for one of its figures, which is faster. */
   public static CitedFigure figure(Bundle bundle, CitedFigure stored) throws BundleException {
     return derive(bundle, report(bundle), run -> run.shown(stored), stored);
