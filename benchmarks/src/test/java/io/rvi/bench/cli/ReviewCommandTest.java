@@ -40,7 +40,7 @@ final class ReviewCommandTest {
         .content()
         .contains("\"rvi:79a82609004f#deployment/raft-n3-group-1024/append.p99\"");
     assertThat(out.resolve("review.html")).content().contains("8.48 ms").doesNotContain("src=\"");
-    assertThat(out.resolve("figures/latency.svg")).content().contains("rvi:79a82609004f");
+    assertThat(out.resolve("figures/append-latency.svg")).content().contains("rvi:79a82609004f");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.lab.Topology;
@@ -143,7 +144,12 @@ final class MadeUpRun {
             List.of());
     String name = data.conditions().value("preset").orElse("made-up");
     return new Source(
-        name, data, isPublished, Optional.empty(), figure -> name + " " + figure.id());
+        name,
+        data,
+        Analyses.bySubject(),
+        isPublished,
+        Optional.empty(),
+        figure -> name + " " + figure.id());
   }
 
   private static DecisionTable.Row row(Cell cell) {

@@ -71,7 +71,7 @@ final class PublishedReviewTest {
     String markdown = Objects.requireNonNull(files.get(Review.MARKDOWN));
     String prose = markdown.replaceAll("(?m)^\\|.*|\\(#runs [^)]*\\)|`[^`]*`|^[-#]+ ", "");
     assertThat(prose.split("\\s+", -1).length).as("words beside the table").isLessThan(WORDS_MAX);
-    assertThat(markdown).contains("(figures/latency.svg)", "(figures/stalls.svg)");
-    assertThat(files).containsKeys("figures/latency.svg", "figures/stalls.svg");
+    assertThat(markdown).contains("(figures/append-latency.svg)", "(figures/stalls.svg)");
+    assertThat(files).containsKeys("figures/append-latency.svg", "figures/stalls.svg");
   }
 }

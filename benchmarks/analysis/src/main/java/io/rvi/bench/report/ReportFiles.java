@@ -111,6 +111,7 @@ public final class ReportFiles {
   }
 
   static Map<String, String> of(ReportData data) {
-    return new ReportDocument(RunReport.reports(), data).files();
+    ReportDocument document = new ReportDocument(RunReport.reports(), data);
+    return document.files(RunReport.review(document.name(), data));
   }
 }

@@ -14,8 +14,6 @@ import io.rvi.bench.report.internal.document.HtmlRenderer;
 import io.rvi.bench.report.internal.document.MarkdownRenderer;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.Sentence;
-import io.rvi.bench.report.internal.review.Review;
-import io.rvi.bench.report.internal.review.Source;
 import io.rvi.bench.result.internal.meaning.Implementations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,9 +52,12 @@ public final class ReportDocument {
     reports.forEach(report -> report.describe(data, outline));
   }
 
-  /** The texts of all its files, by their paths under {@code report/}. */
-  public Map<String, String> files() {
-    Optional<Form> review = review().inReport();
+  /**
+   * The texts of all its files, by their paths under {@code report/}.
+   *
+   * @param review the design review of this run; empty if it has no figures for one
+   */
+  public Map<String, String> files(Optional<Form> review) {
     List<Block> head = firstScreen();
     Appendix appendix = new Appendix(reports, data);
 
@@ -83,14 +84,6 @@ public final class ReportDocument {
     return files;
   }
 
-  /** Of this run alone. The bundle is not closed yet, so a click copies an id, not a citation. */
-  private Review review() {
-    String key = data.conditions().standing().citation();
-    return new Review(
-        List.of(
-            new Source(name(), data, false, Optional.empty(), figure -> key + "#" + figure.id())));
-  }
-
   private Block reviewHint() {
     return new Paragraph(
         Style.PLAIN,
@@ -102,7 +95,7 @@ public final class ReportDocument {
   }
 
   /** The run's preset, or its experiments if it chose others; may be empty. */
-  private String name() {
+  public String name() {
     Conditions conditions = data.conditions();
     boolean isOwnChoice =
         conditions.facts().stream()

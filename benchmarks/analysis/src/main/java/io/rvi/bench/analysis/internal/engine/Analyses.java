@@ -4,7 +4,10 @@ import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.report.internal.review.Subject;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
@@ -40,6 +43,13 @@ public final class Analyses {
                         + name
                         + " has no analysis; list one in META-INF/services/"
                         + ExperimentAnalysis.class.getName()));
+  }
+
+  /** The name of the experiment that measures each subject of a design review. */
+  public static Map<Subject, String> bySubject() {
+    Map<Subject, String> names = new EnumMap<>(Subject.class);
+    ALL.forEach(one -> one.subject().ifPresent(subject -> names.putIfAbsent(subject, one.name())));
+    return names;
   }
 
   /** What theory expects of the backends that declare a protocol. */

@@ -6,7 +6,9 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.review.Subject;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The half of an experiment that needs no cluster: the order of its steps, what theory expects, and
@@ -19,6 +21,11 @@ import java.util.List;
 public interface ExperimentAnalysis {
   /** The experiment's name in key {@code experiment} and in a stored plan. */
   String name();
+
+  /** What a design review takes from it, if anything. */
+  default Optional<Subject> subject() {
+    return Optional.empty();
+  }
 
   /** Whether its load follows {@code WorkloadKeys}; if not, the plan says so when they are set. */
   default boolean usesWorkloadKeys() {

@@ -13,6 +13,7 @@ import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.review.Review;
 import io.rvi.bench.report.internal.review.Source;
+import io.rvi.bench.report.internal.review.Subject;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
@@ -30,8 +31,9 @@ import java.util.Set;
 
 /** Reads complete bundles for a review. Their figures are those that {@code cite} gives. */
 public final class StoredReview {
-  /** The experiments whose times a review shows, beyond the headline figures. */
-  private static final Set<String> TIMED = Set.of("outage", "distance", "deployment");
+  /** The subjects whose times a review shows, beyond the headline figures. */
+  private static final Set<Subject> TIMED =
+      Set.of(Subject.STALLS, Subject.ROUND_TRIPS, Subject.ZONES);
 
   private StoredReview() {}
 
@@ -76,6 +78,7 @@ public final class StoredReview {
     return new Source(
         entry.name(),
         data,
+        Analyses.bySubject(),
         entry.isPublished(),
         LatencyModel.fit(bundle),
         figure -> citation(basis, figure));
@@ -94,7 +97,7 @@ public final class StoredReview {
     try {
       for (ExperimentAnalysis analysis : Analyses.all()) {
         again.addAll(analysis.report().headlineFigures(run));
-        if (TIMED.contains(analysis.name())) {
+        if (analysis.subject().filter(TIMED::contains).isPresent()) {
           again.addAll(analysis.report().figures(run));
         }
       }

@@ -90,7 +90,7 @@ final class Charts {
             ? " among the " + Words.number(medians.size()) + " that were measured together"
             : "";
     String title = finding.orElse("This run cannot rank the designs by latency");
-    return chart("latency", title, "Append latency", "cluster", groups, Reading::setting)
+    return chart("append-latency", title, "Append latency", "cluster", groups, Reading::setting)
         .map(chart -> new Drawn(chart, finding.map(text -> text + scope + ".").orElse("")));
   }
 

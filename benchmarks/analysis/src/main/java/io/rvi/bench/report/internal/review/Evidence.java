@@ -46,31 +46,31 @@ final class Evidence {
             setup.failures(),
             design ->
                 networks.stream().anyMatch(one -> one.read(design, Percentile.P50).isPresent()));
-    crashes = failures("tolerance", "writes-resume.measured");
-    diskLosses = failures("tolerance", "permanent-loss.measured");
-    zoneLosses = failures(Stalls.DEPLOYMENT, Stalls.ZONE_WORST);
+    crashes = failures(Subject.FAILURE_COUNTS, "writes-resume.measured");
+    diskLosses = failures(Subject.FAILURE_COUNTS, "permanent-loss.measured");
+    zoneLosses = failures(Subject.ZONES, Stalls.ZONE_WORST);
   }
 
   private Readings best(BiFunction<Source, Candidate, Optional<Reading>> read) {
     return Readings.best(library.sources, designs, read);
   }
 
-  private Readings failures(String experiment, String metric) {
-    return best((source, design) -> source.read(design::failsLike, experiment, metric));
+  private Readings failures(Subject subject, String metric) {
+    return best((source, design) -> source.read(design::failsLike, subject, metric));
   }
 
   /** The records that the trials of an event lost. */
   Readings powerLosses(DurabilityEvent event) {
     return powerLosses.computeIfAbsent(
-        event, absent -> losses("durability", event.label() + ".lost"));
+        event, absent -> losses(Subject.POWER_LOSSES, event.label() + ".lost"));
   }
 
   /** A run that lost nothing does not cancel one that lost records, whichever is preferred. */
-  private Readings losses(String experiment, String metric) {
-    Map<Candidate, Reading> worst = new LinkedHashMap<>(failures(experiment, metric).byDesign());
+  private Readings losses(Subject subject, String metric) {
+    Map<Candidate, Reading> worst = new LinkedHashMap<>(failures(subject, metric).byDesign());
     worst.putAll(
         best((source, design) ->
-                source.read(design::failsLike, experiment, metric).filter(one -> one.count() > 0))
+                source.read(design::failsLike, subject, metric).filter(one -> one.count() > 0))
             .byDesign());
     return new Readings(worst);
   }

@@ -48,7 +48,7 @@ record FailureRules(Evidence evidence, Candidate design) {
             theory().map(Tolerance::writesResume),
             Words::crashes,
             "",
-            Optional.of(new Gaps(design).oneSite("tolerance")));
+            Optional.of(new Gaps(evidence.library, design).oneSite(Subject.FAILURE_COUNTS)));
     // Writes that resumed after every kill show one crash survived, although nothing counted them.
     boolean resumed =
         evidence.stalls(Lost.LEADER).of(design).isPresent()
@@ -71,7 +71,8 @@ record FailureRules(Evidence evidence, Candidate design) {
         evidence.diskLosses.of(design).filter(FailureRules::staysOffline).isPresent()
             ? ", but service did not return"
             : "",
-        Optional.of(new Gaps(design).oneSite("tolerance")).filter(unused -> isMeasurable));
+        Optional.of(new Gaps(evidence.library, design).oneSite(Subject.FAILURE_COUNTS))
+            .filter(unused -> isMeasurable));
   }
 
   /** Whether the disks that were left had every record, but no trial served them. */
@@ -157,7 +158,7 @@ record FailureRules(Evidence evidence, Candidate design) {
             : worst.get().figure().atLeast()
                 ? "In some zone loss, writes had not resumed when the trial ended."
                 : "Its records could not be read back after the zone trials.";
-    return undecided(Sentence.of(reason)).or(new Gaps(design).zones());
+    return undecided(Sentence.of(reason)).or(new Gaps(evidence.library, design).zones());
   }
 
   Rule power() {
@@ -242,7 +243,7 @@ record FailureRules(Evidence evidence, Candidate design) {
     } else {
       reason = "No run tested it against " + failure + ".";
     }
-    return undecided(Sentence.of(reason)).or(new Gaps(design).powerLoss(event));
+    return undecided(Sentence.of(reason)).or(new Gaps(evidence.library, design).powerLoss(event));
   }
 
   private static Change wouldRuleOut(String failure) {

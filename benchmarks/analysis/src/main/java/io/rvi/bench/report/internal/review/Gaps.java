@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The runs that would measure what a review lacks about a design. */
-record Gaps(Candidate design) {
+record Gaps(Library library, Candidate design) {
   private static final int RECORD_BYTES = 1_024;
 
   /** The round trips of the preset {@code designs-network}. */
@@ -19,20 +19,20 @@ record Gaps(Candidate design) {
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w.=,-]+");
 
   /** The preset {@code designs} measures all of these, so they share one sentence. */
-  Change oneSite(String experiment) {
+  Change oneSite(Subject subject) {
     return isDeployed()
         ? measure("To measure what is missing for ", "designs", "")
-        : measure("To measure " + experiment + " for ", "designs", only(experiment));
+        : measure("To measure " + library.experiment(subject) + " for ", "designs", only(subject));
   }
 
   Change powerLoss(DurabilityEvent event) {
     if (event == DurabilityEvent.ACKER_WITH_LAGGARDS && isDeployed()) {
-      return oneSite("durability");
+      return oneSite(Subject.POWER_LOSSES);
     }
     return measure(
         "To cut the power of ",
         "designs",
-        only("durability")
+        only(Subject.POWER_LOSSES)
             + option("durabilityEvents", event.label())
             + (isDeployed() ? "" : option("durabilityFlush", flush())));
   }
@@ -47,7 +47,7 @@ record Gaps(Candidate design) {
     String trips = option("roundTrips", Words.plain(roundTripMs) + "ms");
     return measure(
         "To measure this round trip for ",
-        isInPreset ? "designs-network" : "distance",
+        isInPreset ? "designs-network" : library.experiment(Subject.ROUND_TRIPS),
         isInPreset ? (NETWORK_TRIPS_MS.contains(roundTripMs) ? "" : trips) : cell() + trips);
   }
 
@@ -56,12 +56,12 @@ record Gaps(Candidate design) {
     return measure(
         "To measure the p99 on your own machines for ",
         "designs",
-        only("latency") + option("duration", "40s") + hosts());
+        only(Subject.LATENCY) + option("duration", "40s") + hosts());
   }
 
   Change ownStalls() {
     return measure(
-        "To measure stalls on your own machines for ", "designs", only("outage") + hosts());
+        "To measure stalls on your own machines for ", "designs", only(Subject.STALLS) + hosts());
   }
 
   /** Most of a stall is the timer. */
@@ -70,7 +70,7 @@ record Gaps(Candidate design) {
     return measure(
         "To try faster failure detection for ",
         isZoned ? "three-zones" : "designs",
-        (isZoned ? zoneOptions() : only("outage")) + option("failureDetection", "300ms"));
+        (isZoned ? zoneOptions() : only(Subject.STALLS)) + option("failureDetection", "300ms"));
   }
 
   private static Change measure(String opening, String preset, String options) {
@@ -95,8 +95,8 @@ record Gaps(Candidate design) {
     return isInPreset ? "" : cell() + option("deployments", "every");
   }
 
-  private String only(String experiment) {
-    return option("experiment", experiment) + (isDeployed() ? "" : cell());
+  private String only(Subject subject) {
+    return option("experiment", library.experiment(subject)) + (isDeployed() ? "" : cell());
   }
 
   private String hosts() {

@@ -40,6 +40,11 @@ final class Library {
         .orElse(DISTANT_DEFAULT_MS);
   }
 
+  /** The experiment to run for a subject, on which all sources agree. */
+  String experiment(Subject subject) {
+    return sources.get(0).experiment(subject);
+  }
+
   /** A text that copies a reading's citation when it is clicked. */
   Sentence cite(Reading reading, String text) {
     note(reading);

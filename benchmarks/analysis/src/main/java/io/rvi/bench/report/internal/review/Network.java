@@ -22,17 +22,17 @@ record Network(Source source, Kind kind, String prefix, double addedMs) {
 
   /** The experiments that measure latency. */
   enum Kind {
-    LATENCY("latency", "at the higher rate"),
-    DISTANCE("distance", "with matched windows"),
-    ZONES("deployment", "");
+    LATENCY(Subject.LATENCY, "at the higher rate"),
+    DISTANCE(Subject.ROUND_TRIPS, "with matched windows"),
+    ZONES(Subject.ZONES, "");
 
-    final String experiment;
+    final Subject subject;
 
     /** What sets its {@linkplain Network#second second load} apart. */
     final String second;
 
-    Kind(String experiment, String second) {
-      this.experiment = experiment;
+    Kind(Subject subject, String second) {
+      this.subject = subject;
       this.second = second;
     }
   }
@@ -51,8 +51,7 @@ record Network(Source source, Kind kind, String prefix, double addedMs) {
         .map(Source::parseMs)
         .forEach(ms -> all.add(new Network(source, Kind.DISTANCE, Words.plain(ms) + "ms.", ms)));
     return all.stream()
-        .filter(
-            one -> source.read(cell -> true, one.kind.experiment, one.prefix + "p50").isPresent())
+        .filter(one -> source.read(cell -> true, one.kind.subject, one.prefix + "p50").isPresent())
         .toList();
   }
 
@@ -117,8 +116,8 @@ record Network(Source source, Kind kind, String prefix, double addedMs) {
   Optional<Reading> read(Candidate design, Percentile percentile) {
     String metric = prefix + percentile.metric();
     return source
-        .read(design::is, kind.experiment, metric)
-        .or(() -> source.read(design::writesLike, kind.experiment, metric))
+        .read(design::is, kind.subject, metric)
+        .or(() -> source.read(design::writesLike, kind.subject, metric))
         .map(one -> one.under(setting(one)));
   }
 

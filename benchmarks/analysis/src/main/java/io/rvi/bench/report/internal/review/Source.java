@@ -14,6 +14,8 @@ import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.SettingType;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -22,6 +24,7 @@ import java.util.function.Predicate;
 public final class Source {
   private final String name;
   private final ReportData data;
+  private final Map<Subject, String> experiments;
   private final boolean isPublished;
   private final Optional<LatencyModel> model;
   private final Function<CitedFigure, String> citations;
@@ -30,6 +33,7 @@ public final class Source {
    * A source.
    *
    * @param name what people call it, such as its preset
+   * @param experiments the name of the experiment that measures each subject
    * @param isPublished whether it comes with rvi, and so from other hardware than the reader's
    * @param model fitted to it, if that is possible and wanted
    * @param citations what a click on one of its figures copies
@@ -37,11 +41,13 @@ public final class Source {
   public Source(
       String name,
       ReportData data,
+      Map<Subject, String> experiments,
       boolean isPublished,
       Optional<LatencyModel> model,
       Function<CitedFigure, String> citations) {
     this.name = name;
     this.data = data;
+    this.experiments = Map.copyOf(experiments);
     this.isPublished = isPublished;
     this.model = model;
     this.citations = citations;
@@ -85,6 +91,15 @@ public final class Source {
 
   List<Cell> cells() {
     return data.cells();
+  }
+
+  /** The name of the experiment that measures a subject. */
+  String experiment(Subject subject) {
+    return Objects.requireNonNull(experiments.get(subject), subject.name());
+  }
+
+  Optional<Reading> read(Predicate<Cell> wanted, Subject subject, String... metrics) {
+    return read(wanted, experiment(subject), metrics);
   }
 
   /** The first of these metrics that was measured, for the first cell that has one. */

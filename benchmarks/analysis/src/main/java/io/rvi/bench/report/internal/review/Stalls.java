@@ -8,10 +8,9 @@ import java.util.stream.Stream;
 
 /** Finds the write stalls that a bundle measured for a scenario. */
 record Stalls(Scenario scenario) {
-  static final String DEPLOYMENT = Network.Kind.ZONES.experiment;
+
   static final String ZONE_WORST = "zone-loss.worst";
   private static final String KILL_WORST = "node-kill.worst";
-  private static final String OUTAGE = "outage";
 
   /** The replica that a partition lost. */
   enum Lost {
@@ -34,11 +33,11 @@ record Stalls(Scenario scenario) {
   /** The median stall. Real hosts cannot lose a zone, so between zones their crashes count too. */
   Optional<Reading> median(Source source, Candidate design, Lost lost) {
     if (scenario == Scenario.THREE_ZONES && !source.isOnHosts()) {
-      return read(source, design, "a zone is lost", DEPLOYMENT, "zone-loss." + lost.partitions);
+      return read(source, design, "a zone is lost", Subject.ZONES, "zone-loss." + lost.partitions);
     }
     // Without outage trials, the first kill of a crash trial takes their place.
     String kill = lost.event.label();
-    return read(source, design, "a node crashes", OUTAGE, kill + ".p50", kill);
+    return read(source, design, "a node crashes", Subject.STALLS, kill + ".p50", kill);
   }
 
   /** The median stall after a node's crash, where {@link #median} is that of a lost zone. */
@@ -91,12 +90,12 @@ record Stalls(Scenario scenario) {
   }
 
   private Optional<Reading> read(
-      Source source, Candidate design, String fault, String experiment, String... metrics) {
+      Source source, Candidate design, String fault, Subject subject, String... metrics) {
     if (isDistant(source) && scenario != Scenario.DISTANT_SITES) {
       return Optional.empty();
     }
     return source
-        .read(design::failsLike, experiment, metrics)
+        .read(design::failsLike, subject, metrics)
         .map(one -> one.under(ConditionsText.join(fault, conditions(one))));
   }
 

@@ -53,18 +53,20 @@ record TimeRules(Evidence evidence, Candidate design) {
   }
 
   private Change latencyGap() {
-    Gaps gaps = new Gaps(design);
+    Gaps gaps = new Gaps(evidence.library, design);
     if (evidence.setup.fsyncMs() > 0 && design.syncs()) {
       return gaps.ownLatency();
     }
     if (evidence.setup.scenario() == Scenario.THREE_ZONES) {
       return evidence.roundTripMs > 0 ? gaps.ownLatency() : gaps.zones();
     }
-    return evidence.roundTripMs > 0 ? gaps.distance(evidence.roundTripMs) : gaps.oneSite("latency");
+    return evidence.roundTripMs > 0
+        ? gaps.distance(evidence.roundTripMs)
+        : gaps.oneSite(Subject.LATENCY);
   }
 
   private Rule measuredP99(Reading p99) {
-    Change own = new Gaps(design).ownLatency();
+    Change own = new Gaps(evidence.library, design).ownLatency();
     if (!p99.hasValue()) {
       return missing("It missed the offered rate, so it has no p99.", own);
     }
@@ -123,7 +125,7 @@ record TimeRules(Evidence evidence, Candidate design) {
   }
 
   Rule stall() {
-    Gaps gaps = new Gaps(design);
+    Gaps gaps = new Gaps(evidence.library, design);
     Scenario scenario = evidence.setup.scenario();
     if (new FailureRules(evidence, design).crashes().at(1).status() == Judgement.Status.FAILS) {
       return new Rule(Judgement.SILENT)
@@ -131,7 +133,7 @@ record TimeRules(Evidence evidence, Candidate design) {
     }
     Change gap =
         switch (scenario) {
-          case ONE_SITE -> gaps.oneSite("outage");
+          case ONE_SITE -> gaps.oneSite(Subject.STALLS);
           case THREE_ZONES -> gaps.zones();
           case DISTANT_SITES -> gaps.ownStalls();
         };

@@ -6,6 +6,8 @@ import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.review.Subject;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Judges the loads and failures of each deployment. */
@@ -14,6 +16,11 @@ public final class DeploymentAnalysis implements ExperimentAnalysis {
   @Override
   public String name() {
     return DeploymentPlan.NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.ZONES);
   }
 
   @Override

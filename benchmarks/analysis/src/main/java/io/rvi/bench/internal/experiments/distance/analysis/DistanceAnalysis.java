@@ -6,8 +6,10 @@ import io.rvi.bench.analysis.internal.engine.CellVerdict;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.review.Subject;
 import io.rvi.bench.result.internal.meaning.Severity;
 import java.util.List;
+import java.util.Optional;
 
 /** Judges the loads at each network distance. */
 public final class DistanceAnalysis implements ExperimentAnalysis {
@@ -15,6 +17,11 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
   @Override
   public String name() {
     return Distance.NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.ROUND_TRIPS);
   }
 
   @Override

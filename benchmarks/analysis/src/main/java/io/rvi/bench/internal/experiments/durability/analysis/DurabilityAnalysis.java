@@ -15,10 +15,12 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.review.Subject;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Orders the durability trials, and judges what they lost. */
 public final class DurabilityAnalysis implements ExperimentAnalysis {
@@ -28,6 +30,11 @@ public final class DurabilityAnalysis implements ExperimentAnalysis {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.POWER_LOSSES);
   }
 
   @Override

@@ -20,10 +20,12 @@ import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.review.Subject;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Judges the loads of the grid and the claims on latency and throughput. */
 public final class LatencyAnalysis implements ExperimentAnalysis {
@@ -43,6 +45,11 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.LATENCY);
   }
 
   @Override

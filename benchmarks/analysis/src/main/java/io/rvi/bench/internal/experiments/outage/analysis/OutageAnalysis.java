@@ -19,11 +19,13 @@ import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.review.Subject;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Orders and predicts the outage events, and judges their trials. */
@@ -40,6 +42,11 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.STALLS);
   }
 
   @Override

@@ -16,10 +16,12 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.review.Subject;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Predicts the crashes and disk losses that each cell tolerates, and judges the counts. */
@@ -30,6 +32,11 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.FAILURE_COUNTS);
   }
 
   @Override
