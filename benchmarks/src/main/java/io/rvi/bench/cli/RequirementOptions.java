@@ -44,7 +44,8 @@ final class RequirementOptions {
       names = "--scenario",
       paramLabel = "NAME",
       description =
-          "one-site, three-zones or distant-sites (default: follows from --round-trip and --survive).")
+          "one-site, three-zones or distant-sites (default: follows from --round-trip and"
+              + " --survive, or else from the bundles).")
   private @Nullable String scenario;
 
   @Option(
@@ -59,17 +60,14 @@ final class RequirementOptions {
       description = "The median fsync time of your disks (default: as measured).")
   private @Nullable String fsync;
 
-  /** Whether the user has said nothing, so that the bundles decide the scenario. */
-  boolean isEmpty() {
-    return failures.isEmpty()
-        && Stream.of(p99, stall, scenario, roundTrip, fsync).allMatch(one -> one == null);
-  }
-
-  Requirements read() {
+  /** The bundles' usual requirements give the network, unless an option implies one. */
+  Requirements read(Requirements usual) {
     Map<Need, Double> needs = new EnumMap<>(Need.class);
     failures.forEach(failure -> add(failure.strip(), needs));
-    double tripMs = millis("--round-trip", roundTrip);
-    Scenario chosen = scenario(tripMs, needs.containsKey(Need.ZONE));
+    boolean losesZone = needs.containsKey(Need.ZONE);
+    boolean isUsual = scenario == null && roundTrip == null && !losesZone;
+    double tripMs = isUsual ? usual.roundTripMs() : millis("--round-trip", roundTrip);
+    Scenario chosen = isUsual ? usual.scenario() : scenario(tripMs, losesZone);
     if (failures.isEmpty()) {
       needs.putAll(Requirements.usual(chosen, tripMs).needs());
     }

@@ -8,6 +8,7 @@ import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.report.internal.review.Requirements;
 import io.rvi.bench.report.internal.review.Review;
+import io.rvi.bench.report.internal.review.Scenario;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.NoSuchBundleException;
@@ -56,14 +57,15 @@ final class ReviewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
-    Requirements given = requirements.read();
+    // Bad options are refused before the bundles are read, which takes seconds.
+    requirements.read(Requirements.usual(Scenario.ONE_SITE, 0));
     Review review = StoredReview.of(names.isEmpty() ? current() : named());
     if (review.isEmpty()) {
       throw new CliException(
           ExitCode.USAGE,
           "no bundle has a design to review; create one with \"rvi run\" or choose a directory with -o DIR");
     }
-    Requirements wanted = requirements.isEmpty() ? review.usual() : given;
+    Requirements wanted = requirements.read(review.usual());
     TextRenderer.render(review.verdict(wanted), RunProgress.width(terminal))
         .forEach(terminal::print);
     terminal.say("");
@@ -89,6 +91,14 @@ final class ReviewCommand implements Callable<Integer> {
     List<Catalog.Entry> entries = new ArrayList<>();
     for (Path directory : options.catalog().directories()) {
       Catalog.Entry entry = options.catalog().describe(directory);
+      if (entry.isPublished() && !entry.bundle().isComplete()) {
+        throw BundleException.damaged(
+            "published bundle "
+                + directory
+                + " is incomplete; restore it from your copy of rvi: "
+                + entry.bundle().incompleteness(),
+            null);
+      }
       if (entry.isCurrent()) {
         entries.add(entry);
       } else if (entry.bundle().validity() == Validity.INVALID && !entry.isPublished()) {

@@ -44,6 +44,29 @@ final class ReviewCommandTest {
   }
 
   @Test
+  void shouldKeepTheScenarioOfABundleWhenALimitIsGiven() {
+    assertThat(rvi.run(0, "review", ZONES, "--p99", "10ms"))
+        .contains("The log runs in three zones. It must survive the loss of a zone", "8.48 ms");
+  }
+
+  @Test
+  void shouldOfferToMeasureKafkasDiskLosses() {
+    assertThat(rvi.run(0, "review", KAFKA, "--survive", "disks=1").replaceAll("\\s+", " "))
+        .contains("Kafka without fsync, run: ./rvi run --preset designs")
+        .doesNotContain("cannot measure");
+  }
+
+  @Test
+  void shouldRefuseAPublishedBundleWithoutItsManifest() throws IOException {
+    Files.delete(copy(KAFKA).resolve("manifest.json"));
+    Files.copy(Path.of("../results/index.json"), temp.resolve("index.json"));
+    Files.copy(Path.of("../results/PUBLISHED"), temp.resolve("PUBLISHED"));
+
+    assertThat(rvi.run(ExitCode.VERIFICATION, "review", "-o", temp)).isEmpty();
+    assertThat(rvi.errors()).contains(KAFKA.getFileName().toString(), "manifest.json");
+  }
+
+  @Test
   void shouldLeaveOutAnIncompleteBundleUnlessItIsNamed() throws IOException {
     copy(KAFKA);
     Path incomplete = Files.createDirectory(temp.resolve("20270101T000000Z-00000000"));

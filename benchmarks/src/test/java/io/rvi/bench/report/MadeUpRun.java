@@ -82,6 +82,13 @@ final class MadeUpRun {
     return planning(cell);
   }
 
+  /** A count with a mark. */
+  MadeUpRun marked(Cell cell, String experiment, String metric, double value, Mark mark) {
+    FigureId id = new FigureId(experiment, cell.name(), metric);
+    figures.add(new CitedFigure(id, value, null, null, false, 5, "crashes", "", List.of(mark)));
+    return planning(cell);
+  }
+
   /** A lower bound. */
   MadeUpRun atLeast(Cell cell, String experiment, String metric, double value, String unit) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
@@ -116,14 +123,18 @@ final class MadeUpRun {
   }
 
   Source own() {
-    return source(false);
+    return source(Source.Origin.OWN);
+  }
+
+  Source reported() {
+    return source(Source.Origin.REPORTED);
   }
 
   Source published() {
-    return source(true);
+    return source(Source.Origin.PUBLISHED);
   }
 
-  private Source source(boolean isPublished) {
+  private Source source(Source.Origin origin) {
     Validity validity = problems.isEmpty() ? Validity.VALID : Validity.DEGRADED;
     DecisionTable.Row[] rows = cells.stream().map(MadeUpRun::row).toArray(DecisionTable.Row[]::new);
     ReportData data =
@@ -147,7 +158,7 @@ final class MadeUpRun {
         name,
         data,
         Analyses.bySubject(),
-        isPublished,
+        origin,
         Optional.empty(),
         figure -> name + " " + figure.id());
   }

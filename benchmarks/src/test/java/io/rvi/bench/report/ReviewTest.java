@@ -5,7 +5,14 @@ import static io.rvi.bench.report.MadeUpRun.RAFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.report.internal.review.Need;
@@ -23,10 +30,12 @@ import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What may admit a design, what may reject one, and what decides nothing. */
 final class ReviewTest {
   private static final Requirements P99_10 = oneSite(Need.P99, 10);
+  private static final Cell RAFT_ON_HOSTS = MadeUpRun.cell("raft", 0, Flush.GROUP, Topology.HOSTS);
 
   @Test
   void shouldSwapTheVerdictAndTheChartWithTheData() {
@@ -58,10 +67,16 @@ final class ReviewTest {
     Cell otherMinIsr = MadeUpRun.cell("isr", 1, Flush.NONE, Topology.PROCESSES);
     Map<String, Source> doubtful =
         Map.of(
-            "but it is pooled", run().latency(ISR, 20).pooled().own(),
-            "but is unreliable (JVM PAUSES)", run().latency(ISR, 20, Mark.JVM_PAUSES).own(),
-            "but it was measured at min ISR 1", run().planning(ISR).latency(otherMinIsr, 20).own(),
-            "but it comes from other hardware", run().latency(ISR, 20).published());
+            "but it is pooled",
+            run().latency(ISR, 20).pooled().own(),
+            "but is unreliable (JVM PAUSES)",
+            run().latency(ISR, 20, Mark.JVM_PAUSES).own(),
+            "but it was measured at min ISR 1",
+            run().planning(ISR).latency(otherMinIsr, 20).own(),
+            "but it holds only for this run's machine",
+            run().latency(ISR, 20).reported(),
+            "but it comes from other hardware",
+            run().latency(ISR, 20).published());
 
     doubtful.forEach(
         (why, source) ->
@@ -193,8 +208,8 @@ final class ReviewTest {
 
   @Test
   void shouldTakeLatencyOnRealHostsForThatOfZones() {
-    Cell onHosts = MadeUpRun.cell("raft", 0, Flush.GROUP, Topology.HOSTS);
-    Source own = run().setting(Conditions.ROUND_TRIP, "1200us").latency(onHosts, 6).own();
+
+    Source own = run().setting(Conditions.ROUND_TRIP, "1200us").latency(RAFT_ON_HOSTS, 6).own();
     Source published =
         new MadeUpRun('b')
             .time(RAFT, "deployment", "append.p50", 6)
@@ -277,6 +292,138 @@ final class ReviewTest {
     assertThat(row(page(P99_10, source), "p99 at the higher rate")).contains("7 ms");
     assertThat(row(page(distant, source), "p99 with matched windows")).contains("35 ms");
     assertThat(verdict(distant, source)).contains("With matched windows it was 35 ms.");
+  }
+
+  @Test
+  void shouldSayWhatAPassRestsOn() {
+    Source source =
+        run()
+            .setting(Conditions.FSYNC, "170us")
+            .time(RAFT, "deployment", "append.p50", 2)
+            .time(RAFT, "deployment", "append.p99", 4)
+            .pooled()
+            .published();
+
+    assertThat(
+            verdict(new Requirements(Scenario.THREE_ZONES, 0, 0, Map.of(Need.P99, 10.0)), source))
+        .contains("Zones were simulated.", "An fsync took 0.17 ms", "although it is pooled.");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldDecideOnAStallOnlyAtItsOwnRoundTrip(Scenario scenario) {
+    Source far = run().setting(Conditions.ROUND_TRIP, "6ms").stalls(RAFT_ON_HOSTS, 20, 600).own();
+    Source near = run().setting(Conditions.ROUND_TRIP, "1ms").stalls(RAFT_ON_HOSTS, 20, 600).own();
+
+    for (double limit : List.of(100.0, 2_000.0)) {
+      Map<Need, Double> needs = Map.of(Need.STALL, limit);
+      for (Source source : List.of(far, near)) {
+        assertThat(verdict(new Requirements(scenario, 150, 0, needs), source))
+            .contains("Raft with fsync is not decided.", "stalls on your own machines");
+      }
+      assertThat(verdict(new Requirements(scenario, 6, 0, needs), far))
+          .contains(limit > 900 ? "fsync qualifies." : "fsync does not qualify.");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"800, does not qualify", "1000, is not decided", "2000, qualifies"})
+  void shouldNotLetACrashAnswerForALongerZoneLoss(double limit, String outcome) {
+    Source crashes = run().stalls(RAFT_ON_HOSTS, 20, 600).own();
+    Source zones =
+        new MadeUpRun('b').total(RAFT, "deployment", "zone-loss.worst", 2_000, "ms").published();
+
+    assertThat(
+            verdict(
+                new Requirements(Scenario.THREE_ZONES, 0, 0, Map.of(Need.STALL, limit)),
+                crashes,
+                zones))
+        .contains("- Raft with fsync " + outcome + ".", "900 ms after a crash");
+  }
+
+  @Test
+  void shouldOfferOwnStallsAndHalfTheDetectionTime() {
+    Source source = run().setting("failureDetection", "300ms").stalls(RAFT, 20, 600).published();
+
+    assertThat(verdict(oneSite(Need.STALL, 100), source))
+        .contains("-P failureDetection=150ms", "To measure stalls on your own machines");
+  }
+
+  @Test
+  void shouldNotRejectOnAMarkedCount() {
+    Source source =
+        run().marked(RAFT, "tolerance", "writes-resume.measured", 0, Mark.JVM_PAUSES).own();
+
+    assertThat(verdict(oneSite(Need.CRASHES, 1), source))
+        .contains("Raft with fsync is not decided.", "but is unreliable (JVM PAUSES)");
+    assertThat(verdict(oneSite(Need.CRASHES, 2), source))
+        .contains("does not qualify. In theory it survives only 1 crash.");
+  }
+
+  @Test
+  void shouldRejectADesignThatRestartedWithoutItsRecords() {
+    Source source =
+        run()
+            .total(ISR, "tolerance", "permanent-loss.measured", 1, "disks")
+            .total(ISR, "tolerance", "permanent-loss.lost", 4, "records")
+            .own();
+
+    assertThat(verdict(oneSite(Need.DISKS, 1), source))
+        .contains("does not qualify. It lost 4 acknowledged records when it restarted");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, qualifies", "3, 5, is not decided", "0, 4, is not decided"})
+  void shouldAdmitOnAPowerLossOnlyIfTheLogWasReadBack(int unavailable, int served, String outcome) {
+    Source source =
+        run()
+            .total(RAFT, "durability", "all.lost", 0, "records")
+            .total(RAFT, "durability", "all.trials", 5, "trials")
+            .total(RAFT, "durability", "all.unavailable", unavailable, "records")
+            .total(RAFT, "durability", "all.served", served, "trials")
+            .own();
+
+    assertThat(verdict(oneSite(Need.POWER, Need.ALL_NODES), source))
+        .contains("- Raft with fsync " + outcome + ".");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 3", "7, 4"})
+  void shouldOfferCommandsThatRunTheDesign(int replicas, String minInSync) {
+    Cell cell =
+        new Cell(
+            "isr",
+            replicas,
+            Flush.GROUP,
+            1_024,
+            Topology.PROCESSES,
+            Map.of(Cell.MIN_IN_SYNC, minInSync),
+            false,
+            ISR.declaration());
+    Source source = run().planning(cell).own();
+
+    Plan power = offered(oneSite(Need.POWER, Need.ALL_NODES), source);
+    assertThat(Objects.requireNonNull(power.durability()).cells())
+        .extracting(Cell::name)
+        .containsExactly(cell.name());
+    assertThat(
+            offered(oneSite(Need.STALL, 1_000), source).steps().stream()
+                .filter(
+                    step ->
+                        step instanceof Step.OutageStep one
+                            && one.cell().name().equals(cell.name()))
+                .flatMap(step -> ((Step.OutageStep) step).events().stream())
+                .filter(OutageEvent.LEADER_KILL::equals))
+        .hasSize(21);
+  }
+
+  /** The plan of the only command in a verdict. */
+  private static Plan offered(Requirements wanted, Source source) {
+    String text = verdict(wanted, source);
+    String command =
+        text.substring(text.indexOf("--preset ")).strip().replace("--preset ", "preset=");
+    ConfigSources sources = new ConfigSources(null, Map.of(), List.of(command.split(" -P ", -1)));
+    return PlanDraft.plan(new RunConfigReader(Lab.backends()).read(sources)).plan();
   }
 
   private static MadeUpRun run() {

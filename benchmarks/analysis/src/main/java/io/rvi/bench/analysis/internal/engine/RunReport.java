@@ -258,7 +258,7 @@ public final class RunReport {
             name,
             data,
             Analyses.bySubject(),
-            false,
+            Source.Origin.REPORTED,
             Optional.empty(),
             figure -> key + "#" + figure.id());
     return new Review(List.of(source)).inReport();

@@ -79,7 +79,7 @@ public final class StoredReview {
         entry.name(),
         data,
         Analyses.bySubject(),
-        entry.isPublished(),
+        entry.isPublished() ? Source.Origin.PUBLISHED : Source.Origin.OWN,
         LatencyModel.fit(bundle),
         figure -> citation(basis, figure));
   }

@@ -133,10 +133,13 @@ final class Charts {
             .flatMap(lost -> longer(solid(evidence, lost, source), lost.role).stream())
             .findFirst();
     String title = finding.orElse("This run cannot rank the designs by their stalls");
-    boolean isLocal =
+    String end =
         solid(evidence, Lost.LEADER, source).stream()
-            .anyMatch(one -> !evidence.stalls.applies(one.reading()));
-    String end = isLocal ? ", as measured within one site." : ".";
+            .map(Bar::reading)
+            .filter(one -> !evidence.stalls.applies(one))
+            .findFirst()
+            .map(one -> ", as measured " + evidence.stalls.place(one) + ".")
+            .orElse(".");
     return chart(
             "stalls",
             title,

@@ -34,11 +34,12 @@ final class Evidence {
   Evidence(Library library, Setup setup) {
     this.library = library;
     this.setup = setup;
-    stalls = new Stalls(setup.scenario());
+
     roundTripMs =
         setup.roundTripMs() == 0 && setup.scenario() == Scenario.DISTANT_SITES
             ? library.distantMs()
             : setup.roundTripMs();
+    stalls = new Stalls(setup.scenario(), roundTripMs);
     networks =
         library.networks.stream().filter(one -> one.fits(setup.scenario(), roundTripMs)).toList();
     designs =

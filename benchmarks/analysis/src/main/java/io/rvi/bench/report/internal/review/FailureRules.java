@@ -14,6 +14,7 @@ import io.rvi.bench.report.internal.review.Judgement.Change;
 import io.rvi.bench.report.internal.review.Judgement.Status;
 import io.rvi.bench.report.internal.review.Stalls.Lost;
 import io.rvi.bench.result.Validity;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
@@ -60,24 +61,42 @@ record FailureRules(Evidence evidence, Candidate design) {
 
   Rule diskLosses() {
     Optional<Integer> theory = theory().map(Tolerance::permanentLoss);
-    boolean isMeasurable = !design.cell().has(Cell.Trait.NO_OFFLINE_READING);
-    return counted(
-        theory.equals(Optional.of(0))
-            ? Judgement.SILENT.or(wouldRuleOut("a disk loss"))
-            : Judgement.SILENT,
-        evidence.diskLosses.of(design),
-        theory,
-        Words::diskLosses,
-        evidence.diskLosses.of(design).filter(FailureRules::staysOffline).isPresent()
-            ? ", but service did not return"
-            : "",
-        Optional.of(new Gaps(evidence.library, design).oneSite(Subject.FAILURE_COUNTS))
-            .filter(unused -> isMeasurable));
+    Gaps gaps = new Gaps(evidence.library, design);
+    // The trait describes the backend of the run's time, which may since have learnt to read disks.
+    boolean isMeasurable = gaps.isDeployed() || !design.cell().has(Cell.Trait.NO_OFFLINE_READING);
+    Optional<Reading> measured = evidence.diskLosses.of(design);
+    Optional<Reading> lost = measured.flatMap(FailureRules::lostAtRestart);
+    Rule rule =
+        counted(
+            theory.equals(Optional.of(0))
+                ? Judgement.SILENT.or(wouldRuleOut("a disk loss"))
+                : Judgement.SILENT,
+            measured.filter(unused -> lost.isEmpty()),
+            theory,
+            Words::diskLosses,
+            measured.filter(FailureRules::staysOffline).isPresent()
+                ? ", but service did not return"
+                : "",
+            Optional.of(gaps.oneSite(Subject.FAILURE_COUNTS)).filter(unused -> isMeasurable));
+    if (lost.isEmpty()) {
+      return rule;
+    }
+    int count = measured.orElseThrow().count();
+    String when = " when it restarted after " + Words.diskLosses(count) + ".";
+    return rule.from(
+        Math.max(1, count),
+        fails(cite(lost.get(), Words.records(lost.get().count())).between("It lost ", when)));
+  }
+
+  /** The records, if any, that were on a disk but not in the log of the restarted cluster. */
+  static Optional<Reading> lostAtRestart(Reading diskLosses) {
+    return diskLosses.sibling("permanent-loss.lost").filter(one -> one.count() > 0);
   }
 
   /** Whether the disks that were left had every record, but no trial served them. */
   static boolean staysOffline(Reading diskLosses) {
-    return diskLosses.sibling("permanent-loss.served").filter(one -> one.count() == 0).isPresent();
+    return lostAtRestart(diskLosses).isEmpty()
+        && diskLosses.sibling("permanent-loss.served").filter(one -> one.count() == 0).isPresent();
   }
 
   /** An empty gap means that no run can measure the count. */
@@ -113,6 +132,17 @@ record FailureRules(Evidence evidence, Candidate design) {
     int count = measured.get().count();
     Sentence figure = cite(measured.get(), words.apply(count));
     Judgement survived = meets(figure.between("It survived ", reservation + "."));
+    List<String> caveats = measured.get().caveats();
+    if (!caveats.isEmpty()) {
+      // Only theory can reject a design whose count is in doubt.
+      Judgement doubted =
+          undecided(
+              figure.between(
+                  "Its measured tolerance of ", " is too low" + Words.unreliable(caveats) + "."));
+      Judgement unclear = gap.map(doubted::or).orElse(doubted);
+      theory.ifPresentOrElse(most -> rule.below(most + 1, unclear), () -> rule.from(1, unclear));
+      return rule.below(count + 1, survived);
+    }
     // A trial that ended before the cluster failed says nothing about higher counts.
     return measured.get().figure().atLeast()
         ? rule.below(count + 1, survived)
@@ -206,6 +236,13 @@ record FailureRules(Evidence evidence, Candidate design) {
         .isPresent();
   }
 
+  /** Whether some trial did not serve every record again, so that no loss is not yet survival. */
+  static boolean isUnread(Reading lost, DurabilityEvent event) {
+    int trials = lost.sibling(event.label() + ".trials").map(Reading::count).orElse(0);
+    return lost.sibling(event.label() + ".unavailable").filter(one -> one.count() > 0).isPresent()
+        || lost.sibling(event.label() + ".served").filter(one -> one.count() < trials).isPresent();
+  }
+
   /** Whether a design without fsync had nothing left to lose in any trial. */
   boolean erasedNothing(Reading lost, DurabilityEvent event) {
     return !design.syncs()
@@ -231,12 +268,15 @@ record FailureRules(Evidence evidence, Candidate design) {
     if (mayLose(event)) {
       return fails(Sentence.of("In theory, it can lose acknowledged records to " + failure + "."));
     }
-    if (lost.isPresent() && !erasedNothing(lost.get(), event)) {
+    boolean isUnread = lost.filter(one -> isUnread(one, event)).isPresent();
+    if (lost.isPresent() && !isUnread && !erasedNothing(lost.get(), event)) {
       String wait = waited(lost.get(), event) ? ", but stopped until that leader returned." : ".";
       return meets(cite(lost.get(), "no record").between("It lost ", when + wait));
     }
     String reason;
-    if (lost.isPresent()) {
+    if (isUnread) {
+      reason = "Its whole log could not be read back after " + failure + ".";
+    } else if (lost.isPresent()) {
       reason = "Its power losses came after write-back, so they tested nothing.";
     } else if (hasTheory(event)) {
       reason = "In theory it survives " + failure + ", which was not measured.";

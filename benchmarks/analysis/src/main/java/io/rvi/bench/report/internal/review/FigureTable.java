@@ -210,7 +210,10 @@ final class FigureTable {
             count,
             Integer.toString(count.count()),
             "",
-            staysOffline ? "service did not return" : ""));
+            staysOffline ? "service did not return" : "",
+            FailureRules.lostAtRestart(count)
+                .map(one -> lostText(one) + " at restart")
+                .orElse("")));
   }
 
   private Optional<Sentence> zone(Candidate design) {
@@ -251,6 +254,7 @@ final class FigureTable {
             "lost nothing",
             trials,
             FailureRules.waited(lost, event) ? "waited for the leader" : "",
+            FailureRules.isUnread(lost, event) ? "not all read back" : "",
             rules.erasedNothing(lost, event) ? "nothing was erased" : "",
             rules.mayLose(event) ? "can lose in theory" : ""));
   }

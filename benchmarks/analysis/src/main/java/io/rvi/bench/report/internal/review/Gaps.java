@@ -13,6 +13,12 @@ import java.util.regex.Pattern;
 record Gaps(Library library, Candidate design) {
   private static final int RECORD_BYTES = 1_024;
 
+  /** For a bundle that does not say which failure detection time it used. */
+  private static final long SHORT_DETECTION_MS = 300;
+
+  /** The least value of key {@code failureDetection}. */
+  private static final long DETECTION_MIN_MS = 100;
+
   /** The round trips of the preset {@code designs-network}. */
   private static final Set<Double> NETWORK_TRIPS_MS = Set.of(2.0, 20.0);
 
@@ -32,9 +38,7 @@ record Gaps(Library library, Candidate design) {
     return measure(
         "To cut the power of ",
         "designs",
-        only(Subject.POWER_LOSSES)
-            + option("durabilityEvents", event.label())
-            + (isDeployed() ? "" : option("durabilityFlush", flush())));
+        only(Subject.POWER_LOSSES) + option("durabilityEvents", event.label()));
   }
 
   Change zones() {
@@ -64,13 +68,32 @@ record Gaps(Library library, Candidate design) {
         "To measure stalls on your own machines for ", "designs", only(Subject.STALLS) + hosts());
   }
 
-  /** Most of a stall is the timer. */
-  Change shorterDetection(Scenario scenario) {
+  /** Most of a stall is the timer, so this halves the one under which a stall was measured. */
+  Change shorterDetection(Scenario scenario, Reading stall) {
+    long halfMs = halfDetectionMs(stall);
+    if (2 * halfMs <= DETECTION_MIN_MS) {
+      return ownStalls();
+    }
     boolean isZoned = scenario == Scenario.THREE_ZONES;
     return measure(
         "To try faster failure detection for ",
         isZoned ? "three-zones" : "designs",
-        (isZoned ? zoneOptions() : only(Subject.STALLS)) + option("failureDetection", "300ms"));
+        (isZoned ? zoneOptions() : only(Subject.STALLS))
+            + option("failureDetection", Math.max(halfMs, DETECTION_MIN_MS) + "ms"));
+  }
+
+  private static long halfDetectionMs(Reading stall) {
+    try {
+      return stall
+          .source()
+          .data()
+          .conditions()
+          .value("failureDetection")
+          .map(time -> Math.round(Source.parseMs(time) / 2))
+          .orElse(SHORT_DETECTION_MS);
+    } catch (IllegalArgumentException unreadable) {
+      return SHORT_DETECTION_MS;
+    }
   }
 
   private static Change measure(String opening, String preset, String options) {
@@ -78,7 +101,7 @@ record Gaps(Library library, Candidate design) {
   }
 
   /** Whether it is one of the five designs of the preset {@code designs}. */
-  private boolean isDeployed() {
+  boolean isDeployed() {
     Cell cell = design.cell();
     boolean isKafka = cell.backend().equals("kafka") && cell.flush() == Flush.NONE;
     return (isKafka || List.of("isr", "raft").contains(cell.backend()))
@@ -96,7 +119,23 @@ record Gaps(Library library, Candidate design) {
   }
 
   private String only(Subject subject) {
-    return option("experiment", library.experiment(subject)) + (isDeployed() ? "" : cell());
+    String selection =
+        switch (subject) {
+          // These trials follow keys of their own, but min ISR is still checked against replicas.
+          case POWER_LOSSES ->
+              cell(
+                  replicas("replicas")
+                      + replicas("durabilityReplicas")
+                      + option("durabilityFlush", flush()));
+          case STALLS -> cell() + replicas("outageReplicas");
+          default -> cell();
+        };
+    return option("experiment", library.experiment(subject)) + (isDeployed() ? "" : selection);
+  }
+
+  private String replicas(String key) {
+    int count = design.cell().replicas();
+    return count == 3 ? "" : option(key, Integer.toString(count));
   }
 
   private String hosts() {
@@ -107,10 +146,13 @@ record Gaps(Library library, Candidate design) {
 
   /** The options that select just this design. */
   private String cell() {
+    return cell(replicas("replicas") + option("flush", flush()));
+  }
+
+  private String cell(String replicasAndFlush) {
     Cell cell = design.cell();
     return option("backend", cell.backend())
-        + (cell.replicas() == 3 ? "" : option("replicas", Integer.toString(cell.replicas())))
-        + option("flush", flush())
+        + replicasAndFlush
         + (design.usesInSyncSet()
             ? option(cell.backend() + "." + Cell.MIN_IN_SYNC, Integer.toString(cell.minInSync()))
             : "")

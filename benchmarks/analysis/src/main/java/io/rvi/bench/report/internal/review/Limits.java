@@ -16,7 +16,29 @@ import java.util.stream.Stream;
 record Limits(Evidence evidence, Runs runs) {
   /** What belongs beside the verdict. */
   String foremost() {
-    return Words.sentences(Stream.of(size(), links(), hardware(), window()));
+    return Words.sentences(Stream.of(size(), links(), simulation(), hardware(), disks(), window()));
+  }
+
+  private String simulation() {
+    return evidence.setup.scenario() == Scenario.THREE_ZONES
+            && evidence.times().anyMatch(one -> !one.source().isOnHosts())
+        ? "Zones were simulated."
+        : "";
+  }
+
+  /** A design with fsync may meet a limit only because the measured disks were fast. */
+  private String disks() {
+    String times =
+        Sentence.names(
+            evidence.latencies(Percentile.P99).byDesign().entrySet().stream()
+                .filter(one -> one.getKey().syncs())
+                .map(one -> one.getValue().source().fsyncMs())
+                .filter(ms -> ms > 0)
+                .map(ms -> Words.ms(Words.rough(ms)))
+                .distinct());
+    return times.isEmpty() || evidence.setup.fsyncMs() > 0
+        ? ""
+        : "An fsync took " + times + "; give your own fsync time if it differs.";
   }
 
   /** Empty if the sizes differ, because the designs' names then have them. */
@@ -137,7 +159,7 @@ record Limits(Evidence evidence, Runs runs) {
             .anyMatch(one -> one.cell().has(Cell.Trait.CONTROLLERS));
     return evidence.times().anyMatch(one -> one.source().isOnHosts())
         ? "rvi cannot tell whether your hosts are in different zones, and measures crashes on them, not zone losses."
-        : "Zones were simulated on one host. Its nodes shared the CPUs, which probably lengthens stalls and tails."
+        : "The zones shared one host's CPUs, which probably lengthens stalls and tails."
             + (hasControllers ? " A lost zone had none of Kafka's controllers." : "");
   }
 

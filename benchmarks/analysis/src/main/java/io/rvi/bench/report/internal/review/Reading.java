@@ -56,9 +56,15 @@ record Reading(Source source, Cell cell, CitedFigure figure, String setting) {
   }
 
   /** Its marks, and the problems of its run that concern it. */
-  List<String> doubts() {
+  List<String> caveats() {
     List<String> doubts = new ArrayList<>(figure.marks().stream().map(Mark::label).toList());
     doubts.addAll(source.data().meanings().caveats(figure));
+    return doubts;
+  }
+
+  /** Its caveats, and what else can distort a time. */
+  List<String> doubts() {
+    List<String> doubts = caveats();
     if (!source.data().marksFigures()) {
       doubts.add("unverified warm-up");
     }

@@ -164,8 +164,8 @@ public final class Review {
   private static List<Block> evidence(View view) {
     Sentence legend =
         Sentence.of(
-                "A letter names the run that measured a figure. Compare times only within one run."
-                    + " Unlabelled intervals have 95% confidence.")
+                "Letters name runs; compare times only within one."
+                    + " Intervals have 95% confidence unless labelled.")
             .label("Click a measured figure to copy its citation.", "");
     return List.of(
         new Section(

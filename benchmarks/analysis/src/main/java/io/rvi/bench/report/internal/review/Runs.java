@@ -33,7 +33,7 @@ final class Runs {
   private static Sentence describe(Source source) {
     Conditions.Standing standing = source.standing();
     String processor = source.data().conditions().value(Conditions.PROCESSOR).orElse("unknown");
-    return Sentence.of(source.isPublished() ? "published run " : "own run ")
+    return Sentence.of(source.origin().label + " ")
         .say(source.name() + ", ")
         .code(standing.citation())
         .say(standing.validity() == Validity.VALID ? ", " : ", " + standing.validity() + ", ")

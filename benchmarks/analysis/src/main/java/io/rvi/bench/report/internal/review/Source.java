@@ -22,10 +22,25 @@ import java.util.function.Predicate;
 
 /** A bundle that a review draws on. */
 public final class Source {
+  /** How a bundle relates to the reader of a review. */
+  public enum Origin {
+    OWN("own run"),
+    /** It comes with rvi, and so from other hardware than the reader's. */
+    PUBLISHED("published run"),
+    /** The review is part of its report, which anybody may read. */
+    REPORTED("this run");
+
+    final String label;
+
+    Origin(String label) {
+      this.label = label;
+    }
+  }
+
   private final String name;
   private final ReportData data;
   private final Map<Subject, String> experiments;
-  private final boolean isPublished;
+  private final Origin origin;
   private final Optional<LatencyModel> model;
   private final Function<CitedFigure, String> citations;
 
@@ -34,7 +49,6 @@ public final class Source {
    *
    * @param name what people call it, such as its preset
    * @param experiments the name of the experiment that measures each subject
-   * @param isPublished whether it comes with rvi, and so from other hardware than the reader's
    * @param model fitted to it, if that is possible and wanted
    * @param citations what a click on one of its figures copies
    */
@@ -42,13 +56,13 @@ public final class Source {
       String name,
       ReportData data,
       Map<Subject, String> experiments,
-      boolean isPublished,
+      Origin origin,
       Optional<LatencyModel> model,
       Function<CitedFigure, String> citations) {
     this.name = name;
     this.data = data;
     this.experiments = Map.copyOf(experiments);
-    this.isPublished = isPublished;
+    this.origin = origin;
     this.model = model;
     this.citations = citations;
   }
@@ -61,8 +75,12 @@ public final class Source {
     return data;
   }
 
+  Origin origin() {
+    return origin;
+  }
+
   boolean isPublished() {
-    return isPublished;
+    return origin == Origin.PUBLISHED;
   }
 
   Optional<LatencyModel> model() {
@@ -83,7 +101,7 @@ public final class Source {
 
   /** The reader's valid runs come first, then the published ones, then the reader's others. */
   int rank() {
-    if (isPublished) {
+    if (isPublished()) {
       return 1;
     }
     return standing().validity() == Validity.VALID ? 0 : 2;

@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the write stalls that a bundle measured for a scenario. */
-record Stalls(Scenario scenario) {
+/**
+ * Finds the write stalls that a bundle measured for a scenario.
+ *
+ * @param roundTripMs between the reader's nodes; 0 for that of nearby ones
+ */
+record Stalls(Scenario scenario, double roundTripMs) {
 
   static final String ZONE_WORST = "zone-loss.worst";
   private static final String KILL_WORST = "node-kill.worst";
@@ -82,7 +86,21 @@ record Stalls(Scenario scenario) {
 
   /** Whether a stall was measured over links like the scenario's. */
   boolean applies(Reading stall) {
-    return scenario != Scenario.DISTANT_SITES || isDistant(stall.source());
+    return roundTripMs >= Scenario.DISTANT_MS
+        ? Network.isNear(stall.source().roundTripMs(), roundTripMs)
+        : scenario != Scenario.DISTANT_SITES || isDistant(stall.source());
+  }
+
+  /** Where a stall that does not apply was measured. */
+  String place(Reading stall) {
+    return isDistant(stall.source()) || scenario == Scenario.THREE_ZONES
+        ? "at another round trip"
+        : "within one site";
+  }
+
+  /** Whether the reader's nodes are far apart, which no preset measures stalls for. */
+  boolean wantsDistance() {
+    return scenario == Scenario.DISTANT_SITES || roundTripMs >= Scenario.DISTANT_MS;
   }
 
   private static boolean isDistant(Source source) {
@@ -91,7 +109,7 @@ record Stalls(Scenario scenario) {
 
   private Optional<Reading> read(
       Source source, Candidate design, String fault, Subject subject, String... metrics) {
-    if (isDistant(source) && scenario != Scenario.DISTANT_SITES) {
+    if (isDistant(source) && !wantsDistance()) {
       return Optional.empty();
     }
     return source
@@ -102,7 +120,7 @@ record Stalls(Scenario scenario) {
   /** All but the fault. */
   String conditions(Reading stall) {
     return ConditionsText.join(
-        applies(stall) ? "" : "within one site", stall.load(), detection(stall).orElse(""));
+        applies(stall) ? "" : place(stall), stall.load(), detection(stall).orElse(""));
   }
 
   static Optional<String> detection(Reading stall) {

@@ -131,12 +131,9 @@ record TimeRules(Evidence evidence, Candidate design) {
       return new Rule(Judgement.SILENT)
           .from(Rule.ANY_LIMIT, fails(Sentence.of("One crash stops its writes.")));
     }
-    Change gap =
-        switch (scenario) {
-          case ONE_SITE -> gaps.oneSite(Subject.STALLS);
-          case THREE_ZONES -> gaps.zones();
-          case DISTANT_SITES -> gaps.ownStalls();
-        };
+    boolean isZoned = scenario == Scenario.THREE_ZONES;
+    Change nearby = isZoned ? gaps.zones() : gaps.oneSite(Subject.STALLS);
+    Change gap = evidence.stalls.wantsDistance() ? gaps.ownStalls() : nearby;
     Optional<Reading> found = evidence.longestStall(design);
     if (found.isEmpty()) {
       return missing("Its stalls were not measured.", gap);
@@ -147,20 +144,52 @@ record TimeRules(Evidence evidence, Candidate design) {
       doubts.add("only " + Words.trials(longest.figure().forks()));
     }
     if (!evidence.stalls.applies(longest)) {
-      doubts.add("measured within one site");
+      doubts.add("measured " + evidence.stalls.place(longest));
     }
+    boolean isCrash = isZoned && longest.source().isOnHosts();
     Sentence statement =
         evidence
             .library
             .cite(longest, longest.text())
             .between(
                 "Its longest measured stall of ",
-                Stalls.detection(longest).map(text -> " (" + text + ")").orElse(""));
-    return limit(
-        new Time(longest, "stall", statement, doubts, List.of()),
-        doubts.isEmpty() ? gaps.shorterDetection(scenario) : gap,
-        gaps.ownStalls(),
-        new Sentence());
+                (isCrash ? " after a crash" : "")
+                    + Stalls.detection(longest).map(text -> " (" + text + ")").orElse(""));
+    Rule rule =
+        limit(
+            new Time(longest, "stall", statement, doubts, List.of()),
+            doubts.isEmpty() ? gaps.shorterDetection(scenario, longest) : gap,
+            gaps.ownStalls(),
+            new Sentence());
+    if (isCrash) {
+      evidence.zoneLosses.of(design).ifPresent(zone -> withhold(rule, longest, statement, zone));
+    }
+    return rule;
+  }
+
+  /** A crash is milder than a zone loss, so it admits no limit that a zone loss has exceeded. */
+  private void withhold(Rule rule, Reading crash, Sentence statement, Reading zone) {
+    double high = Figures.high(crash.figure());
+    Judgement pass = rule.at(high);
+    boolean isBounded = !zone.figure().atLeast();
+    if (pass.status() != Judgement.Status.MEETS || (isBounded && zone.value() <= high)) {
+      return;
+    }
+    Sentence reason =
+        statement
+            .between("", " is within the limit")
+            .append(
+                evidence
+                    .library
+                    .cite(zone, zone.text())
+                    .between(", but a simulated zone loss stalled it for ", "."));
+    rule.from(
+        high,
+        undecided(reason)
+            .or(new Gaps(evidence.library, design).shorterDetection(Scenario.THREE_ZONES, zone)));
+    if (isBounded) {
+      rule.from(zone.value(), pass);
+    }
   }
 
   /**
@@ -175,12 +204,19 @@ record TimeRules(Evidence evidence, Candidate design) {
       String name,
       Sentence statement,
       List<String> doubts,
-      List<String> weaknesses) {}
+      List<String> weaknesses) {
+    /** The clause that ends the statement that it is within a limit; may be empty. */
+    String reservation() {
+      return doubts.isEmpty() && !weaknesses.isEmpty()
+          ? ", although it " + Sentence.names(weaknesses.stream())
+          : Words.unreliable(doubts);
+    }
+  }
 
   /**
    * The remedy and the remark accompany every answer but a pass.
    *
-   * @param check accompanies a pass on other hardware
+   * @param check accompanies a time that may come from other hardware
    */
   private static Rule limit(Time time, Change remedy, Change check, Sentence remark) {
     Reading reading = time.reading();
@@ -192,13 +228,12 @@ record TimeRules(Evidence evidence, Candidate design) {
       String limit = " would meet a " + time.name() + " limit of " + Words.ms(Words.roundUp(high));
       changes.add(0, Change.looserLimit("", limit + "."));
     }
-    String doubts =
-        time.doubts().isEmpty()
-            ? ""
-            : ", but is unreliable (" + String.join(", ", time.doubts()) + ")";
+    String doubts = Words.unreliable(time.doubts());
     List<String> weaknesses = new ArrayList<>(time.weaknesses());
-    if (reading.source().isPublished()) {
-      weaknesses.add("comes from other hardware");
+    Optional<String> hardware = otherHardware(reading.source());
+    hardware.ifPresent(weaknesses::add);
+    if (hardware.isPresent() && !changes.contains(check)) {
+      changes.add(check);
     }
     String excuse =
         doubts.isEmpty() && !weaknesses.isEmpty()
@@ -219,11 +254,22 @@ record TimeRules(Evidence evidence, Candidate design) {
                     Judgement.Status.UNDECIDED,
                     time.statement().between("", unclear).append(remark),
                     changes));
-    Sentence within = time.statement().between("", " is within the limit" + doubts + ".");
+
+    Sentence within =
+        time.statement().between("", " is within the limit" + time.reservation() + ".");
     Judgement pass = reading.source().isPublished() ? meets(within).or(check) : meets(within);
     return isBounded
         ? rule.from(high, doubts.isEmpty() ? pass : undecided(within).or(remedy))
         : rule;
+  }
+
+  /** Why a source's times may not be those of the reader's machines, as a predicate. */
+  private static Optional<String> otherHardware(Source source) {
+    return switch (source.origin()) {
+      case OWN -> Optional.empty();
+      case PUBLISHED -> Optional.of("comes from other hardware");
+      case REPORTED -> Optional.of("holds only for this run's machine");
+    };
   }
 
   private static Rule missing(String reason, Change gap) {

@@ -81,4 +81,9 @@ final class Words {
   static String trials(int count) {
     return Figures.count(count, "trial", "trials");
   }
+
+  /** The clause that names the doubts about a figure; empty without any. */
+  static String unreliable(List<String> doubts) {
+    return doubts.isEmpty() ? "" : ", but is unreliable (" + String.join(", ", doubts) + ")";
+  }
 }
