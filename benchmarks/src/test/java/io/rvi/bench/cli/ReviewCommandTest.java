@@ -40,7 +40,30 @@ final class ReviewCommandTest {
         .content()
         .contains("\"rvi:79a82609004f#deployment/raft-n3-group-1024/append.p99\"");
     assertThat(out.resolve("review.html")).content().contains("8.48 ms").doesNotContain("src=\"");
-    assertThat(out.resolve("figures/latency.svg")).content().contains("rvi:79a82609004f");
+    assertThat(out.resolve("figures/append-latency.svg")).content().contains("rvi:79a82609004f");
+  }
+
+  @Test
+  void shouldKeepTheScenarioOfABundleWhenALimitIsGiven() {
+    assertThat(rvi.run(0, "review", ZONES, "--p99", "10ms"))
+        .contains("The log runs in three zones. It must survive the loss of a zone", "8.48 ms");
+  }
+
+  @Test
+  void shouldOfferToMeasureKafkasDiskLosses() {
+    assertThat(rvi.run(0, "review", KAFKA, "--survive", "disks=1").replaceAll("\\s+", " "))
+        .contains("Kafka without fsync, run: ./rvi run --preset designs")
+        .doesNotContain("cannot measure");
+  }
+
+  @Test
+  void shouldRefuseAPublishedBundleWithoutItsManifest() throws IOException {
+    Files.delete(copy(KAFKA).resolve("manifest.json"));
+    Files.copy(Path.of("../results/index.json"), temp.resolve("index.json"));
+    Files.copy(Path.of("../results/PUBLISHED"), temp.resolve("PUBLISHED"));
+
+    assertThat(rvi.run(ExitCode.VERIFICATION, "review", "-o", temp)).isEmpty();
+    assertThat(rvi.errors()).contains(KAFKA.getFileName().toString(), "manifest.json");
   }
 
   @Test

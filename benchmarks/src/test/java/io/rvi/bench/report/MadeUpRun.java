@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.lab.Topology;
@@ -81,6 +82,13 @@ final class MadeUpRun {
     return planning(cell);
   }
 
+  /** A count with a mark. */
+  MadeUpRun marked(Cell cell, String experiment, String metric, double value, Mark mark) {
+    FigureId id = new FigureId(experiment, cell.name(), metric);
+    figures.add(new CitedFigure(id, value, null, null, false, 5, "crashes", "", List.of(mark)));
+    return planning(cell);
+  }
+
   /** A lower bound. */
   MadeUpRun atLeast(Cell cell, String experiment, String metric, double value, String unit) {
     FigureId id = new FigureId(experiment, cell.name(), metric);
@@ -115,14 +123,18 @@ final class MadeUpRun {
   }
 
   Source own() {
-    return source(false);
+    return source(Source.Origin.OWN);
+  }
+
+  Source reported() {
+    return source(Source.Origin.REPORTED);
   }
 
   Source published() {
-    return source(true);
+    return source(Source.Origin.PUBLISHED);
   }
 
-  private Source source(boolean isPublished) {
+  private Source source(Source.Origin origin) {
     Validity validity = problems.isEmpty() ? Validity.VALID : Validity.DEGRADED;
     DecisionTable.Row[] rows = cells.stream().map(MadeUpRun::row).toArray(DecisionTable.Row[]::new);
     ReportData data =
@@ -143,7 +155,12 @@ final class MadeUpRun {
             List.of());
     String name = data.conditions().value("preset").orElse("made-up");
     return new Source(
-        name, data, isPublished, Optional.empty(), figure -> name + " " + figure.id());
+        name,
+        data,
+        Analyses.bySubject(),
+        origin,
+        Optional.empty(),
+        figure -> name + " " + figure.id());
   }
 
   private static DecisionTable.Row row(Cell cell) {

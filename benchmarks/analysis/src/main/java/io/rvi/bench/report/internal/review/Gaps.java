@@ -10,8 +10,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** The runs that would measure what a review lacks about a design. */
-record Gaps(Candidate design) {
+record Gaps(Library library, Candidate design) {
   private static final int RECORD_BYTES = 1_024;
+
+  /** For a bundle that does not say which failure detection time it used. */
+  private static final long SHORT_DETECTION_MS = 300;
+
+  /** The least value of key {@code failureDetection}. */
+  private static final long DETECTION_MIN_MS = 100;
 
   /** The round trips of the preset {@code designs-network}. */
   private static final Set<Double> NETWORK_TRIPS_MS = Set.of(2.0, 20.0);
@@ -19,22 +25,20 @@ record Gaps(Candidate design) {
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w.=,-]+");
 
   /** The preset {@code designs} measures all of these, so they share one sentence. */
-  Change oneSite(String experiment) {
+  Change oneSite(Subject subject) {
     return isDeployed()
         ? measure("To measure what is missing for ", "designs", "")
-        : measure("To measure " + experiment + " for ", "designs", only(experiment));
+        : measure("To measure " + library.experiment(subject) + " for ", "designs", only(subject));
   }
 
   Change powerLoss(DurabilityEvent event) {
     if (event == DurabilityEvent.ACKER_WITH_LAGGARDS && isDeployed()) {
-      return oneSite("durability");
+      return oneSite(Subject.POWER_LOSSES);
     }
     return measure(
         "To cut the power of ",
         "designs",
-        only("durability")
-            + option("durabilityEvents", event.label())
-            + (isDeployed() ? "" : option("durabilityFlush", flush())));
+        only(Subject.POWER_LOSSES) + option("durabilityEvents", event.label()));
   }
 
   Change zones() {
@@ -47,7 +51,7 @@ record Gaps(Candidate design) {
     String trips = option("roundTrips", Words.plain(roundTripMs) + "ms");
     return measure(
         "To measure this round trip for ",
-        isInPreset ? "designs-network" : "distance",
+        isInPreset ? "designs-network" : library.experiment(Subject.ROUND_TRIPS),
         isInPreset ? (NETWORK_TRIPS_MS.contains(roundTripMs) ? "" : trips) : cell() + trips);
   }
 
@@ -56,21 +60,40 @@ record Gaps(Candidate design) {
     return measure(
         "To measure the p99 on your own machines for ",
         "designs",
-        only("latency") + option("duration", "40s") + hosts());
+        only(Subject.LATENCY) + option("duration", "40s") + hosts());
   }
 
   Change ownStalls() {
     return measure(
-        "To measure stalls on your own machines for ", "designs", only("outage") + hosts());
+        "To measure stalls on your own machines for ", "designs", only(Subject.STALLS) + hosts());
   }
 
-  /** Most of a stall is the timer. */
-  Change shorterDetection(Scenario scenario) {
+  /** Most of a stall is the timer, so this halves the one under which a stall was measured. */
+  Change shorterDetection(Scenario scenario, Reading stall) {
+    long halfMs = halfDetectionMs(stall);
+    if (2 * halfMs <= DETECTION_MIN_MS) {
+      return ownStalls();
+    }
     boolean isZoned = scenario == Scenario.THREE_ZONES;
     return measure(
         "To try faster failure detection for ",
         isZoned ? "three-zones" : "designs",
-        (isZoned ? zoneOptions() : only("outage")) + option("failureDetection", "300ms"));
+        (isZoned ? zoneOptions() : only(Subject.STALLS))
+            + option("failureDetection", Math.max(halfMs, DETECTION_MIN_MS) + "ms"));
+  }
+
+  private static long halfDetectionMs(Reading stall) {
+    try {
+      return stall
+          .source()
+          .data()
+          .conditions()
+          .value("failureDetection")
+          .map(time -> Math.round(Source.parseMs(time) / 2))
+          .orElse(SHORT_DETECTION_MS);
+    } catch (IllegalArgumentException unreadable) {
+      return SHORT_DETECTION_MS;
+    }
   }
 
   private static Change measure(String opening, String preset, String options) {
@@ -78,7 +101,7 @@ record Gaps(Candidate design) {
   }
 
   /** Whether it is one of the five designs of the preset {@code designs}. */
-  private boolean isDeployed() {
+  boolean isDeployed() {
     Cell cell = design.cell();
     boolean isKafka = cell.backend().equals("kafka") && cell.flush() == Flush.NONE;
     return (isKafka || List.of("isr", "raft").contains(cell.backend()))
@@ -95,8 +118,24 @@ record Gaps(Candidate design) {
     return isInPreset ? "" : cell() + option("deployments", "every");
   }
 
-  private String only(String experiment) {
-    return option("experiment", experiment) + (isDeployed() ? "" : cell());
+  private String only(Subject subject) {
+    String selection =
+        switch (subject) {
+          // These trials follow keys of their own, but min ISR is still checked against replicas.
+          case POWER_LOSSES ->
+              cell(
+                  replicas("replicas")
+                      + replicas("durabilityReplicas")
+                      + option("durabilityFlush", flush()));
+          case STALLS -> cell() + replicas("outageReplicas");
+          default -> cell();
+        };
+    return option("experiment", library.experiment(subject)) + (isDeployed() ? "" : selection);
+  }
+
+  private String replicas(String key) {
+    int count = design.cell().replicas();
+    return count == 3 ? "" : option(key, Integer.toString(count));
   }
 
   private String hosts() {
@@ -107,10 +146,13 @@ record Gaps(Candidate design) {
 
   /** The options that select just this design. */
   private String cell() {
+    return cell(replicas("replicas") + option("flush", flush()));
+  }
+
+  private String cell(String replicasAndFlush) {
     Cell cell = design.cell();
     return option("backend", cell.backend())
-        + (cell.replicas() == 3 ? "" : option("replicas", Integer.toString(cell.replicas())))
-        + option("flush", flush())
+        + replicasAndFlush
         + (design.usesInSyncSet()
             ? option(cell.backend() + "." + Cell.MIN_IN_SYNC, Integer.toString(cell.minInSync()))
             : "")

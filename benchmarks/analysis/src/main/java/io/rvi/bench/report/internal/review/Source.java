@@ -14,15 +14,33 @@ import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.SettingType;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A bundle that a review draws on. */
 public final class Source {
+  /** How a bundle relates to the reader of a review. */
+  public enum Origin {
+    OWN("own run"),
+    /** It comes with rvi, and so from other hardware than the reader's. */
+    PUBLISHED("published run"),
+    /** The review is part of its report, which anybody may read. */
+    REPORTED("this run");
+
+    final String label;
+
+    Origin(String label) {
+      this.label = label;
+    }
+  }
+
   private final String name;
   private final ReportData data;
-  private final boolean isPublished;
+  private final Map<Subject, String> experiments;
+  private final Origin origin;
   private final Optional<LatencyModel> model;
   private final Function<CitedFigure, String> citations;
 
@@ -30,19 +48,21 @@ public final class Source {
    * A source.
    *
    * @param name what people call it, such as its preset
-   * @param isPublished whether it comes with rvi, and so from other hardware than the reader's
+   * @param experiments the name of the experiment that measures each subject
    * @param model fitted to it, if that is possible and wanted
    * @param citations what a click on one of its figures copies
    */
   public Source(
       String name,
       ReportData data,
-      boolean isPublished,
+      Map<Subject, String> experiments,
+      Origin origin,
       Optional<LatencyModel> model,
       Function<CitedFigure, String> citations) {
     this.name = name;
     this.data = data;
-    this.isPublished = isPublished;
+    this.experiments = Map.copyOf(experiments);
+    this.origin = origin;
     this.model = model;
     this.citations = citations;
   }
@@ -55,8 +75,12 @@ public final class Source {
     return data;
   }
 
+  Origin origin() {
+    return origin;
+  }
+
   boolean isPublished() {
-    return isPublished;
+    return origin == Origin.PUBLISHED;
   }
 
   Optional<LatencyModel> model() {
@@ -77,7 +101,7 @@ public final class Source {
 
   /** The reader's valid runs come first, then the published ones, then the reader's others. */
   int rank() {
-    if (isPublished) {
+    if (isPublished()) {
       return 1;
     }
     return standing().validity() == Validity.VALID ? 0 : 2;
@@ -85,6 +109,15 @@ public final class Source {
 
   List<Cell> cells() {
     return data.cells();
+  }
+
+  /** The name of the experiment that measures a subject. */
+  String experiment(Subject subject) {
+    return Objects.requireNonNull(experiments.get(subject), subject.name());
+  }
+
+  Optional<Reading> read(Predicate<Cell> wanted, Subject subject, String... metrics) {
+    return read(wanted, experiment(subject), metrics);
   }
 
   /** The first of these metrics that was measured, for the first cell that has one. */

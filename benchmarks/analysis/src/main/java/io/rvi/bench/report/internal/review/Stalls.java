@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the write stalls that a bundle measured for a scenario. */
-record Stalls(Scenario scenario) {
-  static final String DEPLOYMENT = Network.Kind.ZONES.experiment;
+/**
+ * Finds the write stalls that a bundle measured for a scenario.
+ *
+ * @param roundTripMs between the reader's nodes; 0 for that of nearby ones
+ */
+record Stalls(Scenario scenario, double roundTripMs) {
+
   static final String ZONE_WORST = "zone-loss.worst";
   private static final String KILL_WORST = "node-kill.worst";
-  private static final String OUTAGE = "outage";
 
   /** The replica that a partition lost. */
   enum Lost {
@@ -34,11 +37,11 @@ record Stalls(Scenario scenario) {
   /** The median stall. Real hosts cannot lose a zone, so between zones their crashes count too. */
   Optional<Reading> median(Source source, Candidate design, Lost lost) {
     if (scenario == Scenario.THREE_ZONES && !source.isOnHosts()) {
-      return read(source, design, "a zone is lost", DEPLOYMENT, "zone-loss." + lost.partitions);
+      return read(source, design, "a zone is lost", Subject.ZONES, "zone-loss." + lost.partitions);
     }
     // Without outage trials, the first kill of a crash trial takes their place.
     String kill = lost.event.label();
-    return read(source, design, "a node crashes", OUTAGE, kill + ".p50", kill);
+    return read(source, design, "a node crashes", Subject.STALLS, kill + ".p50", kill);
   }
 
   /** The median stall after a node's crash, where {@link #median} is that of a lost zone. */
@@ -83,7 +86,21 @@ record Stalls(Scenario scenario) {
 
   /** Whether a stall was measured over links like the scenario's. */
   boolean applies(Reading stall) {
-    return scenario != Scenario.DISTANT_SITES || isDistant(stall.source());
+    return roundTripMs >= Scenario.DISTANT_MS
+        ? Network.isNear(stall.source().roundTripMs(), roundTripMs)
+        : scenario != Scenario.DISTANT_SITES || isDistant(stall.source());
+  }
+
+  /** Where a stall that does not apply was measured. */
+  String place(Reading stall) {
+    return isDistant(stall.source()) || scenario == Scenario.THREE_ZONES
+        ? "at another round trip"
+        : "within one site";
+  }
+
+  /** Whether the reader's nodes are far apart, which no preset measures stalls for. */
+  boolean wantsDistance() {
+    return scenario == Scenario.DISTANT_SITES || roundTripMs >= Scenario.DISTANT_MS;
   }
 
   private static boolean isDistant(Source source) {
@@ -91,19 +108,19 @@ record Stalls(Scenario scenario) {
   }
 
   private Optional<Reading> read(
-      Source source, Candidate design, String fault, String experiment, String... metrics) {
-    if (isDistant(source) && scenario != Scenario.DISTANT_SITES) {
+      Source source, Candidate design, String fault, Subject subject, String... metrics) {
+    if (isDistant(source) && !wantsDistance()) {
       return Optional.empty();
     }
     return source
-        .read(design::failsLike, experiment, metrics)
+        .read(design::failsLike, subject, metrics)
         .map(one -> one.under(ConditionsText.join(fault, conditions(one))));
   }
 
   /** All but the fault. */
   String conditions(Reading stall) {
     return ConditionsText.join(
-        applies(stall) ? "" : "within one site", stall.load(), detection(stall).orElse(""));
+        applies(stall) ? "" : place(stall), stall.load(), detection(stall).orElse(""));
   }
 
   static Optional<String> detection(Reading stall) {
