@@ -101,7 +101,7 @@ final class ReviewInBrowserTest {
   }
 
   private static Requirements requirements(Random random) {
-    Scenario scenario = Scenario.values()[random.nextInt(Scenario.values().length)];
+    Scenario scenario = List.of(Scenario.values()).get(random.nextInt(Scenario.values().length));
     Map<Need, Double> needs = new EnumMap<>(Need.class);
     needs.put(Need.ZONE, scenario == Scenario.ONE_SITE ? 0 : pick(random, 0, 1));
     needs.put(Need.CRASHES, pick(random, 0, 1, 1, 2));

@@ -5,7 +5,7 @@ import io.rvi.bench.report.internal.document.Form.Fieldset;
 import io.rvi.bench.report.internal.document.Form.Option;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,7 +68,7 @@ record Controls(Library library, Requirements wanted) {
         .toList();
   }
 
-  private static Control times(String name, String label, double value, SortedSet<Double> all) {
+  private static Control times(String name, String label, double value, NavigableSet<Double> all) {
     return new Control(
         name,
         label,
@@ -78,27 +78,27 @@ record Controls(Library library, Requirements wanted) {
             .toList());
   }
 
-  private SortedSet<Integer> counts() {
-    SortedSet<Integer> counts = new TreeSet<>();
+  private NavigableSet<Integer> counts() {
+    NavigableSet<Integer> counts = new TreeSet<>();
     IntStream.rangeClosed(0, Math.max(2, library.shortlist.failuresMax())).forEach(counts::add);
     Stream.of(Need.CRASHES, Need.DISKS).forEach(need -> counts.add((int) wanted.of(need)));
     return counts;
   }
 
-  private SortedSet<Double> roundTrips() {
-    SortedSet<Double> trips = options(wanted.roundTripMs(), MODELLED_TRIPS_MS);
+  private NavigableSet<Double> roundTrips() {
+    NavigableSet<Double> trips = options(wanted.roundTripMs(), MODELLED_TRIPS_MS);
     library.networks.stream()
         .filter(one -> one.kind() != Network.Kind.ZONES && !one.fits(Scenario.ONE_SITE, 0))
         .forEach(one -> trips.add(one.nominalMs()));
     return trips;
   }
 
-  private SortedSet<Double> fsyncs() {
+  private NavigableSet<Double> fsyncs() {
     return options(wanted.fsyncMs(), MODELLED_FSYNCS_MS);
   }
 
-  private SortedSet<Double> options(double asked, List<Double> modelled) {
-    SortedSet<Double> all = new TreeSet<>(List.of(0.0, asked));
+  private NavigableSet<Double> options(double asked, List<Double> modelled) {
+    NavigableSet<Double> all = new TreeSet<>(List.of(0.0, asked));
     all.addAll(library.estimates.isAvailable() ? modelled : List.of());
     return all;
   }

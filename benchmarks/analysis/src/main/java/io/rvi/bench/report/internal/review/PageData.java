@@ -28,7 +28,7 @@ final class PageData {
 
   private final StringJoiner pool = new StringJoiner(",\n", "[\n", "]");
   private final Map<JsonNode, Integer> indexes = new HashMap<>();
-  private final Map<Block, Integer> rendered = new IdentityHashMap<>();
+  private final IdentityHashMap<Block, Integer> rendered = new IdentityHashMap<>();
   private final ObjectNode views = Json.object();
 
   /** Adds {@code {parts: {name: [block]}, designs: [[name, standing, {need: steps}]]}}. */
