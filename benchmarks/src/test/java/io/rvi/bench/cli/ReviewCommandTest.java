@@ -32,7 +32,7 @@ final class ReviewCommandTest {
     assertThat(verdict.replaceAll("\\s+", " "))
         .contains("ISR with fsync and ISR without fsync qualify. Two designs are not decided.")
         .contains("p99 of 8.48 ms (7.20 to 8.79) at 100 appends/s is within the limit")
-        .contains("11.7 ms", "but it is pooled and comes from other hardware")
+        .contains("11.7 ms", "but it is pooled and does not come from your machines")
         .contains("Each design has 3 replicas", "for a round trip of 0.86 ms")
         .contains("on one host with 2 CPUs, not on your machines")
         .contains("./rvi run --preset three-zones -P backend=kafka");

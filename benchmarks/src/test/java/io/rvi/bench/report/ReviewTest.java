@@ -75,7 +75,7 @@ final class ReviewTest {
             run().planning(ISR).latency(otherMinIsr, 20).own(),
             "but it holds only for this run's machine",
             run().latency(ISR, 20).reported(),
-            "but it comes from other hardware",
+            "but it does not come from your machines",
             run().latency(ISR, 20).published());
 
     doubtful.forEach(

@@ -16,7 +16,16 @@ import java.util.stream.Stream;
 record Limits(Evidence evidence, Runs runs) {
   /** What belongs beside the verdict. */
   String foremost() {
-    return Words.sentences(Stream.of(size(), links(), simulation(), hardware(), disks(), window()));
+    return Words.sentences(
+        Stream.of(size(), standIns(), links(), simulation(), hardware(), disks(), window()));
+  }
+
+  /** A reader would otherwise take the times of an in-sync set for those of Kafka. */
+  private String standIns() {
+    return Words.sentences(
+        statements(
+            evidence.designs.stream()
+                .filter(one -> one.usesInSyncSet() && !one.cell().has(Cell.Trait.EXTERNAL))));
   }
 
   private String simulation() {
@@ -120,15 +129,6 @@ record Limits(Evidence evidence, Runs runs) {
   }
 
   private String implementations() {
-    Stream<String> statements =
-        evidence.designs.stream()
-            .map(design -> design.cell().backend())
-            .distinct()
-            .flatMap(
-                backend ->
-                    implementation(backend)
-                        .map(text -> Words.backend(backend) + " is " + text + ".")
-                        .stream());
     String services =
         Sentence.names(
             evidence.designs.stream()
@@ -136,10 +136,21 @@ record Limits(Evidence evidence, Runs runs) {
                 .filter(service -> !service.isEmpty()));
     return Words.sentences(
         Stream.concat(
-            statements,
+            statements(evidence.designs.stream()),
             Stream.of(
                 "Times depend on these implementations, not only on the protocols.",
                 services.isEmpty() ? "" : "Crash counts leave out failures of " + services + ".")));
+  }
+
+  private Stream<String> statements(Stream<Candidate> designs) {
+    return designs
+        .map(design -> design.cell().backend())
+        .distinct()
+        .flatMap(
+            backend ->
+                implementation(backend)
+                    .map(text -> Words.backend(backend) + " is " + text + ".")
+                    .stream());
   }
 
   private Optional<String> implementation(String backend) {

@@ -267,7 +267,7 @@ record TimeRules(Evidence evidence, Candidate design) {
   private static Optional<String> otherHardware(Source source) {
     return switch (source.origin()) {
       case OWN -> Optional.empty();
-      case PUBLISHED -> Optional.of("comes from other hardware");
+      case PUBLISHED -> Optional.of("does not come from your machines");
       case REPORTED -> Optional.of("holds only for this run's machine");
     };
   }
