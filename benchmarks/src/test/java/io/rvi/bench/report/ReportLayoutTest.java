@@ -135,9 +135,9 @@ final class ReportLayoutTest {
     assertThat(judged("meets")).containsExactly("ISR without fsync", "Raft without fsync");
 
     require("stall", "100");
-    assertThat(judged("fails"))
-        .as("the others have one trial")
-        .containsExactly("Raft without fsync");
+    assertThat(judged("meets")).isEmpty();
+    assertThat(judged("fails")).as("a report's reader may have other machines").isEmpty();
+    assertThat(judged("undecided")).contains("ISR without fsync", "Raft without fsync");
 
     require("stall", "");
     find("[name=power]").sendKeys("All");

@@ -60,6 +60,12 @@ public final class KafkaBackend implements ServerBackend {
         Feature.EMBEDDED, "Kafka runs only as separate processes");
   }
 
+  /** Kafka runs every experiment. The override stays, because releases declare it. */
+  @Override
+  public Map<String, String> unsupportedExperiments() {
+    return Map.of();
+  }
+
   @Override
   public boolean electsLastLeader() {
     return true;
