@@ -41,8 +41,9 @@ record LatencyConclusion(ReportData data, Outline outline) {
               : "No backend is clearly slower" + under + ":";
       Sentence words = medians.statement(opening, "cluster");
       ratios.forEach(words::append);
-      rules(medians).ifPresent(ratio -> words.append(rulesInWords(ratio).between("; ", "")));
-      outline.conclude(Topic.LATENCY, Cause.NONE, words);
+      Sentence evidence = new Sentence();
+      rules(medians).ifPresent(ratio -> evidence.append(rulesInWords(ratio).between("; ", "")));
+      outline.conclude(Topic.LATENCY, Cause.NONE, words, evidence);
       return;
     }
 
