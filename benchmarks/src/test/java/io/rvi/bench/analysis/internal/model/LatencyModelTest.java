@@ -157,7 +157,7 @@ final class LatencyModelTest {
         model.latency(synced, 0, 1).orElseThrow().p50Ms()
             - model.latency(synced, 0, 0.5).orElseThrow().p50Ms();
 
-    // Slightly more than the difference, because more appends find an fsync under way.
+    // Slightly more than the difference, because more appends find an fsync in flight.
     assertThat(added).isBetween(0.5, 0.6);
     assertThat(model.latency(ISR, 1, 10)).isEqualTo(model.latency(ISR, 1, 1));
   }

@@ -57,7 +57,7 @@ public record Overhead(
     return Optional.of(new Estimate(p50, p99, p50 > p50LimitMs(load, delays)));
   }
 
-  /** The median above which more appends are under way than the windows hold (Little's law). */
+  /** The median above which more appends are in flight than the windows hold (Little's law). */
   private double p50LimitMs(Load load, Delays delays) {
     // Theory covers the wait for a single fetch, and for no other full window.
     boolean isWindowModelled =
