@@ -19,8 +19,6 @@ public final class Headlines {
   public enum Role {
     CRASHES,
     CRASHES_IN_THEORY,
-    COLOCATED_CRASHES,
-    COLOCATED_CRASHES_IN_THEORY,
     DISK_LOSSES,
     DISK_LOSSES_IN_THEORY,
     DISK_LOSSES_IN_SYNC,
@@ -58,7 +56,6 @@ public final class Headlines {
     P50,
     /** The paired median over that of the first backend. */
     P50_RATIO,
-    P99,
     FOLLOWER_STALL,
     FAILOVER,
     /** The longest stall of any partition after the loss of a zone. */

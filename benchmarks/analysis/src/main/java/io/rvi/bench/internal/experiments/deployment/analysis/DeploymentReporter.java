@@ -318,7 +318,6 @@ public final class DeploymentReporter implements ExperimentReport {
     // Only in a run of nothing else, because one column must not mix conditions.
     if (data.conditions().value("experiment").equals(Optional.of(NAME))) {
       outline.headlines().offer(Role.P50, NAME, DeploymentMetric.P50.metric());
-      outline.headlines().offer(Role.P99, NAME, DeploymentMetric.P99.metric());
       outline.headlines().offer(Role.FAILOVER, NAME, DeploymentMetric.NODE_KILL_LED.metric());
       outline
           .headlines()

@@ -35,8 +35,7 @@ final class JmhReporter implements ExperimentReport {
           Role.CRASHES, "FailuresTolerated.writesResumeAfter",
           Role.DISK_LOSSES, "FailuresTolerated.permanentLoss",
           Role.DISK_LOSSES_IN_SYNC, "FailuresTolerated.permanentLossFull",
-          Role.P50, "LatencyByReplicas.p50",
-          Role.P99, "LatencyByReplicas.p99");
+          Role.P50, "LatencyByReplicas.p50");
 
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {

@@ -256,7 +256,6 @@ public final class LatencyReporter implements ExperimentReport {
     new DesignsAnswer(data, outline).add();
     Headlines headlines = outline.headlines();
     headlines.offerForAnyMinIsr(Role.P50, NAME, P50);
-    headlines.offerForAnyMinIsr(Role.P99, NAME, P99);
     for (String first : data.backends().stream().limit(1).toList()) {
       String metric = LatencyRatios.P50_AGAINST + first;
       headlines.offer(Role.P50_RATIO, LatencyRatios.RATIO, metric);

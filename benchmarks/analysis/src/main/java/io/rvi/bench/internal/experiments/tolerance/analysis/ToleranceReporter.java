@@ -105,8 +105,6 @@ public final class ToleranceReporter implements ExperimentReport {
     String name = ToleranceFigures.NAME;
     headlines.offer(Role.CRASHES, name, "writes-resume.measured");
     headlines.offer(Role.CRASHES_IN_THEORY, name, "writes-resume.theory");
-    headlines.offer(Role.COLOCATED_CRASHES, name, ColocatedColumns.METRIC + ".measured");
-    headlines.offer(Role.COLOCATED_CRASHES_IN_THEORY, name, ColocatedColumns.METRIC + ".theory");
     headlines.offer(Role.DISK_LOSSES, name, "permanent-loss.measured");
     headlines.offer(Role.DISK_LOSSES_IN_THEORY, name, "permanent-loss.theory");
     headlines.offer(Role.DISK_LOSSES_IN_SYNC, name, "permanent-loss-full.measured");
