@@ -30,6 +30,8 @@ public final class ConditionMarks {
   /** The kernel counts in ticks of 10 ms, so fewer say little. */
   private static final long STOLEN_TICKS_MIN = 5;
 
+  private static final long TICK_NS = 10_000_000;
+
   private static final double PERCENT = 100;
 
   /** Above this CPU utilization, queueing for a CPU dominates latency. */
@@ -188,7 +190,27 @@ public final class ConditionMarks {
    */
   public static Optional<Warning> ofWithheldCpu(LoadFinding load) {
     return Optional.ofNullable(load.conditions())
-        .flatMap(seen -> steal(seen.steal()).or(() -> starvation(seen, false)));
+        .flatMap(
+            seen ->
+                steal(seen.steal())
+                    .or(() -> ranAlone(seen) ? Optional.empty() : starvation(seen, false)));
+  }
+
+  /**
+   * Whether the kernel's counters show that everything else on the machine took little CPU time.
+   * The load's threads then waited for each other: one append wakes many of them at once, so they
+   * queue long before the CPUs are full. The counters do not cover other hosts.
+   */
+  private static boolean ranAlone(LoadConditions seen) {
+    LoadConditions.Steal steal = seen.steal();
+    LoadConditions.Ticks ticks = steal == null ? null : steal.ticks();
+    List<ProcessorUse> uses = seen.processors();
+    Integer cores = seen.cores();
+    if (ticks == null || uses == null || cores == null || seen.machines() != null) {
+      return false;
+    }
+    long othersNs = ticks.busy() * TICK_NS - uses.stream().mapToLong(ProcessorUse::ranNs).sum();
+    return othersNs <= (1 - UTILIZATION_MAX) * cores * seen.measuredNs();
   }
 
   private static Optional<Warning> steal(LoadConditions.@Nullable Steal steal) {

@@ -58,6 +58,8 @@ import java.util.zip.GZIPOutputStream;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The figures, findings and validity of latency at two rates, on made-up loads. */
 final class DesignsReportTest {
@@ -179,7 +181,7 @@ final class DesignsReportTest {
                 paired(book, HIGH.ratio(row(run, RAFT_FSYNC), row(run, ISR)))))
         .allSatisfy(figure -> assertThat(figure.marks()).containsExactly(Mark.CPU_STARVED));
     assertThat(paired(book, BASE.percentile(RAFT_FSYNC.name(), 0.5)).marks()).isEmpty();
-    assertThat(page()).contains("filled this machine at this rate");
+    assertThat(page()).contains("was short of CPU time at this rate");
   }
 
   @Test
@@ -209,7 +211,26 @@ final class DesignsReportTest {
             new LoadConditions(SECOND_NS, true, 0.01, 0.1, 0L, List.of(), waiting, 2)));
 
     assertThat(verdict().validity()).isEqualTo(Validity.DEGRADED);
-    assertThat(page()).doesNotContain("filled this machine at this rate");
+    assertThat(page()).doesNotContain("was short of CPU time at this rate");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"130, VALID", "170, VALID", "171, DEGRADED"})
+  void shouldBlameWaitingOnOtherProgramsOnlyIfTheyTookAQuarterOfTheCpus(
+      long busyTicks, Validity expected) throws IOException {
+    add(ISR, 0.5, 1);
+    List<ProcessorUse> own = List.of(new ProcessorUse("n1", SECOND_NS * 12 / 10, 3 * SECOND_NS));
+    LoadConditions.Steal machine =
+        new LoadConditions.Steal(0, 0, new LoadConditions.Ticks(0, busyTicks, 0, null));
+    changeHighRate(
+        ISR,
+        Map.of(
+            "conditions",
+            new LoadConditions(SECOND_NS, true, 0.01, 0.1, 0L, List.of(), own, 2, null, machine)));
+
+    assertThat(verdict().validity()).isEqualTo(expected);
+    assertThat(paired(book(run()), HIGH.percentile(ISR.name(), 0.5)).marks())
+        .containsExactly(Mark.CPU_STARVED);
   }
 
   @Test

@@ -29,7 +29,7 @@ final class HighRateSection {
   private static final LatencyIds IDS = new LatencyIds(LEVEL);
   private static final double TAIL = 0.999;
   private static final String STARVED =
-      "A design that is CPU STARVED filled this machine at this rate. Its times include waiting"
+      "A design that is CPU STARVED was short of CPU time at this rate. Its times include waiting"
           + " for a CPU, and would be shorter with a machine for each node.";
 
   private final RunData run;

@@ -93,7 +93,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
 
   /**
    * The marks of the median degrade the bundle, as at the base rate. The exception is a design that
-   * fills the CPUs by itself: that is a result at this rate, and its figures keep the mark.
+   * is short of CPU time by itself: that is a result at this rate, and its figures keep the mark.
    */
   private void judgeHighRate(RunData run, Cell cell, RunVerdict verdict) {
     List<LoadFinding> loads = LoadLevel.HIGH.loads(run.findings(), cell.name());
