@@ -75,7 +75,7 @@ public class LogUnderTest {
     cell = params.cell(false);
     lab = Lab.open(params.base());
     try {
-      cluster = lab.start(CellCluster.spec(cell));
+      cluster = lab.start(Topics.withOwnBalancing(CellCluster.spec(cell), Duration.ZERO));
       deadline = CellSettings.deadline(cell);
     } catch (Exception e) {
       // JMH does not call the tear-down method of a state whose setup failed.

@@ -5,11 +5,17 @@ import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
 import io.rvi.spi.Capability;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -58,6 +64,25 @@ public final class Topics {
             "moving a leader of topic " + topic);
       }
     }
+  }
+
+  /**
+   * Sets how often a backend without reassignment returns its leaders by itself, unless the user
+   * has set that. The harness cannot restore such a leader after a warm-up has moved it, and the
+   * backend's own timer would do so in the middle of a measurement.
+   *
+   * @param interval zero for never
+   */
+  public static ClusterSpec withOwnBalancing(ClusterSpec spec, Duration interval) {
+    LogBackend backend = Lab.backend(spec.backend());
+    if (backend.capabilities().contains(Capability.REASSIGNMENT)
+        || !backend.settings().contains(CommonSettings.LEADER_BALANCE)) {
+      return spec;
+    }
+    Map<String, String> settings = new TreeMap<>(spec.settings());
+    settings.putIfAbsent(
+        CommonSettings.LEADER_BALANCE.key(), SettingType.DURATION.writer().apply(interval));
+    return spec.withSettings(settings);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -33,6 +34,11 @@ public record TrialContext(
   /** The cluster to start for a cell. */
   public ClusterSpec spec(Cell cell) {
     return tuning.apply(CellCluster.spec(cell));
+  }
+
+  /** The same for a load during which no leader may move. */
+  public ClusterSpec steadySpec(Cell cell) {
+    return Topics.withOwnBalancing(spec(cell), Duration.ZERO);
   }
 
   /** Where a trial writes a raw file. */

@@ -103,7 +103,7 @@ final class DeploymentRun implements PairedGroup.Member {
   }
 
   private void start(int set) throws StartException, TrialException, InterruptedException {
-    ZonedCluster zoned = ZonedCluster.start(context, context.spec(cell), cell, shape, held);
+    ZonedCluster zoned = ZonedCluster.start(context, context.steadySpec(cell), cell, shape, held);
     Cluster cluster = zoned.cluster();
     TopicClients clients = zoned.clients();
     LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));

@@ -14,18 +14,15 @@ import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
 import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.OpenResources;
 import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.lab.ClusterSpec;
-import io.rvi.bench.lab.Lab;
-import io.rvi.spi.Capability;
-import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,11 +82,7 @@ final class FailureRun {
    * the harness cannot move is told to move them back itself.
    */
   static ClusterSpec spec(ClusterSpec own) {
-    Map<String, String> settings = new TreeMap<>(own.settings());
-    if (!Lab.backend(own.backend()).capabilities().contains(Capability.REASSIGNMENT)) {
-      settings.putIfAbsent(CommonSettings.LEADER_BALANCE.key(), "1s");
-    }
-    return own.withSettings(settings).startingOften();
+    return Topics.withOwnBalancing(own, Duration.ofSeconds(1)).startingOften();
   }
 
   private void run(OpenResources held)

@@ -121,7 +121,7 @@ final class DistanceCluster implements LoadTarget {
   public void start(int set) throws StartException, TrialException, InterruptedException {
     Cell cell = contender.cell();
 
-    Cluster cluster = held.add(context.lab().start(spec(context.spec(cell))));
+    Cluster cluster = held.add(context.lab().start(spec(context.steadySpec(cell))));
     LogClient client = held.add(cluster.connect("load", Map.of()));
     for (Map.Entry<Distance, Shape> one : shapes.entrySet()) {
       String name = LoadTrial.TOPIC + "-" + topics.size();

@@ -95,7 +95,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     this.shape = plan.shape();
     this.cells = List.copyOf(cells);
     this.fork = fork;
-    this.spec = spec(plan, cells.get(0), context.spec(cells.get(0)));
+    this.spec = spec(plan, cells.get(0), context.steadySpec(cells.get(0)));
   }
 
   /** The widest cell's own cluster, as the plan's loads need it. */
@@ -228,7 +228,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
   private Cluster startCluster(Cell cell) throws StartException {
     Lab lab = context.lab();
-    ClusterSpec own = context.spec(cell);
+    ClusterSpec own = context.steadySpec(cell);
     Cluster cluster =
         held.add(
             clusters.isEmpty() || isEmbedded()

@@ -80,7 +80,7 @@ final class RateRun {
   private void onFreshCluster()
       throws StartException, TrialException, IOException, InterruptedException {
     Layout layout = Layouts.of(run.shape());
-    try (Cluster cluster = context.lab().start(context.spec(step.cell()));
+    try (Cluster cluster = context.lab().start(context.steadySpec(step.cell()));
         LogClient client = cluster.connect("load", Map.of());
         TopicClients clients =
             new TopicClients(

@@ -165,7 +165,7 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   private ClusterSpec spec() {
-    return context.spec(step.cell()).withWiring(Wiring.PROXIED);
+    return context.steadySpec(step.cell()).withWiring(Wiring.PROXIED);
   }
 
   /** Warms on another topic, because the history must hold every record of the measured one. */

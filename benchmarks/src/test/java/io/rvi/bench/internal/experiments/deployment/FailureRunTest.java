@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
@@ -31,8 +32,16 @@ final class FailureRunTest {
 
   @Test
   void shouldLetOnlyABackendWithoutReassignmentRestoreItsOwnLeaders() {
-    assertThat(FailureRun.spec(spec("kafka")).settings()).containsEntry(BALANCE, "1s");
+    assertThat(FailureRun.spec(spec("kafka")).settings()).containsEntry(BALANCE, "1000ms");
     assertThat(FailureRun.spec(spec("raft")).settings()).isEmpty();
+  }
+
+  @Test
+  void shouldStopABackendWithoutReassignmentFromMovingLeadersUnderASteadyLoad() {
+    assertThat(Topics.withOwnBalancing(spec("kafka"), Duration.ZERO).settings())
+        .hasEntrySatisfying(
+            BALANCE, text -> assertThat(CommonSettings.LEADER_BALANCE.parse(text)).isZero());
+    assertThat(Topics.withOwnBalancing(spec("isr"), Duration.ZERO).settings()).isEmpty();
   }
 
   @Test
