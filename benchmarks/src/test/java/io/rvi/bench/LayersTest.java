@@ -26,7 +26,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds each module to its layers in {@code docs/architecture.md}. Maven orders the modules. */
+/**
+ * Holds each module to its layers in {@code docs/internals/architecture.md}. Maven orders the
+ * modules.
+ */
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = ImportOption.DoNotIncludeTests.class)
 final class LayersTest {
   private static final String ROOT = "io.rvi.bench.";
@@ -147,7 +150,8 @@ final class LayersTest {
         .map(Table.LAYERS::get)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(() -> new AssertionError(name + " has no layer in docs/architecture.md"));
+        .orElseThrow(
+            () -> new AssertionError(name + " has no layer in docs/internals/architecture.md"));
   }
 
   /** The name and then each enclosing one, so that the most specific entry wins. */
@@ -168,7 +172,7 @@ final class LayersTest {
 
   private static List<String> rows() {
     List<String> rows =
-        lines("../docs/architecture.md")
+        lines("../docs/internals/architecture.md")
             .dropWhile(line -> !line.startsWith("| Module | Layer |"))
             .takeWhile(line -> line.startsWith("|"))
             .skip(2)

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /** What the settings of this backend come to, in the words that all backends share. */
 final class IsrParity {
-  /** The departures that can change a result; docs/isr-protocol.md lists all of them. */
+  /** The departures that can change a result; docs/internals/isr-protocol.md lists all of them. */
   private static final String IMPLEMENTATION =
       "rvi's own implementation, not Kafka: unlike Kafka 3.9 with ZooKeeper, it stays offline"
           + " rather than elect a replica that may have lost data, keeps replicas electable when the"

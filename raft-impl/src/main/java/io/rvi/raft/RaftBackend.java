@@ -98,7 +98,7 @@ public final class RaftBackend implements LogBackend {
                 + PARTITIONS_WITHOUT_WARNING
                 + " partitions on a small machine, creating the topic can exceed request.deadline"
                 + " and CPU contention can cause elections; raise request.deadline and"
-                + " failureDetection (see docs/raft.md)");
+                + " failureDetection (see docs/internals/raft.md)");
   }
 
   @Override

@@ -152,7 +152,8 @@ final class ForecastText {
         "- Modelled append latency, lowest median first. It includes the overhead that "
             + (fitted.bundle() + " (" + fitted.standing() + ") measured on its machine at ")
             + format("%.0f appends a second.", fitted.ratePerSecond())
-            + " On short links the p99 can be far too low; docs/predict.md gives the error.");
+            + " On short links the p99 can be far too low; docs/reference/predict.md gives the"
+            + " error.");
     if (fitted.latencies().stream().anyMatch(FittedLatency.Row::atLeast)) {
       notes.add(
           "- > marks a lower bound. At this rate, appends may also wait for room in a window or on"

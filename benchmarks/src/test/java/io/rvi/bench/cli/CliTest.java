@@ -49,7 +49,7 @@ final class CliTest {
 
     Matcher minutes = Pattern.compile("about (\\d+) min").matcher(out.toString(UTF_8));
     assertThat(minutes.find()).isTrue();
-    assertThat(Files.readString(Path.of("../docs/cli.md")))
+    assertThat(Files.readString(Path.of("../docs/reference/cli.md")))
         .contains("`standard` is planned at " + minutes.group(1) + " minutes");
   }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Keeps the backends' pages consistent with their code. */
 @NullMarked
 final class BackendPagesTest {
-  private static final Path DOCS = Path.of("../docs");
+  private static final Path DOCS = Path.of("../docs/internals");
 
   @ParameterizedTest
   @CsvSource({

@@ -31,7 +31,7 @@ final class ReferencePagesTest {
   @Test
   void shouldListTheSettingsOfTheDefaultRun() throws IOException {
     check(
-        "docs/configuration.md",
+        "docs/reference/configuration.md",
         "| Key | Default | Description |\n|---|---|---|\n",
         new RunConfigReader(Lab.backends())
             .read(new ConfigSources(null, Map.of(), List.of())).assignments().stream()
@@ -52,7 +52,7 @@ final class ReferencePagesTest {
     Claims claims = Claims.of(plan, new Findings(List.of(), List.of(), List.of(), false));
 
     check(
-        "docs/claims.md",
+        "docs/reference/claims.md",
         "| Id | Claim |\n|---|---|\n",
         claims.claims().stream().map(claim -> row(claim.id(), claim.claim())));
   }

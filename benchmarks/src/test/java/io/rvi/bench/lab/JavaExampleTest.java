@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
-/** Compiles and runs the example in {@code docs/java-api.md}, on ports reserved by the lab. */
+/** Runs the example in {@code docs/reference/java-api.md}, on ports reserved by the lab. */
 final class JavaExampleTest {
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
@@ -96,8 +96,8 @@ final class JavaExampleTest {
   private static String block(String language) throws IOException {
     Matcher block =
         Pattern.compile("(?s)```" + language + "\n(.*?)```")
-            .matcher(Files.readString(Path.of("../docs/java-api.md")));
-    assertThat(block.find()).as("a %s block in docs/java-api.md", language).isTrue();
+            .matcher(Files.readString(Path.of("../docs/reference/java-api.md")));
+    assertThat(block.find()).as("a %s block in docs/reference/java-api.md", language).isTrue();
     return block.group(1);
   }
 }

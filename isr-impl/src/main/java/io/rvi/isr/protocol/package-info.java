@@ -1,9 +1,9 @@
 /**
  * The in-sync replica (ISR) protocol as pure state machines: {@code (state, event, nowMs) ->
  * effects}. The package uses no I/O, clock, threads or randomness, so the same code runs in
- * production and in the simulator. Rules R1 to R25 are listed in {@code docs/isr-protocol.md},
- * invariants G1 to G19 in {@code docs/testing.md}, and the ZooKeeper client pitfalls (Z2 and so on)
- * in the package {@code io.rvi.isr.coordination}.
+ * production and in the simulator. Rules R1 to R25 are listed in {@code
+ * docs/internals/isr-protocol.md}, invariants G1 to G19 in {@code docs/internals/testing.md}, and
+ * the ZooKeeper client pitfalls (Z2 and so on) in the package {@code io.rvi.isr.coordination}.
  *
  * <h2>Terms</h2>
  *

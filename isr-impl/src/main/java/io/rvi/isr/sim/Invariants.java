@@ -17,9 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The invariants of the protocol, numbered as in {@code docs/testing.md}, over what an omniscient
- * observer sees. The observer remembers the longest prefix that any leader has ever called
- * committed and every record that was acknowledged.
+ * The invariants of the protocol, numbered as in {@code docs/internals/testing.md}, over what an
+ * omniscient observer sees. The observer remembers the longest prefix that any leader has ever
+ * called committed and every record that was acknowledged.
  */
 final class Invariants {
   private final boolean cleanMode;

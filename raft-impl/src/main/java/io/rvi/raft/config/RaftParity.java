@@ -77,7 +77,7 @@ public final class RaftParity {
     return Map.of();
   }
 
-  /** The changes on the measured path; docs/raft.md lists all of them. */
+  /** The changes on the measured path; docs/internals/raft.md lists all of them. */
   private static String implementation(Settings settings) {
     return "Ratis "
         + RatisInternals.VERSION
@@ -98,7 +98,7 @@ public final class RaftParity {
         + (settings.get(RaftSettings.SHARED_APPENDER)
             ? "; with many partitions, shared heartbeats, paced retries, slower polls of a full stream and, above 24 replicas per node, longer election timeouts after pauses"
             : "")
-        + ". docs/raft.md also lists the changes to elections and recovery"
+        + ". docs/internals/raft.md also lists the changes to elections and recovery"
         + ". Settings marked \"rvi default\" may differ from Ratis's defaults";
   }
 

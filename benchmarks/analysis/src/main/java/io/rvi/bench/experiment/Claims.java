@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdicts of a run on claims C01 to C40. {@code docs/claims.md} has the rules.
+ * The verdicts of a run on claims C01 to C40. {@code docs/reference/claims.md} has the rules.
  *
  * @param claims all of them, by id
  */

@@ -1,7 +1,7 @@
 /**
  * The public entry points for deriving, reporting, exporting and verifying a run's results. The
- * same input data produces byte-identical files in every locale. {@code docs/bundles.md} describes
- * the files.
+ * same input data produces byte-identical files in every locale. {@code docs/reference/bundles.md}
+ * describes the files.
  */
 @NullMarked
 package io.rvi.bench.report;

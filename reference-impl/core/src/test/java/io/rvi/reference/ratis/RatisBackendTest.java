@@ -45,7 +45,7 @@ final class RatisBackendTest {
     assertThat(keys)
         .containsEntry("raft.server.log.force.sync.num", "1")
         .containsEntry("raft.grpc.server.leader.outstanding.appends.max", "2");
-    assertThat(Files.readString(Path.of("../../docs/reference-backends.md")))
+    assertThat(Files.readString(Path.of("../../docs/internals/reference-backends.md")))
         .contains(keys.keySet().stream().map(key -> "`" + key + "`").toList());
   }
 

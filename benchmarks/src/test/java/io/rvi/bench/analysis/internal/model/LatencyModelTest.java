@@ -76,7 +76,7 @@ final class LatencyModelTest {
 
   @Test
   void shouldHaveTheErrorsThatTheManualPublishes() throws Exception {
-    String page = Files.readString(ROOT.resolve("docs/predict.md"));
+    String page = Files.readString(ROOT.resolve("docs/reference/predict.md"));
     List<String> rows =
         errors.stream()
             .sorted(

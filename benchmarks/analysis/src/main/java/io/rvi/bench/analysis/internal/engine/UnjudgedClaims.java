@@ -60,7 +60,8 @@ final class UnjudgedClaims {
           Verdicts.notRun(
               "C32",
               "a closed loop hides stalls that an open loop shows",
-              "no run applies both loops to one stall; docs/methodology.md has a simulated example"));
+              "no run applies both loops to one stall; docs/internals/methodology.md has a"
+                  + " simulated example"));
 
   private UnjudgedClaims() {}
 

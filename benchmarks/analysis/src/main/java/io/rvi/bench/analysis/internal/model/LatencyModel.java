@@ -32,8 +32,9 @@ import java.util.Optional;
  *   <li>replica counts and flush classes that the bundle did not measure, which get no estimate.
  * </ul>
  *
- * <p>On short links, the p99 can be far too low; {@code docs/predict.md} gives the errors. No
- * published run varies the disk, so the dependence on the fsync time is unchecked theory.
+ * <p>On short links, the p99 can be far too low; {@code docs/reference/predict.md} gives the
+ * errors. No published run varies the disk, so the dependence on the fsync time is unchecked
+ * theory.
  */
 public final class LatencyModel {
   /**

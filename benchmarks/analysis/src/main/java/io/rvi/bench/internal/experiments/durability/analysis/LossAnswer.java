@@ -29,7 +29,8 @@ record LossAnswer(ReportData data, Outline outline) {
 
   static final String OFFLINE_POLICY =
       "Staying offline is the backend's own policy; Kafka would serve the shortened log. To"
-          + " recover isr, restart with unclean.leader.election.enable=true (docs/isr-protocol.md).";
+          + " recover isr, restart with unclean.leader.election.enable=true"
+          + " (docs/internals/isr-protocol.md).";
 
   /** Whether the event can take acknowledged records from every in-sync replica. */
   static boolean hitsAllInSync(String flush, DurabilityEvent event) {
