@@ -26,7 +26,7 @@ commonMttr: 1h
 zookeeperServers: 3            # shown on dedicated machines and co-located with the replicas
 diskMttf: 438000h              # a yearly failure rate of 2 %
 diskRepair: 6h
-# pageCacheAge: 30s            # what a power loss takes under flush none
+# pageCacheAge: 30s            # what a power loss takes without fsync
 
 # Model only: any of these adds one row for each replica count. The sizes must fit every count, so try replicas: [5, 7].
 # writeQuorum: 2               # a number, majority or auto

@@ -115,7 +115,7 @@ public record ScenarioFile(
   private static final Setting<Duration> DISK_REPAIR =
       duration("diskRepair", "6h", "Mean time to its replacement by a full copy.");
   private static final Setting<Duration> PAGE_CACHE =
-      duration("pageCacheAge", "30s", "How long unflushed bytes stay in memory, flush none.");
+      duration("pageCacheAge", "30s", "How long writes stay only in memory without fsync.");
 
   private static final List<Setting<?>> KEYS = keys();
 

@@ -46,13 +46,13 @@ final class ConclusionsTest {
     assertThat(table.select("tbody tr > :first-child").eachText())
         .containsSubsequence(
             "To survive 1 crash",
-            "isr, 2 replicas, min ISR 1, no fsync wait",
-            "isr, 3 replicas, min ISR 2, no fsync wait",
+            "isr, 2 replicas, min ISR 1, without fsync",
+            "isr, 3 replicas, min ISR 2, without fsync",
             "raft, 3 replicas, group fsync",
             "To survive 2 crashes",
-            "isr, 3 replicas, min ISR 1, no fsync wait",
-            "isr, 5 replicas, min ISR 3, no fsync wait",
-            "raft, 5 replicas, no fsync wait");
+            "isr, 3 replicas, min ISR 1, without fsync",
+            "isr, 5 replicas, min ISR 3, without fsync",
+            "raft, 5 replicas, without fsync");
     assertThat(table.select("[data-id*=isr-n3-none-1024/permanent-loss]").text())
         .isEqualTo("2 / 0");
     assertThat(page(SharedRuns.WARM).select(".decision + p").text())

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 final class LossFindingsTest {
   private static final String SCENARIO =
       "When one follower lags, the other loses power, and the leader crashes, ";
-  private static final String RAFT_NAME = "raft with no fsync wait";
-  private static final String ISR_NAME = "isr (min ISR 2) with no fsync wait";
+  private static final String RAFT_NAME = "raft without fsync";
+  private static final String ISR_NAME = "isr (min ISR 2) without fsync";
 
   private static SampleLosses oneLoses(Cell loser, Cell keeper) {
     return new SampleLosses()
@@ -78,7 +78,7 @@ final class LossFindingsTest {
 
   private static String cell(Element page, Cell design, String column) {
     return page.select(".decision tr.row").stream()
-        .filter(row -> row.text().matches(design.backend() + ",.* no fsync wait.*"))
+        .filter(row -> row.text().matches(design.backend() + ",.* without fsync.*"))
         .findFirst()
         .orElseThrow()
         .expectFirst("[data-label='" + column + "']")
@@ -92,7 +92,7 @@ final class LossFindingsTest {
     assertThat(findings).hasSize(2);
     assertThat(findings.get(0)).doesNotContain("kafka").endsWith("Cause: the protocol.");
     assertThat(findings.get(1))
-        .startsWith(SCENARIO + "kafka (min ISR 2) with no fsync wait lost acknowledged records")
+        .startsWith(SCENARIO + "kafka (min ISR 2) without fsync lost acknowledged records")
         .doesNotContain("raft")
         .endsWith("Cause: the implementation, not the protocol.");
   }

@@ -76,7 +76,7 @@ final class StoredReportsTest {
         .contains("on isr, writes resumed in 29 of 30")
         .contains("756 ms for isr (min ISR 1) and 711 ms for raft (no clear difference")
         .contains("469 ms for isr (min ISR 1) and 3.31 ms for raft (3 clusters each, cold JVMs)")
-        .contains("on isr with no fsync wait; 3 trials per case cannot show");
+        .contains("on isr without fsync; 3 trials per case cannot show");
     assertThat(page.select("#latency-by-replicas text").text())
         .contains("cold JVMs, SENDER LATE, NOT STEADY")
         .doesNotContain("Replicas");

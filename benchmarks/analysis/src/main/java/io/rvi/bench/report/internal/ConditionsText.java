@@ -124,7 +124,7 @@ public record ConditionsText(ReportData data) {
         : Sentence.names(rows.stream().map(row -> row.recordBytes() + " B"))
             + " records, "
             + rows.stream()
-                .map(ConditionsText::flush)
+                .map(ConditionsText::withFlush)
                 .distinct()
                 .collect(Collectors.joining(" or "));
   }
@@ -132,10 +132,15 @@ public record ConditionsText(ReportData data) {
   /** A cell's flush class in words. */
   public static String flush(Row row) {
     return switch (row.flush()) {
-      case "none" -> "no fsync wait";
+      case "none" -> "without fsync";
       case "each" -> "fsync per request";
       default -> row.flush() + " fsync";
     };
+  }
+
+  /** The same as part of a sentence, such as {@code with group fsync} or {@code without fsync}. */
+  public static String withFlush(Row row) {
+    return row.flush().equals("none") ? flush(row) : "with " + flush(row);
   }
 
   /**

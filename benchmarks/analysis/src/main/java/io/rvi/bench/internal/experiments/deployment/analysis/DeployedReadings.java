@@ -93,7 +93,7 @@ record DeployedReadings(ReportData data) {
         + ConditionsText.join(
             severalCounts ? "n = " + row.replicas() : "",
             data.minIsr(row),
-            row.flush().equals("none") ? "no fsync" : ConditionsText.flush(row))
+            ConditionsText.flush(row))
         + ")";
   }
 }

@@ -261,7 +261,7 @@ final class DistanceAnswer {
     return Floors.of(rule, row.replicas(), design.flush(), row.recordBytes()).name();
   }
 
-  /** Such as {@code raft} or {@code isr (min ISR 2, no fsync wait, matched windows)}. */
+  /** Such as {@code raft} or {@code isr (min ISR 2, without fsync, matched windows)}. */
   private String name(Design design) {
     String details =
         ConditionsText.join(

@@ -148,7 +148,7 @@ record LossAnswer(ReportData data, Outline outline) {
     String power =
         Sentence.names(
             rows(lost.stream().filter(one -> one.event().takesPower())).stream()
-                .map(row -> row.backend() + " with " + ConditionsText.flush(row)));
+                .map(row -> row.backend() + " " + ConditionsText.withFlush(row)));
     String unsafe =
         Sentence.names(
             rows(lost.stream().filter(one -> !one.event().takesPower())).stream()

@@ -145,7 +145,7 @@ record OnePowerLossAnswer(ReportData data, Outline outline) {
   }
 
   private String name(EventOutcome one) {
-    return data.name(one.row()) + " with " + ConditionsText.flush(one.row());
+    return data.name(one.row()) + " " + ConditionsText.withFlush(one.row());
   }
 
   private ReplicationProtocol protocol(EventOutcome one) {

@@ -107,8 +107,8 @@ record LatencyAnswers(ReportData data, Outline outline) {
         medians.statement("Median append latency" + links + under(medians) + " was", CLUSTER);
     Optional<MetricByBackend> other = otherFlush(medians);
     if (other.isPresent()) {
-      String flush = ConditionsText.flush(other.get().rows().get(0));
-      finding = finding.append(other.get().statement("; with " + flush + " it was", CLUSTER));
+      String flush = ConditionsText.withFlush(other.get().rows().get(0));
+      finding = finding.append(other.get().statement("; " + flush + " it was", CLUSTER));
     }
     String title =
         "Median append latency "
