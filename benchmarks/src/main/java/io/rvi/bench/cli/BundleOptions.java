@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** Where bundles are looked for. */
 final class BundleOptions {
   /** The launcher sets this to the directory of the bundles that come with rvi. */
-  private static final String PUBLISHED_PROPERTY = "rvi.published";
+  static final String PUBLISHED_PROPERTY = "rvi.published";
 
   @Option(
       names = {"-o", "--output"},

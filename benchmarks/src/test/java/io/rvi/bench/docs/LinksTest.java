@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,10 +17,37 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Relative links lead to existing files and headings. External links are not fetched. */
 final class LinksTest {
+  private static final Pattern MANUAL_PATH = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+
   @ParameterizedTest
   @MethodSource("io.rvi.bench.docs.Page#all")
   void shouldResolveEveryLink(Page page) throws IOException {
     assertThat(brokenLinks(page)).as("broken links in %s", page).isEmpty();
+  }
+
+  @Test
+  void shouldListEveryPageOfTheManualInItsIndex() throws IOException {
+    Path docs = Page.ROOT.resolve("docs");
+    List<String> pages =
+        Page.all().stream()
+            .map(Page::file)
+            .filter(file -> file.startsWith(docs))
+            .map(file -> docs.relativize(file).toString())
+            .filter(name -> !name.equals("README.md"))
+            .toList();
+
+    assertThat(Page.read(docs.resolve("README.md")).links()).containsAll(pages);
+  }
+
+  @Test
+  void shouldNameOnlyExistingPagesInMessagesAndComments() throws IOException {
+    List<String> paths =
+        Page.withSuffix(".java").stream()
+            .flatMap(source -> MANUAL_PATH.matcher(source.text()).results())
+            .map(MatchResult::group)
+            .toList();
+
+    assertThat(paths).isNotEmpty().allMatch(path -> Files.exists(Page.ROOT.resolve(path)));
   }
 
   @Test

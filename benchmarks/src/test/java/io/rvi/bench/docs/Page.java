@@ -28,6 +28,11 @@ public record Page(Path file, String text) {
 
   /** All pages outside result bundles, build output and hidden directories. */
   public static List<Page> all() throws IOException {
+    return withSuffix(".md");
+  }
+
+  /** The files of any one kind in the same directories. */
+  static List<Page> withSuffix(String suffix) throws IOException {
     List<Page> pages = new ArrayList<>();
     Files.walkFileTree(
         ROOT,
@@ -43,7 +48,7 @@ public record Page(Path file, String text) {
           @Override
           public FileVisitResult visitFile(Path path, BasicFileAttributes unused)
               throws IOException {
-            if (path.toString().endsWith(".md")) {
+            if (path.toString().endsWith(suffix)) {
               pages.add(read(path));
             }
             return FileVisitResult.CONTINUE;
