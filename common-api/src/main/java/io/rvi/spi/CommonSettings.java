@@ -21,8 +21,8 @@ public final class CommonSettings {
           "failureDetection",
           SettingType.DURATION,
           "600ms",
-          "Mean time to detect a crash; each backend derives its timeouts from it. Low"
-              + " values mistake pauses for crashes.",
+          "The mean time to detect a crash, from which each backend derives its timeouts. With a"
+              + " low value, pauses are mistaken for crashes.",
           value -> value.toMillis() < 100 || value.toMinutes() > 5 ? "must be 100ms to 5min" : "");
 
   /** {@code storage.stall.max}. */
@@ -69,7 +69,7 @@ public final class CommonSettings {
           "batchBytes",
           SettingType.BYTES,
           "64KiB",
-          "Maximum payload bytes per append request. A larger record is sent alone.",
+          "The maximum payload size of one append request. A larger record is sent alone.",
           value -> value < 1 || value > 16 << 20 ? "must be 1B to 16MiB" : "");
 
   /** {@code inFlight}. */
@@ -78,8 +78,9 @@ public final class CommonSettings {
           "inFlight",
           SettingType.INT,
           "5",
-          "Maximum append requests in flight per client and partition. While other partitions have"
-              + " this many in flight to the same node, a partition pipelines only full batches.",
+          "The maximum number of append requests that a client has in flight for one partition."
+              + " While its other partitions have this many in flight to the same node, a"
+              + " partition pipelines only full batches.",
           value -> value < 1 || value > 1_024 ? "must be 1 to 1024" : "");
 
   /**
@@ -91,8 +92,8 @@ public final class CommonSettings {
           "replicationWindow",
           SettingType.INT,
           "0",
-          "Maximum replication messages in flight per follower: fetches for isr, appends for raft."
-              + " 0 leaves each backend its own default.",
+          "The maximum number of replication messages in flight per follower. These are fetches"
+              + " for isr and appends for raft. 0 keeps each backend's own default.",
           value -> value < 0 || value > 8 ? "must be 0 to 8" : "");
 
   /** {@code pendingBytes}. */
@@ -101,7 +102,7 @@ public final class CommonSettings {
           "pendingBytes",
           SettingType.BYTES,
           "64MiB",
-          "Maximum payload bytes of a client's incomplete appends. Further appends fail"
+          "The maximum total payload size of a client's unfinished appends. Further appends fail"
               + " with OVERLOADED.",
           value -> value < 1 << 10 ? "must be at least 1KiB" : "");
 
@@ -111,7 +112,7 @@ public final class CommonSettings {
           "leader.imbalance.check.interval",
           SettingType.DURATION,
           "5min",
-          "How often leadership returns to the preferred leaders; 0ms disables this.",
+          "How often leadership is moved back to the preferred leaders. 0ms turns this off.",
           value -> value.toHours() > 24 ? "must be at most 24h" : "");
 
   private static final List<Setting<?>> ALL =

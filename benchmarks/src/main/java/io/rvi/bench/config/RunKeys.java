@@ -33,16 +33,16 @@ public final class RunKeys {
           "preset",
           SettingType.oneOf(Preset.class),
           "quick",
-          "Starting values, which other keys override: smoke, brief, quick, standard, full,"
-              + " parity, kafka-defaults, ratis-defaults, three-zones, distance, reference,"
-              + " designs or designs-network.");
+          "The set of values to start from, which other keys override: smoke, brief, quick,"
+              + " standard, full, parity, kafka-defaults, ratis-defaults, three-zones, distance,"
+              + " reference, designs or designs-network.");
 
   static final Setting<List<String>> BACKEND =
       new Setting<>(
           "backend",
           KeyChecks.listOf(SettingType.NAME),
           "isr, raft",
-          "Backends to run, at most six.",
+          "The backends to run, at most six.",
           // Charts have six distinguishable styles.
           names -> names.size() > 6 ? "must be at most six" : KeyChecks.validateList(names));
 
@@ -61,34 +61,35 @@ public final class RunKeys {
           "allow",
           KeyChecks.listOf(new SettingType<>("a name", RunKeys::parityKey, key -> key)),
           NOTHING,
-          "Settings that may differ between backends, such as linger. An allowed"
-              + " difference marks the run DEGRADED; any other is an error.",
+          "The settings that may differ between backends, such as linger. An allowed difference"
+              + " marks the run DEGRADED, and any other difference is an error.",
           RunKeys::validateAllowed);
 
   static final Setting<List<Integer>> REPLICAS =
-      KeyChecks.counts("replicas", "1, 3", "Replica counts to measure.");
+      KeyChecks.counts("replicas", "1, 3", "The replica counts to measure.");
 
   static final Setting<List<Flush>> FLUSH =
       new Setting<>(
           "flush",
           KeyChecks.listOf(SettingType.oneOf(Flush.class)),
           "none",
-          "Flush classes: none, group or each. The first runs at every replica count.",
+          "The flush classes to measure: none (without fsync), group or each. The first class in"
+              + " the list runs at every replica count.",
           KeyChecks::validateList);
 
   static final Setting<List<Integer>> FLUSH_REPLICAS =
       KeyChecks.counts(
           "flushReplicas",
           "3",
-          "Replica counts for the remaining flush classes. Setting flush without this key"
-              + " runs them at every count.");
+          "The replica counts for every flush class but the first. If you set flush but not this"
+              + " key, all classes run at every count.");
 
   static final Setting<Integer> RECORD_BYTES =
       new Setting<>(
           "recordBytes",
           SettingType.BYTES,
           "1KiB",
-          "Payload size of a record.",
+          "The size of each record's payload.",
           // The harness writes a sequence number and a check sum into each payload.
           value -> value < 32 || value > 16 << 20 ? "must be 32B to 16MiB" : "");
 
@@ -98,15 +99,16 @@ public final class RunKeys {
           500,
           1,
           20_000,
-          "Open-loop append rate, which every backend must sustain.");
+          "Appends per second in the open-loop load. Every backend must be able to sustain this"
+              + " rate.");
 
   static final Setting<Duration> WARMUP =
       new Setting<>(
           "warmup",
           SettingType.DURATION,
           "3s",
-          "Uncounted load before a measurement. Setting it without warmupMax fixes the"
-              + " warm-up at this length.",
+          "How long the load runs before it is measured. If you set this key but not warmupMax,"
+              + " the warm-up has exactly this length.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
   static final Setting<Duration> WARMUP_MAX =
@@ -114,8 +116,9 @@ public final class RunKeys {
           "warmupMax",
           SettingType.DURATION,
           "0ms",
-          "Limit of the automatic warm-up in the latency, rate, slow and deployment experiments."
-              + " Every preset but smoke sets it; 0ms uses warmup alone.",
+          "The longest that the automatic warm-up may take in the latency, rate, slow and"
+              + " deployment experiments. With 0ms, as in the preset smoke, the warm-up has the"
+              + " fixed length of warmup.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
   static final Setting<Duration> DURATION =
@@ -123,7 +126,7 @@ public final class RunKeys {
           "duration",
           SettingType.DURATION,
           "8s",
-          "Measured load per replica count and repetition, split into slices.",
+          "How long the load is measured for each replica count and repetition.",
           value -> value.toMillis() < 1_000 || value.toHours() > 24 ? "must be 1s to 24h" : "");
 
   static final Setting<Duration> RESUME_MAX =
@@ -131,8 +134,9 @@ public final class RunKeys {
           "resumeMax",
           SettingType.DURATION,
           "10s",
-          "How long survivors must respond promptly without committing before writes count as"
-              + " stopped; ten times as long, up to a minute, if theory says that they resume.",
+          "How long the surviving nodes must respond promptly but commit nothing before writes"
+              + " count as stopped. If theory says that writes resume, the wait is ten times as"
+              + " long, up to a minute.",
           value -> value.toMillis() < 1_000 || value.toSeconds() > 60 ? "must be 1s to 60s" : "");
 
   static final Setting<Boolean> JMH =
@@ -140,12 +144,16 @@ public final class RunKeys {
           "jmh",
           SettingType.BOOLEAN,
           "false",
-          "Whether to also run JMH's AppendLatency and store its JSON. Costs one more"
+          "Whether to also run the JMH benchmark AppendLatency and store its JSON. This adds one"
               + " warm-up per backend.");
 
   static final Setting<Integer> REPETITIONS =
       KeyChecks.range(
-          "repetitions", 1, 1, 1_000, "Repetitions of each measurement, each on a fresh cluster.");
+          "repetitions",
+          1,
+          1,
+          1_000,
+          "How often each measurement is repeated, each time on a fresh cluster.");
 
   static final Setting<Topology> TOPOLOGY =
       Setting.of(
@@ -160,7 +168,8 @@ public final class RunKeys {
           "zookeeper",
           SettingType.TEXT,
           OWN_ZOOKEEPER,
-          "ZooKeeper ensemble as host:port[,host:port][/chroot], or own to start one for the run.",
+          "The ZooKeeper ensemble to use, as host:port[,host:port][/chroot]. With own, the run"
+              + " starts one itself.",
           RunKeys::validateZooKeeper);
 
   static final Setting<Long> NODE_HEAP =
@@ -176,7 +185,8 @@ public final class RunKeys {
           "optimizingCompiler",
           SettingType.BOOLEAN,
           "true",
-          "Whether node processes under load use the C2 compiler. It is on in every preset.");
+          "Whether nodes under load use the JVM's optimizing compiler, C2. Every preset turns it"
+              + " on.");
 
   static final Setting<Integer> COMPILE_THRESHOLD_PERCENT =
       KeyChecks.range(
@@ -184,8 +194,8 @@ public final class RunKeys {
           100,
           25,
           100,
-          "JIT compilation thresholds of node processes under load, in percent of the JVM's"
-              + " defaults. Lower values shorten each backend's warm-ups after its first.");
+          "The JIT compilation thresholds of nodes under load, as a percentage of the JVM's"
+              + " defaults. A lower value shortens every warm-up of a backend after its first.");
 
   static final Setting<Long> SEED =
       Setting.of("seed", SettingType.LONG, "1", "Seed for all random choices.");

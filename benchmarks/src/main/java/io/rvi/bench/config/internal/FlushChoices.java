@@ -19,8 +19,8 @@ public final class FlushChoices {
           "deployments",
           KeyChecks.listOf(SettingType.TEXT),
           EVERY,
-          "Limits backends to some flush classes in the deployment and distance experiments, such"
-              + " as raft/group. A backend that is not named runs every class.",
+          "The flush classes that each backend runs in the deployment and distance experiments,"
+              + " written like raft/group. A backend that is not listed runs every class.",
           KeyChecks::validateList);
 
   private FlushChoices() {}

@@ -26,18 +26,23 @@ public final class HostKeys {
           "hosts",
           KeyChecks.listOf(SettingType.TEXT),
           NONE,
-          "SSH destinations for topology hosts, each as host, user@host or host=data-address.",
+          "The SSH destinations for topology=hosts. Write each as host, user@host or"
+              + " host=data-address.",
           entries -> complaint(() -> entries.forEach(PLAIN::at)));
 
   public static final Setting<String> INVENTORY =
-      UserPaths.file("inventory", NONE, "Ansible inventory to take the hosts from instead.");
+      UserPaths.file(
+          "inventory",
+          NONE,
+          "An Ansible inventory that lists the hosts, as an alternative to the key hosts.");
 
   public static final Setting<String> GROUP =
       Setting.of(
           "inventoryGroup",
           SettingType.TEXT,
           NONE,
-          "The inventory's group to use. Needed if it has several and none is named rvi.");
+          "The group of the inventory to use. You need it only if there are several groups and"
+              + " none is named rvi.");
 
   public static final Setting<String> SSH_CONFIG =
       UserPaths.file("sshConfig", NONE, "SSH configuration file to use in place of ~/.ssh/config.");
@@ -46,13 +51,15 @@ public final class HostKeys {
       remotePath(
           "hostWork",
           PLAIN.work(),
-          "Directory on each host, in which rvi uses only rvi-work. Put it on the disk you want to measure.");
+          "The directory on each host in which rvi creates its own directory, rvi-work. Put it on"
+              + " the disk that you want to measure.");
 
   public static final Setting<String> JAVA =
       remotePath(
           "hostJava",
           PLAIN.java(),
-          "The java command on each host, 17 or later. The default tries $JAVA_HOME/bin/java first.");
+          "The java command on each host, which must be version 17 or later. By default, rvi"
+              + " tries $JAVA_HOME/bin/java first.");
 
   public static final Setting<Boolean> SUDO =
       Setting.of(

@@ -10,7 +10,10 @@ public final class OneJvm {
           "latencyInOneJvm",
           SettingType.BOOLEAN,
           "false",
-          "Whether the latency experiment runs all nodes in the client's JVM, which warms up sooner but is not citable. The replica counts then share one crash cluster, and crash trials send at most 150 appends a second. The default run and the preset brief set it.");
+          "Whether the latency experiment runs all nodes in the client's JVM. They warm up sooner"
+              + " there, but their times must not be cited. The replica counts then also share"
+              + " one cluster for crash trials, which send at most 150 appends per second. The"
+              + " default run and the preset brief turn this on.");
 
   private OneJvm() {}
 }

@@ -19,7 +19,8 @@ public final class WorkloadKeys {
       UserPaths.file(
           "workload",
           NO_FILE,
-          "OpenMessaging Benchmark workload file. It overrides the preset; explicit keys override it.");
+          "An OpenMessaging Benchmark workload file. It overrides the preset, and keys that you"
+              + " set override it.");
 
   public static final Setting<Integer> PARTITIONS =
       KeyChecks.range(
@@ -27,7 +28,7 @@ public final class WorkloadKeys {
           1,
           1,
           PARTITIONS_MAX,
-          "Partitions of the topic under load, with spread leaders.");
+          "The number of partitions under load. Their leaders are spread over the nodes.");
 
   public static final Setting<Integer> PRODUCERS =
       KeyChecks.range(
@@ -35,7 +36,7 @@ public final class WorkloadKeys {
           1,
           1,
           CLIENTS_MAX,
-          "Producers that share ratePerSecond, each with its own client.");
+          "The number of producers. They share ratePerSecond, and each has its own client.");
 
   public static final Setting<Integer> CONSUMERS =
       KeyChecks.range(
@@ -43,7 +44,8 @@ public final class WorkloadKeys {
           0,
           0,
           CLIENTS_MAX,
-          "Consumers in one group that shares the partitions. They add end-to-end latency.");
+          "The number of consumers, which divide the partitions among them. With consumers, a run"
+              + " also measures end-to-end latency.");
 
   /** The keys of a {@link Layout}. */
   public static final List<Setting<Integer>> LAYOUT = List.of(PARTITIONS, PRODUCERS, CONSUMERS);

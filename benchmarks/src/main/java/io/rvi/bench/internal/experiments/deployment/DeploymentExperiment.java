@@ -49,7 +49,8 @@ public final class DeploymentExperiment implements Experiment {
           "deploymentPause",
           SettingType.DURATION,
           "100ms",
-          "How long the deployment experiment pauses a node in every second; 0ms skips this.",
+          "How long the deployment experiment pauses a node in every second. 0ms skips the"
+              + " pauses.",
           value ->
               value.toMillis() > 400 || (value.toMillis() == 0 && !value.isZero())
                   ? "must be 0ms, or 1ms to 400ms"
@@ -61,7 +62,8 @@ public final class DeploymentExperiment implements Experiment {
           3,
           0,
           30,
-          "Zone losses, and as many node kills, in each repetition of the deployment experiment.");
+          "The number of zone losses in each repetition of the deployment experiment. There are"
+              + " equally many node kills.");
 
   /** Several for each partition of a usual deployment. */
   private static final int SLICE_APPENDS = 60;

@@ -47,7 +47,8 @@ public final class DistanceExperiment implements Experiment {
           Distance.KEY,
           KeyChecks.listOf(SettingType.DURATION),
           "0.5ms, 2ms, 20ms",
-          "Median round trips, with jitter, that the distance experiment adds between nodes.",
+          "The median round-trip times that the distance experiment adds between nodes, with"
+              + " jitter.",
           DistanceExperiment::validateRoundTrips);
 
   private static final Setting<Duration> FOLLOWER =
@@ -55,7 +56,8 @@ public final class DistanceExperiment implements Experiment {
           Distance.FOLLOWER_KEY,
           SettingType.DURATION,
           "0ms",
-          "A further round trip that the distance experiment adds to one follower's links only; 0ms skips this.",
+          "A round-trip time that the distance experiment adds to only one follower's links, as a"
+              + " further case. 0ms skips that case.",
           trip -> trip.isZero() ? "" : validateRoundTrips(List.of(trip)));
 
   private static final Setting<Boolean> MATCHED =
@@ -63,7 +65,8 @@ public final class DistanceExperiment implements Experiment {
           "distanceMatchedWindows",
           SettingType.BOOLEAN,
           "false",
-          "Whether the distance experiment also measures each backend with matched windows, where its own are narrower.");
+          "Whether the distance experiment also measures a backend with matched windows, if its"
+              + " own windows are narrower.");
 
   private static final long ROUND_TRIP_MIN_NS = 100_000;
 

@@ -43,7 +43,11 @@ import java.util.Set;
 public final class DurabilityExperiment implements Experiment {
   public static final Setting<Integer> TRIALS =
       KeyChecks.range(
-          "durabilityTrials", 3, 1, 1_000, "Trials per durability event, flush class and backend.");
+          "durabilityTrials",
+          3,
+          1,
+          1_000,
+          "The number of trials for each durability event, flush class and backend.");
 
   public static final Setting<List<Integer>> REPLICAS =
       KeyChecks.counts("durabilityReplicas", "3", "Replica counts for durability trials.");
@@ -61,8 +65,8 @@ public final class DurabilityExperiment implements Experiment {
           "durabilityEvents",
           KeyChecks.listOf(SettingType.NAME),
           ExperimentChoice.EVERY_EVENT,
-          "Durability events: every, or any of follower, leader, ack-set, all,"
-              + " acker-with-laggards, last-standing, unclean-election, truncation.",
+          "The durability events to run: every, or any of follower, leader, ack-set, all,"
+              + " acker-with-laggards, last-standing, unclean-election and truncation.",
           KeyChecks::validateList);
 
   private static final String KERNEL = "kernel";
@@ -78,8 +82,9 @@ public final class DurabilityExperiment implements Experiment {
                       : Optional.of(SettingType.DURATION.parse(text)),
               value -> value.map(SettingType.DURATION.writer()).orElse(KERNEL)),
           KERNEL,
-          "Write-back period that power-loss trials without fsync outlast: kernel, or a duration"
-              + " after which the harness flushes the disks itself.",
+          "The period in which the page cache is written to disk during power-loss trials without"
+              + " fsync. With kernel, a trial waits for the kernel's own write-back. With a"
+              + " duration, rvi simulates that period by flushing the disks itself.",
           value ->
               value
                       .filter(

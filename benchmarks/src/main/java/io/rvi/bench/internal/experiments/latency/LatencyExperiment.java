@@ -57,7 +57,8 @@ public final class LatencyExperiment implements Experiment {
           "latencyReplicas",
           KeyChecks.listOf(SettingType.NAME),
           EVERY,
-          "Replica counts for the latency experiment, or every.",
+          "The replica counts at which latency is measured. With every, these are all counts in"
+              + " replicas.",
           LatencyExperiment::validateReplicas);
 
   public static final Setting<Integer> REPETITIONS =
@@ -66,8 +67,8 @@ public final class LatencyExperiment implements Experiment {
           0,
           0,
           100,
-          "Repetitions of the latency experiment, and the least of the rate sweep; 0 uses repetitions. Paired ratios"
-              + " need 5 for an interval, other figures 6.");
+          "How often the latency experiment is repeated. The rate sweep is repeated at least as"
+              + " often. 0 uses the value of repetitions. A confidence interval needs at least 5.");
 
   public static final Setting<Integer> ROUNDS =
       KeyChecks.range(
@@ -75,7 +76,9 @@ public final class LatencyExperiment implements Experiment {
           3,
           3,
           30,
-          "Slices into which duration is split; all loads of a repetition take them in turn. A preset's number is lowered for short loads and slow links.");
+          "The number of slices into which duration is split. The loads of a repetition take"
+              + " turns, one slice at a time. rvi lowers a preset's number for short loads and"
+              + " slow links.");
 
   public static final Setting<Integer> HIGH_RATE =
       KeyChecks.range(
@@ -83,8 +86,8 @@ public final class LatencyExperiment implements Experiment {
           0,
           0,
           20_000,
-          "A second, higher append rate at which the latency experiment measures the same clusters"
-              + " for as long again; 0 skips it.");
+          "A second, higher append rate at which the latency experiment measures the same"
+              + " clusters, for the same duration. 0 skips it.");
 
   /** Of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
   private static final Set<String> RHYTHMS = Set.of("constant", "poisson", "bursts");
@@ -94,8 +97,8 @@ public final class LatencyExperiment implements Experiment {
           "arrivals",
           SettingType.NAME,
           "constant",
-          "Arrival pattern in the latency experiment: constant, poisson or bursts (ten at"
-              + " once), at the same mean rate.",
+          "How appends are spaced in the latency experiment: constant, poisson, or bursts of ten"
+              + " at once. The mean rate is the same for all three.",
           value -> RHYTHMS.contains(value) ? "" : "must be constant, poisson or bursts");
 
   public static final Setting<Duration> SATURATION =
@@ -103,7 +106,7 @@ public final class LatencyExperiment implements Experiment {
           "saturation",
           SettingType.DURATION,
           "4s",
-          "Length of the full-speed load that measures burst throughput; 0ms skips it.",
+          "How long the load that measures burst throughput runs at full speed. 0ms skips it.",
           value -> value.toHours() >= 1 ? "must be below 1h" : "");
 
   public static final Setting<String> LINK_DELAY =

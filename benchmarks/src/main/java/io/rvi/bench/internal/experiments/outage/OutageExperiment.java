@@ -34,7 +34,12 @@ import org.jspecify.annotations.Nullable;
 /** Injects one failure after another under load, and times the stall after each. */
 public final class OutageExperiment implements Experiment {
   public static final Setting<Integer> TRIALS =
-      KeyChecks.range("outageTrials", 30, 1, 1_000, "Trials per outage event at outageReplicas.");
+      KeyChecks.range(
+          "outageTrials",
+          30,
+          1,
+          1_000,
+          "The number of trials of each outage event at the replica counts in outageReplicas.");
 
   public static final Setting<Integer> TRIALS_ELSEWHERE =
       KeyChecks.range(
@@ -42,10 +47,15 @@ public final class OutageExperiment implements Experiment {
           3,
           0,
           1_000,
-          "Trials per outage event at other replica counts; 0 skips them.");
+          "The number of trials of each outage event at replica counts that are not in"
+              + " outageReplicas. 0 skips those counts.");
 
   public static final Setting<List<Integer>> REPLICAS =
-      KeyChecks.counts("outageReplicas", "3", "Replica counts that get outageTrials trials.");
+      KeyChecks.counts(
+          "outageReplicas",
+          "3",
+          "The replica counts on which the outage experiment concentrates. Each gets outageTrials"
+              + " trials per event.");
 
   private static final String FIRST = "first";
   private static final String EVERY = "every";
@@ -55,7 +65,8 @@ public final class OutageExperiment implements Experiment {
           "outageFlush",
           SettingType.NAME,
           FIRST,
-          "Flush classes for outage trials: first, for the first class of flush alone, or every.",
+          "The flush classes that get outage trials: first for only the first class in flush, or"
+              + " every for all of them.",
           value -> Set.of(FIRST, EVERY).contains(value) ? "" : "must be first or every");
 
   public static final Setting<Integer> RATE =
@@ -64,18 +75,18 @@ public final class OutageExperiment implements Experiment {
           200,
           100,
           2_000,
-          "Append rate in the outage, detection and slow experiments. It sets the resolution of"
-              + " outage times.");
+          "Appends per second in the outage, detection and slow experiments. A higher rate times"
+              + " an outage more precisely.");
 
   public static final Setting<List<String>> EVENTS =
       new Setting<>(
           "outageEvents",
           KeyChecks.listOf(SettingType.NAME),
           ExperimentChoice.EVERY_EVENT,
-          "Outage events: every, or any of none, leader-kill, follower-kill,"
+          "The outage events to run: every, or any of none, leader-kill, follower-kill,"
               + " controller-kill, leader-isolated, leader-cut-off, leader-paused,"
               + " zookeeper-server-lost, zookeeper-quorum-lost, quorum-and-follower-lost,"
-              + " leader-stop, rolling-restart.",
+              + " leader-stop and rolling-restart.",
           KeyChecks::validateList);
 
   public static final Setting<List<String>> EVENTS_ELSEWHERE =
@@ -83,7 +94,8 @@ public final class OutageExperiment implements Experiment {
           "outageEventsElsewhere",
           KeyChecks.listOf(SettingType.NAME),
           ExperimentChoice.EVERY_EVENT,
-          "Subset of outageEvents to run at other replica counts.",
+          "The events in outageEvents that also run at replica counts that are not in"
+              + " outageReplicas.",
           KeyChecks::validateList);
 
   private static final String NOTHING = "nothing";
@@ -92,8 +104,9 @@ public final class OutageExperiment implements Experiment {
           "outageMinorEvents",
           KeyChecks.listOf(SettingType.NAME),
           NOTHING,
-          "Further events at outageReplicas that get only five trials each, or nothing. Setting"
-              + " outageEvents drops those of a preset.",
+          "Further outage events, which get only five trials each at the replica counts in"
+              + " outageReplicas. If you set outageEvents, the preset's value of this key is"
+              + " dropped.",
           KeyChecks::validateList);
 
   /** The fewest trials that give an interval. */

@@ -45,8 +45,8 @@ public final class RateExperiment implements Experiment {
           "rates",
           KeyChecks.listOf(SettingType.INT),
           "100, 200, 500, 1000, 2000, 5000, 10000",
-          "Appends per second for the rate sweep, ascending. The sweep stops at the first"
-              + " missed rate.",
+          "The rates that the rate sweep tries, in appends per second and in ascending order. The"
+              + " sweep stops at the first rate that a backend misses.",
           RateExperiment::validateRates);
 
   public static final Setting<Duration> TIME =
@@ -54,7 +54,7 @@ public final class RateExperiment implements Experiment {
           "rateTime",
           SettingType.DURATION,
           "10s",
-          "Time at each rate; the first third is not counted. Below "
+          "How long the sweep runs at each rate. The first third is not counted. Below "
               + SustainedRate.STEP_MIN.toSeconds()
               + "s, sustained rates are marked SHORT STEPS.",
           value ->
@@ -65,7 +65,7 @@ public final class RateExperiment implements Experiment {
           "rateLatencyMax",
           SettingType.DURATION,
           "50ms",
-          "Highest p99 at which a rate counts as sustained.",
+          "The highest p99 latency at which a rate counts as sustained.",
           value -> value.isZero() || value.toMillis() > 60_000 ? "must be 1us to 60s" : "");
 
   public static final Setting<Integer> STEPS =
@@ -74,7 +74,8 @@ public final class RateExperiment implements Experiment {
           2,
           0,
           10,
-          "Bisection steps between the highest sustained rate and the next rate tried.");
+          "How often the rate sweep bisects the gap between the highest sustained rate and the"
+              + " next rate that it tried.");
 
   public static final Setting<List<Integer>> REPLICAS =
       KeyChecks.counts("rateReplicas", "3", "Replica counts for the rate sweep.");

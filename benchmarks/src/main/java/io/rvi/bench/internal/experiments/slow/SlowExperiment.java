@@ -50,21 +50,23 @@ public final class SlowExperiment implements Experiment {
           "slowDelays",
           KeyChecks.listOf(SettingType.DURATION),
           "1ms, 5ms, 20ms, 100ms",
-          "One-way delays to apply in turn to a slow follower's links.",
+          "The one-way delays that the slow experiment adds to a follower's links, one delay at a"
+              + " time.",
           SlowExperiment::validateDelays);
 
   public static final Setting<List<Integer>> FOLLOWERS =
       KeyChecks.counts(
           "slowFollowers",
           "1",
-          "Numbers of simultaneously slow followers; those too large for a cluster are skipped.");
+          "How many followers are slow at the same time. A number that is too large for a cluster"
+              + " is skipped.");
 
   public static final Setting<Duration> PAUSE =
       new Setting<>(
           "slowPause",
           SettingType.DURATION,
           "300ms",
-          "How long a follower is paused in every second; 0ms skips this.",
+          "How long the slow experiment pauses a follower in every second. 0ms skips the pauses.",
           value -> value.toMillis() > 900 ? "must be 0ms to 900ms" : "");
 
   public static final Setting<Duration> TIME =
@@ -83,8 +85,8 @@ public final class SlowExperiment implements Experiment {
           "linkCut",
           SettingType.DURATION,
           "0ms",
-          "How long the slow experiment partitions the leader from one follower; 0ms"
-              + " skips this.",
+          "How long the slow experiment cuts the link between the leader and one follower. 0ms"
+              + " skips the cut.",
           value -> value.toSeconds() > 600 ? "must be 0ms to 10min" : "");
 
   public static final Setting<Boolean> MATCHED =
@@ -92,7 +94,9 @@ public final class SlowExperiment implements Experiment {
           "slowMatchedWindows",
           SettingType.BOOLEAN,
           "true",
-          "Whether to repeat the delays with wide, equal replication and client windows. Costs one more cluster per cell and repetition.");
+          "Whether the slow experiment repeats its delays with matched windows, which let all"
+              + " backends keep equally many messages in flight. This adds one cluster per cell"
+              + " and repetition.");
 
   @Override
   public String name() {

@@ -50,8 +50,10 @@ public final class ToleranceExperiment implements Experiment {
           "minInSync",
           KeyChecks.listOf(SettingType.NAME),
           AS_SET,
-          "Values of min.insync.replicas for tolerance, which outage (at outageReplicas), slow, rate and durability"
-              + " add to the backend's own: numbers, majority, or as-set for that alone.",
+          "The values of min.insync.replicas that the tolerance experiment measures: numbers,"
+              + " majority, or as-set for the backend's own value. The slow, rate and durability"
+              + " experiments, and outage at outageReplicas, measure these values as well as the"
+              + " backend's own.",
           ToleranceExperiment::validateMinInSync);
 
   public static final Setting<Integer> LOSS_RECORDS =
@@ -60,7 +62,8 @@ public final class ToleranceExperiment implements Experiment {
           50,
           0,
           10_000,
-          "Records written to each topic of a disk-loss trial; 0 skips these trials.");
+          "The number of records that a disk-loss trial writes to each topic. 0 skips these"
+              + " trials.");
 
   private static final String NONE = "none";
   private static final String EVERY = "every";
@@ -70,8 +73,8 @@ public final class ToleranceExperiment implements Experiment {
           "colocatedReplicas",
           KeyChecks.listOf(SettingType.NAME),
           "3",
-          "Replica counts at which crashes are also measured with ZooKeeper on the replicas'"
-              + " machines: numbers, every or none.",
+          "The replica counts at which crashes are also measured with ZooKeeper on the replicas'"
+              + " machines. Give numbers, every or none.",
           ToleranceExperiment::validateColocated);
 
   private static final double COLD_RATE_PER_SECOND_MAX = 150;

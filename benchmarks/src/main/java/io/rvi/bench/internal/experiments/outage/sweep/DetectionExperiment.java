@@ -37,7 +37,8 @@ public final class DetectionExperiment implements Experiment {
           "detectionTimes",
           KeyChecks.listOf(SettingType.DURATION),
           "200ms, 300ms, 400ms, 600ms, 1200ms",
-          "Values of failureDetection that the detection experiment compares, at outageReplicas.",
+          "The values of failureDetection that the detection experiment compares, at the replica"
+              + " counts in outageReplicas.",
           DetectionExperiment::validateTimes);
 
   static final Setting<Duration> PAUSE =
@@ -54,11 +55,17 @@ public final class DetectionExperiment implements Experiment {
           15,
           1,
           1_000,
-          "Pauses of the leader, and of a follower, per cluster.");
+          "How often the detection experiment pauses each cluster's leader. It pauses a follower"
+              + " equally often.");
 
   static final Setting<Integer> KILLS =
       KeyChecks.range(
-          "detectionKills", 3, 1, 100, "Kills of the leader, and of a follower, per cluster.");
+          "detectionKills",
+          3,
+          1,
+          100,
+          "How often the detection experiment kills each cluster's leader. It kills a follower"
+              + " equally often.");
 
   /** A backend that rounds its timeouts may miss a detection time by this share. */
   private static final double ROUNDING = 0.05;
