@@ -84,6 +84,25 @@
  * <8 hex digits>} whose checksum covers all preceding bytes. The node replaces a side file
  * atomically. It writes the new content to a {@code .tmp} file, flushes that file, renames it over
  * the old file, and then flushes the directory.
+ *
+ * <h2>Write ordering</h2>
+ *
+ * <ul>
+ *   <li>In every flush class, an accepted epoch is durable before the replica fetches in it. After
+ *       a crash, the replica could otherwise follow a deposed leader and truncate acknowledged
+ *       records.
+ *   <li>A truncation is durable before the log rolls to a new segment, or truncated records could
+ *       reappear. While the roll waits, the active segment may grow to 16 times its configured
+ *       size.
+ *   <li>The checkpoint is durable before the first segment is created or old ones are deleted. A
+ *       lost segment would otherwise look as if retention had deleted it.
+ *   <li>With fsync, records are durable before a checkpoint stores a high watermark that covers
+ *       them. A torn tail would otherwise look like damage.
+ *   <li>A new log is durable before the identity file lists it, or it would seem lost after a
+ *       crash.
+ *   <li>A new storage id is durable before logs are repaired or the boot token is recorded, because
+ *       both steps destroy the evidence of data loss.
+ * </ul>
  */
 @NullMarked
 package io.rvi.isr.log;
