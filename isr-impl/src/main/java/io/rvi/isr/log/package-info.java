@@ -15,10 +15,10 @@
  * <n>}, {@code storage-id <uuid>}, {@code boot-token <text>}, then a line {@code replica <name>}
  * for each replica that may have acknowledged records under that storage id. The node replaces the
  * storage id if recovery finds that such records may be lost (rule R12 in {@code
- * docs/isr-protocol.md}). Version 1 has no replica lines. The node adds a replica's line after
- * creating the replica's log and before using that log. It removes the line before deleting the
- * log. The boot token identifies the most recent boot of the machine in which the node opened all
- * logs and checked them for lost data</td></tr>
+ * docs/internals/isr-protocol.md}). Version 1 has no replica lines. The node adds a replica's
+ * line after creating the replica's log and before using that log. It removes the line before
+ * deleting the log. The boot token identifies the most recent boot of the machine in which the node
+ * opened all logs and checked them for lost data</td></tr>
  * <tr><td>{@code clean-stop}</td><td>side file, written only after every log was closed cleanly;
  * removed at startup before any log is opened</td></tr>
  * <tr><td>{@code departed}</td><td>a directory with one side file per replica that was ever
@@ -84,6 +84,25 @@
  * <8 hex digits>} whose checksum covers all preceding bytes. The node replaces a side file
  * atomically. It writes the new content to a {@code .tmp} file, flushes that file, renames it over
  * the old file, and then flushes the directory.
+ *
+ * <h2>Write ordering</h2>
+ *
+ * <ul>
+ *   <li>In every flush class, an accepted epoch is durable before the replica fetches in it. After
+ *       a crash, the replica could otherwise follow a deposed leader and truncate acknowledged
+ *       records.
+ *   <li>A truncation is durable before the log rolls to a new segment, or truncated records could
+ *       reappear. While the roll waits, the active segment may grow to 16 times its configured
+ *       size.
+ *   <li>The checkpoint is durable before the first segment is created or old ones are deleted. A
+ *       lost segment would otherwise look as if retention had deleted it.
+ *   <li>With fsync, records are durable before a checkpoint stores a high watermark that covers
+ *       them. A torn tail would otherwise look like damage.
+ *   <li>A new log is durable before the identity file lists it, or it would seem lost after a
+ *       crash.
+ *   <li>A new storage id is durable before logs are repaired or the boot token is recorded, because
+ *       both steps destroy the evidence of data loss.
+ * </ul>
  */
 @NullMarked
 package io.rvi.isr.log;
