@@ -187,13 +187,21 @@ public final class ConditionMarks {
   /**
    * The warning for CPU time that a hypervisor, a quota or other programs withheld: a shortage that
    * the load's own CPU time does not explain.
+   *
+   * @param judgesSteal false if the load may cause steal time itself
    */
-  public static Optional<Warning> ofWithheldCpu(LoadFinding load) {
-    return Optional.ofNullable(load.conditions())
-        .flatMap(
-            seen ->
-                steal(seen.steal())
-                    .or(() -> ranAlone(seen) ? Optional.empty() : starvation(seen, false)));
+  public static Optional<Warning> ofWithheldCpu(LoadFinding load, boolean judgesSteal) {
+    LoadConditions seen = load.conditions();
+    if (seen == null) {
+      return Optional.empty();
+    }
+    Optional<Warning> taken =
+        judgesSteal
+            ? steal(seen.steal())
+            : Optional.ofNullable(seen.steal())
+                .map(LoadConditions.Steal::ticks)
+                .flatMap(ConditionMarks::throttled);
+    return taken.or(() -> ranAlone(seen) ? Optional.empty() : starvation(seen, false));
   }
 
   /**
@@ -228,12 +236,16 @@ public final class ConditionMarks {
     return Optional.of(new Warning(Mark.CPU_STARVED, detail));
   }
 
+  private static Optional<Warning> throttled(LoadConditions.Ticks ticks) {
+    String detail = "a cgroup's CPU quota ran out in " + ticks.throttledPeriods() + " periods";
+    return ticks.throttledPeriods() > 0
+        ? Optional.of(new Warning(Mark.CPU_STARVED, detail))
+        : Optional.empty();
+  }
+
   private static Optional<Warning> withheld(LoadConditions.Ticks ticks) {
     if (ticks.throttledPeriods() > 0) {
-      return Optional.of(
-          new Warning(
-              Mark.CPU_STARVED,
-              "a cgroup's CPU quota ran out in " + ticks.throttledPeriods() + " periods"));
+      return throttled(ticks);
     }
     double share = (double) ticks.stolen() / Math.max(1, ticks.stolen() + ticks.busy());
     String detail =

@@ -234,6 +234,21 @@ final class DesignsReportTest {
   }
 
   @Test
+  void shouldBlameStealTimeOnFsyncOnlyIfADesignWithoutFsyncHadNone() throws IOException {
+    add(RAFT_FSYNC, 2, 3);
+    changeHighRate(RAFT_FSYNC, Map.of("conditions", conditions(1, 0.09)));
+    assertThat(verdict().problems()).map(Problem::mark).contains(Mark.CPU_STARVED);
+
+    add(ISR, 0.5, 1);
+    assertThat(verdict().validity()).isEqualTo(Validity.VALID);
+    assertThat(paired(book(run()), HIGH.percentile(RAFT_FSYNC.name(), 0.5)).marks())
+        .containsExactly(Mark.CPU_STARVED);
+
+    changeHighRate(ISR, Map.of("conditions", conditions(1, 0.09)));
+    assertThat(verdict().validity()).isEqualTo(Validity.DEGRADED);
+  }
+
+  @Test
   void shouldCallALossAtTheHighRateUnsafe() throws IOException {
     add(ISR, 0.5, 1);
     LoadFinding.Records lost = new LoadFinding.Records(99, 1, 0, 0, "offset 7 is missing");

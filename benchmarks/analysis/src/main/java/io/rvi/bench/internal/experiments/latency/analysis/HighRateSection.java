@@ -117,7 +117,8 @@ final class HighRateSection {
 
   private boolean filledTheMachine(Row row) {
     return median(row).marks().contains(Mark.CPU_STARVED)
-        && row.loads().stream().allMatch(load -> ConditionMarks.ofWithheldCpu(load).isEmpty());
+        && row.loads().stream()
+            .allMatch(load -> ConditionMarks.ofWithheldCpu(load, true).isEmpty());
   }
 
   /** Adds the column, and returns a note on its method if it is pooled. */

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.latency.analysis;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.CellWarnings;
 import io.rvi.bench.analysis.internal.DecisionTables;
@@ -112,11 +113,25 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
           Severity.DEGRADED,
           warning);
     }
+    boolean judgesSteal = cell.flush() == Flush.NONE || !hasHighRateWithoutFsync(run);
     List<Warning> withheld =
-        loads.stream().flatMap(load -> ConditionMarks.ofWithheldCpu(load).stream()).toList();
+        loads.stream()
+            .flatMap(load -> ConditionMarks.ofWithheldCpu(load, judgesSteal).stream())
+            .toList();
     if (2 * withheld.size() >= loads.size()) {
       own.addIf(true, Severity.DEGRADED, withheld.get(0));
     }
+  }
+
+  /**
+   * A hypervisor may emulate the disk on the guest's own cores, so thousands of fsyncs a second
+   * appear as steal time. Designs without fsync, which take turns with the others, then show
+   * whether another guest took the CPUs, and degrade the bundle if one did.
+   */
+  private static boolean hasHighRateWithoutFsync(RunData run) {
+    return run.plan().cells().stream()
+        .filter(cell -> cell.flush() == Flush.NONE)
+        .anyMatch(cell -> !LoadLevel.HIGH.loads(run.findings(), cell.name()).isEmpty());
   }
 
   @Override
