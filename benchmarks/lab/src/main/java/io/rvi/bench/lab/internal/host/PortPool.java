@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,10 +135,14 @@ public final class PortPool implements AutoCloseable {
     }
   }
 
+  /**
+   * The probe binds but does not listen. A child process that another thread is starting holds a
+   * copy of it for a moment after it is closed, and a listening copy would block the port.
+   */
   private boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket()) {
+    try (Socket socket = new Socket()) {
       socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(address, port), 1);
+      socket.bind(new InetSocketAddress(address, port));
       return true;
     } catch (IOException taken) {
       return false;

@@ -6,7 +6,7 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.util.Properties;
 import org.apache.zookeeper.server.embedded.ExitHandler;
@@ -77,7 +77,8 @@ public final class ZooKeeperHost implements AutoCloseable {
 
   /** Asked before ZooKeeper tries, which would only say so in its log. */
   private static void requireFree(Endpoint endpoint) throws StartException {
-    try (ServerSocket probe = new ServerSocket()) {
+    // It does not listen, for the reason given in PortPool.
+    try (Socket probe = new Socket()) {
       probe.setReuseAddress(true);
       probe.bind(new InetSocketAddress(endpoint.host(), endpoint.port()));
     } catch (IOException e) {

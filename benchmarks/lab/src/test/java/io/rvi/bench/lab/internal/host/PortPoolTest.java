@@ -1,17 +1,23 @@
 package io.rvi.bench.lab.internal.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rvi.spi.Endpoint;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +26,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PortPoolTest {
   private static final Path RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
   private static final int PORTS = 100;
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void shouldHandOutPortsThatCanBeBoundWhileProcessesStart() throws Exception {
+    AtomicBoolean isDone = new AtomicBoolean();
+    FutureTask<Boolean> starts =
+        new FutureTask<>(
+            () -> {
+              while (!isDone.get()) {
+                Commands.run("true");
+              }
+              return true;
+            });
+    new Thread(starts).start();
+    try (PortPool pool = new PortPool(new SplittableRandom(1))) {
+      for (int i = 0; i < 3_000; i++) {
+        int port = pool.take().port();
+        assertThatCode(() -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close())
+            .doesNotThrowAnyException();
+      }
+    } finally {
+      isDone.set(true);
+    }
+    assertThat(starts.get()).isTrue();
+  }
 
   @Test
   void shouldTakePortsOutsideTheEphemeralRange() throws Exception {
