@@ -56,6 +56,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <kafka.version>4.4.0</kafka.version>
     <jsoup.version>1.24.1</jsoup.version>
 
     <!-- Checks. Newer Error Prone, google-java-format and Checkstyle need a JDK later than 17. -->

@@ -6,7 +6,6 @@
   <name>rvi reference-kafka</name>
 
   <properties>
-    <kafka.version>4.4.0</kafka.version>
     <scala.version>2.13.18</scala.version>
   </properties>
 

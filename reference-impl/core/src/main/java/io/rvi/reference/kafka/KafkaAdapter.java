@@ -5,6 +5,9 @@ import io.rvi.api.LogClient;
 import io.rvi.api.RequestFailedException;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.OfflineLog;
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ClientConfig;
+import io.rvi.spi.attach.ExistingCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,5 +29,11 @@ public interface KafkaAdapter {
   default OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
     throw new RequestFailedException(
         ErrorCode.UNSUPPORTED, "this adapter cannot read a stopped broker's directory");
+  }
+
+  /** See {@link io.rvi.spi.attach.Attachable}. The default keeps released adapters valid. */
+  default ExistingCluster attach(ClientConfig config) throws StartException, InterruptedException {
+    throw new StartException(
+        StartException.Kind.MACHINE, "this adapter cannot attach to a cluster; rebuild rvi", null);
   }
 }

@@ -13,6 +13,9 @@ import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
+import io.rvi.spi.attach.Attachable;
+import io.rvi.spi.attach.ClientConfig;
+import io.rvi.spi.attach.ExistingCluster;
 import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
 import io.rvi.spi.server.ServerLaunch;
@@ -29,7 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Apache Kafka with KRaft, its controllers apart from its brokers. */
-public final class KafkaBackend implements ServerBackend {
+public final class KafkaBackend implements ServerBackend, Attachable {
   /** The version is that of the module reference-kafka; a test there compares them. */
   public static final String PRODUCT = "Apache Kafka 4.4.0";
 
@@ -165,6 +168,11 @@ public final class KafkaBackend implements ServerBackend {
     } catch (StartException e) {
       throw new IOException("cannot read " + dataDir + ": " + e.getMessage(), e);
     }
+  }
+
+  @Override
+  public ExistingCluster attach(ClientConfig config) throws StartException, InterruptedException {
+    return withAdapter(adapter -> adapter).attach(config);
   }
 
   private static StartException unusable(SettingException e) {

@@ -7,6 +7,9 @@ import io.rvi.spi.ClientSpec;
 import io.rvi.spi.OfflineLog;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ClientConfig;
+import io.rvi.spi.attach.ExistingCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -37,6 +40,11 @@ public final class Adapter implements KafkaAdapter {
   @Override
   public OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
     return new StoredPartition(dataDir, topic, partition);
+  }
+
+  @Override
+  public ExistingCluster attach(ClientConfig config) throws StartException, InterruptedException {
+    return new AttachedKafka(config);
   }
 
   @Override

@@ -1,0 +1,177 @@
+package io.rvi.reference.kafka.adapter;
+
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ClientConfig;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.JaasContext;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Utils;
+
+/** Turns a user's client settings into those of the three clients, and checks them. */
+final class AttachSettings {
+  /** Kafka's own linger of 5 ms would hide most differences between clusters. */
+  private static final Map<String, Object> PRODUCER_DEFAULTS =
+      Map.of("linger.ms", "0", "buffer.memory", "134217728");
+
+  /** A send that blocks would hold up the appends to every other partition. */
+  private static final Map<String, Object> PRODUCER_FIXED =
+      Map.of(
+          "max.block.ms",
+          "0",
+          "metadata.max.idle.ms",
+          "86400000",
+          "key.serializer",
+          ByteArraySerializer.class,
+          "value.serializer",
+          ByteArraySerializer.class);
+
+  private static final Map<String, Object> CONSUMER_FIXED =
+      Map.of(
+          "key.deserializer", ByteArrayDeserializer.class,
+          "value.deserializer", ByteArrayDeserializer.class,
+          "enable.auto.commit", "false",
+          "allow.auto.create.topics", "false",
+          "auto.offset.reset", "earliest");
+
+  /** These would join the user's own group, or fence the user's own producer. */
+  private static final List<String> REMOVED =
+      List.of("group.id", "group.instance.id", "transactional.id");
+
+  /** Kafka accepts only numbers or fixed words for these, so they cannot hold a secret. */
+  private static final List<String> RECORDED =
+      List.of(
+          "security.protocol",
+          "linger.ms",
+          "batch.size",
+          "compression.type",
+          "enable.idempotence",
+          "max.in.flight.requests.per.connection",
+          "request.timeout.ms",
+          "delivery.timeout.ms");
+
+  final Map<String, Object> admin;
+  final Map<String, Object> producer;
+  final Map<String, Object> consumer;
+  final Map<String, String> recorded = new TreeMap<>();
+  final List<String> ignored = new ArrayList<>();
+
+  /** Needs the plug-ins' class loader as the thread's. */
+  AttachSettings(ClientConfig given) throws StartException {
+    admin = merged(Map.of(), given.common(), Map.of(), Map.of());
+    producer = merged(PRODUCER_DEFAULTS, given.common(), given.producer(), PRODUCER_FIXED);
+    consumer = merged(Map.of(), given.common(), given.consumer(), CONSUMER_FIXED);
+    checkValues(ProducerConfig.configDef(), producer);
+    checkValues(ConsumerConfig.configDef(), consumer);
+    ProducerConfig effective = effective(producer);
+    if (!List.of("all", "-1").contains(effective.getString("acks"))) {
+      throw refusal("acks must be all, because otherwise no append waits for replication");
+    }
+    checkServers(effective.getList("bootstrap.servers"));
+    checkLogin(effective);
+    RECORDED.forEach(key -> recorded.put(key, String.valueOf(effective.values().get(key))));
+  }
+
+  private Map<String, Object> merged(
+      Map<String, Object> defaults,
+      Map<String, String> common,
+      Map<String, String> own,
+      Map<String, Object> fixed) {
+    Map<String, Object> all = new HashMap<>(defaults);
+    all.put("client.id", "rvi");
+    all.putAll(common);
+    all.putAll(own);
+    Stream.concat(REMOVED.stream(), fixed.keySet().stream().sorted())
+        .filter(key -> all.containsKey(key) && !String.valueOf(all.get(key)).equals(fixed.get(key)))
+        .filter(key -> !ignored.contains(key))
+        .forEach(ignored::add);
+    REMOVED.forEach(all::remove);
+    all.putAll(fixed);
+    return all;
+  }
+
+  /** Names only keys that Kafka defines. Any other key may be a piece of a misquoted secret. */
+  private static void checkValues(ConfigDef known, Map<String, Object> settings)
+      throws StartException {
+    for (ConfigDef.ConfigKey key : known.configKeys().values()) {
+      // A configuration provider fills in ${...} later.
+      if (settings.get(key.name) instanceof String text && !text.contains("${")) {
+        try {
+          Object value = ConfigDef.parseType(key.name, text, key.type);
+          if (key.validator != null) {
+            key.validator.ensureValid(key.name, value);
+          }
+        } catch (ConfigException | LinkageError e) {
+          throw refusal(
+              key.type == ConfigDef.Type.CLASS
+                  ? key.name + " names a class that is missing; add its jar to classPath"
+                  : key.name + " has a value that Kafka rejects; see Kafka's client settings");
+        }
+      }
+    }
+  }
+
+  private static ProducerConfig effective(Map<String, Object> settings) throws StartException {
+    try {
+      return new ProducerConfig(settings);
+    } catch (RuntimeException | LinkageError e) {
+      throw refusal(
+          "Kafka rejects the producer's settings; check that bootstrap.servers is set, that"
+              + " enable.idempotence fits acks, retries and max.in.flight.requests.per.connection,"
+              + " and that any config.providers can be read");
+    }
+  }
+
+  private static void checkServers(List<String> servers) throws StartException {
+    if (servers.isEmpty()
+        || servers.stream().anyMatch(one -> Utils.getHost(one) == null || !hasPort(one))) {
+      throw refusal("bootstrap.servers must list brokers as host:port, separated by commas");
+    }
+    if (servers.stream().map(Utils::getHost).noneMatch(AttachSettings::resolves)) {
+      throw new StartException(
+          StartException.Kind.SERVICE,
+          "no host name in bootstrap.servers can be resolved; check their spelling",
+          null);
+    }
+  }
+
+  private static boolean hasPort(String server) {
+    return server.matches(".*:\\d{1,5}");
+  }
+
+  private static boolean resolves(String host) {
+    try {
+      return InetAddress.getAllByName(host).length > 0;
+    } catch (UnknownHostException e) {
+      return false;
+    }
+  }
+
+  private static void checkLogin(ProducerConfig effective) throws StartException {
+    if (effective.getString("security.protocol").toUpperCase(Locale.ROOT).startsWith("SASL")) {
+      try {
+        var unused = JaasContext.loadClientContext(effective.values());
+      } catch (RuntimeException e) {
+        throw refusal(
+            "sasl.jaas.config is missing or malformed; put each option's value in double quotes,"
+                + " and end the entry with a semicolon");
+      }
+    }
+  }
+
+  private static StartException refusal(String text) {
+    return new StartException(StartException.Kind.CONFIGURATION, text, null);
+  }
+}

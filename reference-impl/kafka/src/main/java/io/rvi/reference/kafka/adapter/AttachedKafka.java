@@ -1,0 +1,368 @@
+package io.rvi.reference.kafka.adapter;
+
+import static io.rvi.reference.kafka.adapter.AttachFailures.guard;
+
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ClientConfig;
+import io.rvi.spi.attach.ExistingCluster;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Any cluster that speaks Kafka's protocol, through Kafka's official clients alone. It needs no
+ * permission beyond its own topics.
+ */
+final class AttachedKafka implements ExistingCluster {
+  /** The limit of one request with its retries. */
+  static final Duration REQUEST = Duration.ofSeconds(15);
+
+  private static final int LOOK_MS = 2_000;
+  private static final Duration NEW_TOPIC_MAX = Duration.ofSeconds(30);
+  private static final long RETRY_PAUSE_MS = 100;
+  private static final int TIMED_REQUESTS = 21;
+
+  /** A broker words these about the requested topic, and has not seen the client's settings. */
+  private static final Set<Class<?>> REFUSALS =
+      Set.of(
+          InvalidConfigurationException.class,
+          InvalidPartitionsException.class,
+          InvalidReplicationFactorException.class,
+          InvalidTopicException.class,
+          PolicyViolationException.class);
+
+  private final ClassLoader plugIns;
+  private final AttachSettings settings;
+  private final Admin admin;
+  private final Description description;
+
+  /** Something that needs the plug-ins' classes. */
+  private interface Work<T> {
+    T run() throws StartException, InterruptedException;
+  }
+
+  AttachedKafka(ClientConfig config) throws StartException, InterruptedException {
+    // The loader stays open, because login modules keep threads of their own.
+    plugIns = new URLClassLoader(urls(config.classPath()), AttachedKafka.class.getClassLoader());
+    settings = withPlugIns(plugIns, () -> new AttachSettings(config));
+    Map<String, Object> own = settings.admin;
+    own.put("default.api.timeout.ms", (int) REQUEST.toMillis());
+    own.put("request.timeout.ms", (int) REQUEST.toMillis() / 2);
+    admin = withPlugIns(plugIns, () -> guard("connect", () -> Admin.create(own)));
+    try {
+      description = describe(admin);
+    } catch (StartException | InterruptedException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private static URL[] urls(List<Path> entries) {
+    URL[] urls = new URL[entries.size()];
+    try {
+      for (int i = 0; i < urls.length; i++) {
+        urls[i] = entries.get(i).toUri().toURL();
+      }
+    } catch (MalformedURLException e) {
+      throw new IllegalStateException("a file has no URL", e);
+    }
+    return urls;
+  }
+
+  /** Kafka finds classes through the thread's loader, which the clients' threads inherit. */
+  private static <T> T withPlugIns(ClassLoader loader, Work<T> work)
+      throws StartException, InterruptedException {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    thread.setContextClassLoader(loader);
+    try {
+      return work.run();
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  private static Description describe(Admin admin) throws StartException, InterruptedException {
+    DescribeClusterResult cluster = admin.describeCluster();
+    Collection<Node> brokers = guard("connect", () -> cluster.nodes().get());
+    long[] timesNs = new long[TIMED_REQUESTS];
+    for (int i = 0; i < timesNs.length; i++) {
+      long startNs = System.nanoTime();
+      AttachFailures.await("connect", admin.describeCluster().nodes());
+      timesNs[i] = System.nanoTime() - startNs;
+    }
+    Arrays.sort(timesNs);
+    return new Description(
+        guard("connect", () -> Objects.requireNonNullElse(cluster.clusterId().get(), "")),
+        brokers.size(),
+        (int) brokers.stream().filter(Node::hasRack).map(Node::rack).distinct().count(),
+        version(admin),
+        timesNs[timesNs.length / 2]);
+  }
+
+  /** No request returns a broker's release, but KRaft clusters report their feature level. */
+  private static @Nullable String version(Admin admin) throws InterruptedException {
+    try {
+      return Optional.ofNullable(
+              admin
+                  .describeFeatures()
+                  .featureMetadata()
+                  .get()
+                  .finalizedFeatures()
+                  .get("metadata.version"))
+          .map(range -> "metadata.version " + range.maxVersionLevel())
+          .orElse(null);
+    } catch (ExecutionException unsupported) {
+      return null;
+    }
+  }
+
+  @Override
+  public Description description() {
+    return description;
+  }
+
+  @Override
+  public Map<String, String> producerSettings() {
+    return settings.recorded;
+  }
+
+  @Override
+  public List<String> ignoredSettings() {
+    return settings.ignored;
+  }
+
+  @Override
+  public void checkCreation(Topic topic) throws StartException, InterruptedException {
+    request(topic, new CreateTopicsOptions().validateOnly(true));
+  }
+
+  @Override
+  public void create(Topic topic) throws StartException, InterruptedException {
+    request(topic, new CreateTopicsOptions());
+    long endNs = System.nanoTime() + NEW_TOPIC_MAX.toNanos();
+    while (!isReady(topic)) {
+      if (System.nanoTime() - endNs > 0) {
+        throw new StartException(
+            StartException.Kind.SERVICE,
+            "a new topic's replicas were not all in sync after "
+                + NEW_TOPIC_MAX.toSeconds()
+                + " s; check that all brokers are up",
+            null);
+      }
+      TimeUnit.MILLISECONDS.sleep(RETRY_PAUSE_MS);
+    }
+  }
+
+  private void request(Topic topic, CreateTopicsOptions options)
+      throws StartException, InterruptedException {
+    NewTopic wanted =
+        new NewTopic(topic.name(), topic.partitions(), (short) topic.replicas())
+            .configs(topic.settings());
+    try {
+      admin.createTopics(List.of(wanted), options).all().get();
+    } catch (ExecutionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      if (!REFUSALS.contains(cause.getClass())) {
+        throw AttachFailures.explain("create a topic", e);
+      }
+      throw new StartException(
+          StartException.Kind.CONFIGURATION,
+          "the cluster refuses the topic, so check replicas, partitions and any topicConfig: "
+              + cause.getMessage(),
+          null);
+    }
+  }
+
+  private boolean isReady(Topic topic) throws StartException, InterruptedException {
+    try {
+      List<Partition> all = placement(topic.name()).partitions();
+      return all.size() == topic.partitions()
+          && all.stream()
+              .allMatch(one -> one.leader() != null && one.inSync().containsAll(one.replicas()));
+    } catch (StartException e) {
+      // Brokers learn of a new topic one after another.
+      if (e.kind() == StartException.Kind.SERVICE) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public void delete(String topic) throws StartException, InterruptedException {
+    try {
+      admin.deleteTopics(List.of(topic)).all().get();
+    } catch (ExecutionException e) {
+      if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+        throw AttachFailures.explain("delete topic " + topic, e);
+      }
+    }
+  }
+
+  @Override
+  public Guarantees guarantees(String topic) throws InterruptedException {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    long endNs = System.nanoTime() + REQUEST.toNanos();
+    while (true) {
+      try {
+        return guarantees(admin.describeConfigs(List.of(resource)).all().get().get(resource));
+      } catch (ExecutionException e) {
+        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)
+            || System.nanoTime() - endNs > 0) {
+          return guarantees((Config) null);
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(RETRY_PAUSE_MS);
+    }
+  }
+
+  /**
+   * Redpanda waits for fsync unless {@code write.caching} is on, and ignores Kafka's two keys for
+   * the minimum ISR and for flushing even where it reports them.
+   */
+  static Guarantees guarantees(@Nullable Config config) {
+    Boolean unclean =
+        value(config, "unclean.leader.election.enable").map(Boolean::valueOf).orElse(null);
+    Optional<String> caching = value(config, "write.caching");
+    if (caching.isPresent()) {
+      return new Guarantees(null, !Boolean.parseBoolean(caching.get()), null);
+    }
+    Optional<Boolean> byCount = value(config, "flush.messages").map("1"::equals);
+    boolean byTime = value(config, "flush.ms").filter("0"::equals).isPresent();
+    return new Guarantees(
+        value(config, "min.insync.replicas")
+            .filter(text -> text.matches("\\d{1,4}"))
+            .map(Integer::valueOf)
+            .orElse(null),
+        // A flush interval of 0 ms runs on a timer, so an acknowledgement may precede it.
+        byCount.filter(syncs -> syncs || !byTime).orElse(null),
+        unclean);
+  }
+
+  private static Optional<String> value(@Nullable Config config, String key) {
+    return Optional.ofNullable(config).map(all -> all.get(key)).map(ConfigEntry::value);
+  }
+
+  @Override
+  public Placement placement(String topic) throws StartException, InterruptedException {
+    var brokers = admin.describeCluster(new DescribeClusterOptions().timeoutMs(LOOK_MS)).nodes();
+    var topics =
+        admin
+            .describeTopics(List.of(topic), new DescribeTopicsOptions().timeoutMs(LOOK_MS))
+            .allTopicNames();
+    return guard(
+        "describe a topic",
+        () ->
+            new Placement(
+                ids(brokers.get()),
+                Objects.requireNonNull(topics.get().get(topic)).partitions().stream()
+                    .sorted(Comparator.comparingInt(TopicPartitionInfo::partition))
+                    .map(AttachedKafka::partition)
+                    .toList()));
+  }
+
+  private static Partition partition(TopicPartitionInfo info) {
+    Node leader = info.leader();
+    return new Partition(
+        leader == null || leader.isEmpty() ? null : Integer.valueOf(leader.id()),
+        ids(info.replicas()),
+        ids(info.isr()));
+  }
+
+  private static Set<Integer> ids(Collection<Node> nodes) {
+    return nodes.stream().map(Node::id).collect(Collectors.toUnmodifiableSet());
+  }
+
+  @Override
+  public Writer writer(String topic) throws StartException, InterruptedException {
+    Producer<byte[], byte[]> producer =
+        withPlugIns(plugIns, () -> guard("write", () -> new KafkaProducer<>(settings.producer)));
+    Writer writer = new AttachedWriter(producer, topic);
+    try {
+      var unused = guard("write", () -> awaitMetadata(producer, topic));
+      return writer;
+    } catch (StartException | InterruptedException e) {
+      writer.close();
+      throw e;
+    }
+  }
+
+  /** The producer never blocks, so without metadata it would fail the first appends. */
+  private static int awaitMetadata(Producer<byte[], byte[]> producer, String topic)
+      throws InterruptedException {
+    long endNs = System.nanoTime() + REQUEST.toNanos();
+    while (true) {
+      try {
+        return producer.partitionsFor(topic).size();
+      } catch (TimeoutException e) {
+        if (System.nanoTime() - endNs > 0) {
+          throw e;
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(RETRY_PAUSE_MS);
+    }
+  }
+
+  @Override
+  public Reader reader(String topic, List<Integer> partitions)
+      throws StartException, InterruptedException {
+    return withPlugIns(
+        plugIns,
+        () ->
+            guard(
+                "read",
+                () ->
+                    new AttachedReader(new KafkaConsumer<>(settings.consumer), topic, partitions)));
+  }
+
+  /** A client that fails to close holds nothing that could be saved, and may quote a secret. */
+  static void closeQuietly(Runnable closing) {
+    try {
+      closing.run();
+    } catch (KafkaException e) {
+      // Kafka has set the interrupt flag again if that was the cause.
+    }
+  }
+
+  @Override
+  public void close() {
+    closeQuietly(() -> admin.close(Duration.ZERO));
+  }
+}

@@ -1,0 +1,56 @@
+package io.rvi.reference.kafka.adapter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ExistingCluster.Guarantees;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.KafkaException;
+import org.junit.jupiter.api.Test;
+
+/** Interprets what a cluster reports, and what its clients throw. */
+final class AttachedKafkaTest {
+  private static Guarantees of(Map<String, String> reported) {
+    return AttachedKafka.guarantees(
+        new Config(
+            reported.entrySet().stream()
+                .map(one -> new ConfigEntry(one.getKey(), one.getValue()))
+                .toList()));
+  }
+
+  @Test
+  void shouldTakeKafkasGuaranteesFromItsTopicSettings() {
+    assertThat(
+            of(
+                Map.of(
+                    "min.insync.replicas", "2",
+                    "flush.messages", "1",
+                    "unclean.leader.election.enable", "false")))
+        .isEqualTo(new Guarantees(2, true, false));
+    assertThat(of(Map.of("flush.messages", "1000")).fsync()).isFalse();
+    assertThat(of(Map.of("flush.messages", "1000", "flush.ms", "0")).fsync()).isNull();
+    assertThat(of(Map.of())).isEqualTo(new Guarantees(null, null, null));
+  }
+
+  @Test
+  void shouldLetWriteCachingOverrideKafkasSettings() {
+    assertThat(
+            of(Map.of("write.caching", "false", "min.insync.replicas", "1", "flush.messages", "9")))
+        .isEqualTo(new Guarantees(null, true, null));
+    assertThat(of(Map.of("write.caching", "true")).fsync()).isFalse();
+  }
+
+  @Test
+  void shouldPassOnNoTextOfAnUnknownFailure() {
+    StartException explained =
+        AttachFailures.explain(
+            "connect", new KafkaException("planted", new IllegalArgumentException("planted")));
+
+    assertThat(explained)
+        .hasNoCause()
+        .hasMessageContaining("IllegalArgumentException")
+        .hasMessageNotContaining("planted");
+  }
+}
