@@ -158,6 +158,8 @@
       <id>reference</id>
       <activation><property><name>!reference.skip</name></property></activation>
       <dependencies>
+        <!-- The exception: the tests of attach administer their brokers with Kafka's own client. -->
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version><scope>test</scope></dependency>
         <dependency>
           <groupId>io.rvi</groupId><artifactId>reference-kafka</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

@@ -92,6 +92,7 @@ final class Cli {
         new CommandLine(new RootCommand())
             .addSubcommand("run", new RunCommand(context))
             .addSubcommand("review", new ReviewCommand(context))
+            .addSubcommand("attach", new AttachCommand(context))
             .addSubcommand("plan", new PlanCommand(context))
             .addSubcommand("sensitivity", new SensitivityCommand(context))
             .addSubcommand("predict", new PredictCommand(context))

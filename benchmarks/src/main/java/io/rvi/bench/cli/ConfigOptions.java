@@ -120,7 +120,7 @@ final class ConfigOptions {
     return content;
   }
 
-  private static void addOption(String key, @Nullable String text, List<String> properties) {
+  static void addOption(String key, @Nullable String text, List<String> properties) {
     if (text != null) {
       properties.add(key + "=" + text);
     }

@@ -74,8 +74,20 @@ final class ConfigLayers implements HostKeys.Values {
       @Nullable ConfigFile file,
       Map<Setting<?>, String> overridden,
       Problems problems) {
+    this(builtIn, sources, file, List.of(), overridden, problems);
+  }
+
+  /** The same over some keys that the caller has read from a file of its own. */
+  ConfigLayers(
+      Collection<LogBackend> builtIn,
+      ConfigSources sources,
+      @Nullable ConfigFile file,
+      List<Input> weakest,
+      Map<Setting<?>, String> overridden,
+      Problems problems) {
     home = UserPaths.home(sources.environment());
-    List<Input> inputs = inputs(sources, file, problems);
+    List<Input> inputs = new ArrayList<>(weakest);
+    inputs.addAll(inputs(sources, file, problems));
     if (file != null && inputs.stream().anyMatch(WorkloadFile::isField)) {
       throw new ConfigException(
           "file "

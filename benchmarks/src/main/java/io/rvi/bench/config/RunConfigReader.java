@@ -1,6 +1,7 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
@@ -91,6 +92,24 @@ public final class RunConfigReader {
     }
     Deviation.notes(deviations).forEach(notes);
     return config;
+  }
+
+  /**
+   * The keys that the user set, for a command that starts no cluster. Each value is valid by
+   * itself, but their combinations are not checked.
+   *
+   * @param weakest keys that all the sources override
+   */
+  public List<Assignment> readGiven(
+      ConfigSources sources, List<Input> weakest, Consumer<Deviation> deviations) {
+    Problems problems = new Problems();
+    ConfigLayers layers =
+        new ConfigLayers(given, sources, sources.readFile(), weakest, Map.of(), problems);
+    problems.throwIfAny();
+    layers.deviations().forEach(deviations);
+    return layers.assignments(layers.backends()).stream()
+        .filter(one -> one.origin().isUsers())
+        .toList();
   }
 
   /** How many replicas can have a machine to run on. */

@@ -67,7 +67,7 @@ final class HelpTest {
 
   @Test
   void shouldListTheCommandsIfNoneIsClose() {
-    assertThat(Typed.rvi("frobnicate").err()).contains("; known: run, review, plan, ");
+    assertThat(Typed.rvi("frobnicate").err()).contains("; known: run, review, attach, plan, ");
   }
 
   private static List<String> examples(Typed help) {

@@ -39,6 +39,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   /** The name of the fact with the calibrated fsync time, as a duration. */
   public static final String FSYNC = "median fsync";
 
+  /** The field of the environment that is true if rvi did not start the clusters. */
+  public static final String ATTACHED = "attached";
+
   public Conditions {
     facts = List.copyOf(facts);
   }
@@ -111,11 +114,14 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     JsonNode keys = Json.parse(config);
     JsonNode env = Json.parse(environment);
     List<Fact> facts = new ArrayList<>();
-    facts.add(fact(env.has("hosts") ? "client machine" : "machine", machine(env)));
+    boolean isAttached = env.path(ATTACHED).asBoolean(false);
+    facts.add(fact(env.has("hosts") || isAttached ? "client machine" : "machine", machine(env)));
     facts.add(fact(PROCESSOR, text(env, "machine", "processorModel")));
     facts.add(fact("load average at start", text(env, "machine", "loadAverageAtStart")));
     if (env.has("hosts")) {
       hosts(env.path("hosts"), facts);
+    } else if (isAttached) {
+      facts.add(fact("placement", "existing clusters, from one client machine"));
     } else {
       facts.add(fact("disk", disk(env)));
     }

@@ -96,6 +96,10 @@ public final class Export {
       throws BundleException {
     Map<String, String> texts = new LinkedHashMap<>();
     Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);
+    if (CellFilter.cells(plan).findAny().isEmpty()) {
+      // These formats describe the loads of cells, and existing clusters have none.
+      return texts;
+    }
     for (String path : bundle.files("raw/")) {
       String[] parts = path.split("/", -1);
       if (parts.length != 4

@@ -48,7 +48,15 @@ public enum Mark {
   /** A tail percentile comes from one or two slices, so it describes an incident. */
   FEW_SLICES('w'),
   /** Each rate of a sweep was offered so briefly that a single pause can decide whether it held. */
-  SHORT_STEPS('t');
+  SHORT_STEPS('t'),
+  /** An existing cluster throttled the client, so the figure describes its quota. */
+  QUOTA('q'),
+  /** An acknowledgement guarantees more on one of two compared clusters than on the other. */
+  UNEQUAL_DURABILITY('e'),
+  /** It is not known whether acknowledgements of two compared clusters guarantee the same. */
+  UNKNOWN_DURABILITY('k'),
+  /** The producers of two compared clusters had different settings. */
+  UNEQUAL_CLIENTS('i');
 
   private final char letter;
 

@@ -79,7 +79,7 @@ public final class YamlReader {
   }
 
   /** The top-level keys of a file; throws a {@link ConfigException} naming file and line. */
-  static List<Entry> entries(ConfigFile file) {
+  public static List<Entry> entries(ConfigFile file) {
     try {
       String text = decode(file.bytes());
       YamlNode root = read(text);
@@ -112,7 +112,8 @@ public final class YamlReader {
     }
   }
 
-  static String decode(byte[] bytes) {
+  /** UTF-8, or UTF-16 with a byte order mark; throws an {@link IllegalArgumentException}. */
+  public static String decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     boolean utf16 = bytes.length > 1 && (in.getChar(0) == 0xFEFF || in.getChar(0) == 0xFFFE);
     Charset charset = utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;

@@ -29,7 +29,7 @@ public final class ConfigJson {
    * The keys that a bundle holds: without the paths, which name people's directories and tell
    * nothing of the figures; the file system is part of the environment.
    */
-  static String writePublic(List<Assignment> assignments) {
+  public static String writePublic(List<Assignment> assignments) {
     List<Assignment> kept = new ArrayList<>();
     for (Assignment a : assignments) {
       Origin origin = a.origin().withoutDirectory();

@@ -10,13 +10,14 @@ import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Rounds;
 import io.rvi.bench.load.SlowestTimes;
+import io.rvi.bench.load.warmup.WarmUpCurve;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Turns rounds into the parts of a finding that need no cluster. */
-final class LoadFindings {
+public final class LoadFindings {
   private LoadFindings() {}
 
   /** How a load is stored as slices: its set of loads that take turns, and slices per round. */
@@ -43,6 +44,31 @@ final class LoadFindings {
   static LoadFinding endToEnd(
       Rounds all, OpenLoopPlan whole, @Nullable Slicing slicing, boolean keepsSlowest, Path file)
       throws IOException {
+    return of(all, whole, slicing, keepsSlowest, null, null, file);
+  }
+
+  /**
+   * The finding of slices that took turns on nodes that rvi cannot watch; writes them to a file.
+   */
+  public static LoadFinding paired(
+      Rounds all,
+      OpenLoopPlan whole,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable LoadFinding endToEnd,
+      Path file)
+      throws IOException {
+    return of(all, whole, new Slicing(0, 1), true, warmUp, endToEnd, file);
+  }
+
+  private static LoadFinding of(
+      Rounds all,
+      OpenLoopPlan whole,
+      @Nullable Slicing slicing,
+      boolean keepsSlowest,
+      @Nullable WarmUpCurve warmUp,
+      @Nullable LoadFinding endToEnd,
+      Path file)
+      throws IOException {
     LoadResult load = all.joined(whole);
     OperationsFile.write(load.operations(), file);
     return new LoadFinding(
@@ -62,9 +88,9 @@ final class LoadFindings {
         null,
         null,
         null,
+        warmUp,
         null,
-        null,
-        null,
+        endToEnd,
         keepsSlowest ? slowest(load) : null,
         null,
         null,

@@ -2,6 +2,7 @@ package io.rvi.bench.analysis.internal;
 
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RatePlan;
+import java.time.Duration;
 
 /**
  * At high rates a sweep sends appends in groups, and times a group as one operation that ends with
@@ -9,6 +10,9 @@ import io.rvi.bench.experiment.RatePlan;
  * storing each would take megabytes per rate.
  */
 public final class RateGroups {
+
+  /** In a shorter step of a sweep, a single pause can decide the p99. */
+  public static final Duration STEP_MIN = Duration.ofSeconds(30);
 
   private static final int SINGLE_RATE_MAX = 10_000;
   private static final int GROUPS_PER_SECOND_MIN = 1_200;

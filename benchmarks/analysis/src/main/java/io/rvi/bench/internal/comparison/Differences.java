@@ -2,11 +2,13 @@ package io.rvi.bench.internal.comparison;
 
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.internal.experiments.attach.analysis.AttachPlan;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +67,16 @@ final class Differences {
     conditions.put(
         "plan/rules",
         RunReport.parse(bundle, RunJson.PLAN_PATH, Json::parse).path("rules").asString("1"));
+    String attached = "config/" + AttachPlan.FILE;
+    if (bundle.has(attached)) {
+      for (AttachPlan.Target target :
+          RunReport.parse(bundle, attached, text -> RunFiles.read(text, AttachPlan.class))
+              .targets()) {
+        target
+            .facts()
+            .forEach(fact -> conditions.put(target.name() + "/" + fact.name(), fact.value()));
+      }
+    }
     String backends = "config/backends.json";
     if (bundle.has(backends)) {
       for (JsonNode jar : RunReport.parse(bundle, backends, Json::parse).path("backendPath")) {

@@ -59,7 +59,9 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
           Mark.SHORT_STEPS,
           "each rate was offered for less than 30 s, so a sustained rate is not a capacity",
           Mark.SATURATED,
-          "the offered rate was not reached, so no latency is reported");
+          "the offered rate was not reached, so no latency is reported",
+          Mark.QUOTA,
+          "the cluster throttled the client, so the figure describes a quota");
 
   /** The whole of it, for a page. */
   Section section() {
@@ -68,11 +70,14 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
             + data.conditions().standing().citation()
             + "# followed by its id. The results of single trials are in derived/curves.csv.";
     Table figures = Table.ofFigures("Figures in full precision", data.book().ofSeveralTrials());
-    List<Section> sections = new ArrayList<>(List.of(limits(), decision()));
+    List<Section> sections = new ArrayList<>(List.of(limits()));
+    decision().ifPresent(sections::add);
     sections.addAll(data.tables());
     sections.add(conditions());
-    sections.add(new Section("parity", "Parity of the backends", parity()));
-    sections.add(new Section("predictions", "Predictions", predictions()));
+    if (hasCells()) {
+      sections.add(new Section("parity", "Parity of the backends", parity()));
+      sections.add(new Section("predictions", "Predictions", predictions()));
+    }
     claims().ifPresent(sections::add);
     sections.add(repeat());
     sections.add(new Section("ids", "All figures", new Paragraph(citing), figures));
@@ -96,7 +101,8 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     List<Section> optional = new ArrayList<>(List.of(limits()));
     optional.addAll(data.tables());
     claims().ifPresent(optional::add);
-    optional.addAll(List.of(conditions(), decision()));
+    optional.add(conditions());
+    decision().ifPresent(optional::add);
     int left = wordsMax - blocks.stream().mapToInt(words).sum();
     for (Section section : optional) {
       int size = words.applyAsInt(section);
@@ -123,7 +129,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
       marks.addAll(data.marks(row));
       row.marks().forEach(mark -> warnings.add(row.cell() + ": " + mark));
     }
-    List<String> lines = new ArrayList<>(LIMITS);
+    List<String> lines = new ArrayList<>(hasCells() ? LIMITS : List.of());
     lines.add(
         0,
         data.conditions()
@@ -143,7 +149,16 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
     return new Section("limits", "Method, limits and marks", Items.of(lines));
   }
 
-  private Section decision() {
+  /** A bundle of existing clusters has none. */
+  private boolean hasCells() {
+    return !data.table().rows().isEmpty();
+  }
+
+  private Optional<Section> decision() {
+    return hasCells() ? Optional.of(allCells()) : Optional.empty();
+  }
+
+  private Section allCells() {
     List<Row> rows = data.table().rows();
     Columns<Row> columns =
         DecisionView.REPORT.columns(

@@ -99,15 +99,23 @@ public final class BasisBuilder {
         described.meaning(),
         Objects.requireNonNullElse(how.counted, described.figure().unit()),
         hasValue && isMeasured ? sample(how, described.size()) : null,
-        cell == null ? "" : words(cell),
+        cell == null ? how.existing : words(cell),
         load,
-        cell == null ? List.of() : conditions(how, cell, isMeasured, load),
+        cell == null ? withoutCell(how, load) : conditions(how, cell, isMeasured, load),
         caveats,
         new Basis.Subject(
             how.experiment,
             List.copyOf(how.cells),
             how.part,
             Stream.of(Basis.Trait.values()).filter(has).toList()));
+  }
+
+  private static List<String> withoutCell(Measurement how, String load) {
+    return how.existing.isEmpty()
+        ? List.of()
+        : Stream.concat(Stream.of(load), how.phrases.stream())
+            .filter(phrase -> !phrase.isEmpty())
+            .toList();
   }
 
   private static Sample sample(Measurement how, long size) {

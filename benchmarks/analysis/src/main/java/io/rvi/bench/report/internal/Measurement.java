@@ -50,6 +50,9 @@ public final class Measurement {
   /** Null for the plan's cell of that name. */
   @Nullable Cell cell;
 
+  /** The existing cluster that it ran on, in words; empty if rvi started the cluster. */
+  String existing = "";
+
   /** Settings of the run that apply to only some measurements. */
   public enum Condition {
     /** Partitions, producers and consumers, and whether the warm-up was fixed. */
@@ -87,6 +90,12 @@ public final class Measurement {
   public Measurement onClusters(long count) {
     clusters = count;
     return this;
+  }
+
+  /** It ran on one cluster that rvi did not start, and that the plan has no cell for. */
+  public Measurement onExistingCluster(String words) {
+    existing = words;
+    return onClusters(1);
   }
 
   /** Its figures may rest on only some of the trials, and then say so. */

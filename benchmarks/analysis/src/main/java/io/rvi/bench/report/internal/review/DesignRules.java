@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  *
  * @param standing applies whatever is required
  */
-record DesignRules(Candidate design, Judgement standing, Map<Need, Rule> rules) {
+record DesignRules(String name, Judgement standing, Map<Need, Rule> rules) {
   static DesignRules of(Evidence evidence, Candidate design) {
     FailureRules failures = new FailureRules(evidence, design);
     TimeRules times = new TimeRules(evidence, design);
@@ -21,7 +21,7 @@ record DesignRules(Candidate design, Judgement standing, Map<Need, Rule> rules) 
     rules.put(Need.POWER, failures.power());
     rules.put(Need.STALL, times.stall());
     rules.put(Need.P99, times.p99());
-    return new DesignRules(design, failures.standing(), rules);
+    return new DesignRules(design.name(), failures.standing(), rules);
   }
 
   List<Judgement> judge(Requirements wanted) {

@@ -47,14 +47,21 @@ final class Library {
 
   /** A text that copies a reading's citation when it is clicked. */
   Sentence cite(Reading reading, String text) {
-    note(reading);
-    return new Sentence().cite(text, reading.source().id(reading.figure()));
+    return cite(reading.source(), reading.figure(), text);
+  }
+
+  /** The same for any figure of a source. */
+  Sentence cite(Source source, CitedFigure figure, String text) {
+    note(source, figure);
+    return new Sentence().cite(text, source.id(figure));
   }
 
   /** Notes that a reading is shown, so that the page has its citation. */
   void note(Reading reading) {
-    Source source = reading.source();
-    CitedFigure figure = reading.figure();
+    note(reading.source(), reading.figure());
+  }
+
+  private void note(Source source, CitedFigure figure) {
     citations.putIfAbsent(source.id(figure).toString(), () -> source.citation(figure));
   }
 

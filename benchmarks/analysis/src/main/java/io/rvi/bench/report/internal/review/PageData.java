@@ -82,8 +82,7 @@ final class PageData {
   }
 
   private int design(DesignRules design) {
-    ArrayNode node =
-        NODES.arrayNode().add(HtmlRenderer.fragment(Sentence.of(design.design().name())));
+    ArrayNode node = NODES.arrayNode().add(HtmlRenderer.fragment(Sentence.of(design.name())));
     ObjectNode rules = node.add(judgement(design.standing())).addObject();
     design
         .rules()

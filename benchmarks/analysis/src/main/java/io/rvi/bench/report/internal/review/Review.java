@@ -49,7 +49,8 @@ public final class Review {
 
   /** Whether the sources ran no design at all. */
   public boolean isEmpty() {
-    return library.sources.stream().allMatch(source -> source.cells().isEmpty());
+    return library.sources.stream().allMatch(source -> source.cells().isEmpty())
+        && ExistingCluster.of(library).isEmpty();
   }
 
   /** The usual requirements of the first scenario for which the sources have a latency. */

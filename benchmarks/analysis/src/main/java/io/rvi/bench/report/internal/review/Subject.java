@@ -13,5 +13,7 @@ public enum Subject {
   /** How many crashes and disk losses a design survives. */
   FAILURE_COUNTS,
   /** Records lost to a power loss. */
-  POWER_LOSSES
+  POWER_LOSSES,
+  /** Latency, stalls and losses of clusters that the reader runs. */
+  EXISTING_CLUSTERS
 }

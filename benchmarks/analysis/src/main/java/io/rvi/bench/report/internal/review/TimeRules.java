@@ -8,6 +8,7 @@ import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.review.Estimates.Modelled;
 import io.rvi.bench.report.internal.review.Judgement.Change;
+import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +91,11 @@ record TimeRules(Evidence evidence, Candidate design) {
                 "Its measured p99 of ",
                 (Figures.hasInterval(p99.figure()) ? " (" + p99.figure().shortInterval() + ")" : "")
                     + (p99.load().isEmpty() ? "" : " at " + p99.load()));
-    return limit(new Time(p99, "p99", statement, doubts, weaknesses), own, own, matched(p99));
+    return limit(
+        new Time(p99.source(), p99.figure(), "p99", statement, doubts, weaknesses),
+        own,
+        own,
+        matched(p99));
   }
 
   /** Says if wider windows changed a p99, because they are a setting that the reader can choose. */
@@ -157,7 +162,7 @@ record TimeRules(Evidence evidence, Candidate design) {
                     + Stalls.detection(longest).map(text -> " (" + text + ")").orElse(""));
     Rule rule =
         limit(
-            new Time(longest, "stall", statement, doubts, List.of()),
+            new Time(longest.source(), longest.figure(), "stall", statement, doubts, List.of()),
             doubts.isEmpty() ? gaps.shorterDetection(scenario, longest) : gap,
             gaps.ownStalls(),
             new Sentence());
@@ -199,8 +204,9 @@ record TimeRules(Evidence evidence, Candidate design) {
    * @param doubts why it can decide nothing
    * @param weaknesses why it cannot reject a design, each as a predicate
    */
-  private record Time(
-      Reading reading,
+  record Time(
+      Source source,
+      CitedFigure figure,
       String name,
       Sentence statement,
       List<String> doubts,
@@ -218,11 +224,10 @@ record TimeRules(Evidence evidence, Candidate design) {
    *
    * @param check accompanies a time that may come from other hardware
    */
-  private static Rule limit(Time time, Change remedy, Change check, Sentence remark) {
-    Reading reading = time.reading();
-    double low = Figures.low(reading.figure());
-    double high = Figures.high(reading.figure());
-    boolean isBounded = !reading.figure().atLeast();
+  static Rule limit(Time time, Change remedy, Change check, Sentence remark) {
+    double low = Figures.low(time.figure());
+    double high = Figures.high(time.figure());
+    boolean isBounded = !time.figure().atLeast();
     List<Change> changes = new ArrayList<>(List.of(remedy));
     if (time.doubts().isEmpty() && isBounded) {
       String limit = " would meet a " + time.name() + " limit of " + Words.ms(Words.roundUp(high));
@@ -230,7 +235,7 @@ record TimeRules(Evidence evidence, Candidate design) {
     }
     String doubts = Words.unreliable(time.doubts());
     List<String> weaknesses = new ArrayList<>(time.weaknesses());
-    Optional<String> hardware = otherHardware(reading.source());
+    Optional<String> hardware = otherHardware(time.source());
     hardware.ifPresent(weaknesses::add);
     if (hardware.isPresent() && !changes.contains(check)) {
       changes.add(check);
@@ -257,7 +262,7 @@ record TimeRules(Evidence evidence, Candidate design) {
 
     Sentence within =
         time.statement().between("", " is within the limit" + time.reservation() + ".");
-    Judgement pass = reading.source().isPublished() ? meets(within).or(check) : meets(within);
+    Judgement pass = time.source().isPublished() ? meets(within).or(check) : meets(within);
     return isBounded
         ? rule.from(high, doubts.isEmpty() ? pass : undecided(within).or(remedy))
         : rule;
@@ -272,7 +277,7 @@ record TimeRules(Evidence evidence, Candidate design) {
     };
   }
 
-  private static Rule missing(String reason, Change gap) {
+  static Rule missing(String reason, Change gap) {
     return new Rule(Judgement.SILENT).from(Rule.ANY_LIMIT, undecided(Sentence.of(reason)).or(gap));
   }
 }

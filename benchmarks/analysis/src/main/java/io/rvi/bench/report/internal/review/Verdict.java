@@ -30,7 +30,7 @@ final class Verdict {
       Status worst =
           all.stream().map(Judgement::status).max(Comparator.naturalOrder()).orElseThrow();
       return new Outcome(
-          rules.design().name(),
+          rules.name(),
           worst,
           all.stream().filter(one -> worst != Status.FAILS || one.status() == worst).toList());
     }

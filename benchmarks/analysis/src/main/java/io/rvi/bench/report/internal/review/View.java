@@ -23,6 +23,16 @@ record View(
 
   static View of(Evidence evidence, Charts charts) {
     Runs runs = new Runs();
+    List<ExistingCluster> existing = ExistingCluster.of(evidence.library);
+    List<DesignRules> rules = new ArrayList<>();
+    evidence.designs.forEach(design -> rules.add(DesignRules.of(evidence, design)));
+    existing.forEach(cluster -> rules.add(cluster.rules()));
+    if (evidence.designs.isEmpty()) {
+      Matrix table = ExistingCluster.table(existing, runs);
+      Block limit = Items.of(List.of(ExistingCluster.LIMIT));
+      Block gist = new Group("gist", List.of(new Paragraph(Style.SOFT, ExistingCluster.LIMIT)));
+      return new View(rules, gist, table, List.of(), limit, new Items(runs.lines()));
+    }
     Matrix table = FigureTable.of(evidence, runs);
     List<Charts.Drawn> drawn = charts.of(evidence);
     Limits limits = new Limits(evidence, runs);
@@ -33,8 +43,12 @@ record View(
       summary.add(new Paragraph(findings));
     }
     summary.add(new Paragraph(Style.SOFT, limits.foremost()));
+    if (!existing.isEmpty()) {
+      summary.add(new Paragraph(Style.SOFT, ExistingCluster.LIMIT));
+      existing.forEach(cluster -> runs.letter(cluster.source()));
+    }
     return new View(
-        evidence.designs.stream().map(design -> DesignRules.of(evidence, design)).toList(),
+        rules,
         new Group("gist", summary),
         table,
         drawn.stream().map(Charts.Drawn::conclusion).toList(),

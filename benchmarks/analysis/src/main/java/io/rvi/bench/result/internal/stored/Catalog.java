@@ -90,10 +90,17 @@ public final class Catalog {
         bundle.has(SETTINGS) ? Json.parse(bundle.checkingReads().read(SETTINGS)) : Json.object();
     return new Entry(
         bundle,
-        name(settings),
+        settings.has("experiment") ? name(settings) : planName(bundle),
         settings.at("/experiment/value").asString("").replaceAll(",\\s*", ", "),
         isPublished(directory),
         bundle.validity() != Validity.INVALID && bundle.supersededBy().isEmpty());
+  }
+
+  /** The commands that select no experiments name their plans after themselves. */
+  private static String planName(Bundle bundle) throws BundleException {
+    return bundle.has(RunFiles.PLAN)
+        ? Json.parse(bundle.checkingReads().read(RunFiles.PLAN)).path("name").asString("custom")
+        : "custom";
   }
 
   private static String name(JsonNode settings) {

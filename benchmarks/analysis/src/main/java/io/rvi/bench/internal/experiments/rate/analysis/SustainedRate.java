@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.rate.analysis;
 
 import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.RateGroups;
 import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The rate that a typical cluster sustains, and the marks of a sustained rate. */
 public final class SustainedRate {
   /** In a shorter step, one ordinary garbage collection can delay over 1% of the appends. */
-  public static final Duration STEP_MIN = Duration.ofSeconds(30);
+  public static final Duration STEP_MIN = RateGroups.STEP_MIN;
 
   private static final String UNIT = "records/s";
 

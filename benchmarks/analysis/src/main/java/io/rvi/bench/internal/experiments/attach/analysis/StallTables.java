@@ -1,0 +1,246 @@
+package io.rvi.bench.internal.experiments.attach.analysis;
+
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Change;
+import io.rvi.bench.internal.experiments.attach.analysis.StallTrial.Gap;
+import io.rvi.bench.report.internal.Columns;
+import io.rvi.bench.report.internal.ConditionsText;
+import io.rvi.bench.report.internal.DescribedFigure;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.document.Section;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.stats.IntervalKind;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What a fault or a watched maintenance cost each existing cluster. */
+record StallTables(List<Measured> targets) {
+  static final String WORST = "stall.max";
+
+  private static final double NS_PER_MS = 1e6;
+
+  /** A terminal shows the stalls by partition only up to this many. */
+  private static final int SUMMARY_ROWS_MAX = 24;
+
+  private static final String UNCONFIRMED = "unconfirmed: nothing was visible";
+  private static final String METHOD =
+      "A stall is the longest time in which an append waited and its partition acknowledged nothing. It depends on the producer's timeouts, which the facts list.";
+
+  /** One target's trials, of which there is at least one. */
+  private record Row(Measured of, List<StallTrial> trials) {
+    String label() {
+      return trials.get(0).found().label();
+    }
+
+    boolean isWatch() {
+      return trials.get(0).found().commands() == null;
+    }
+
+    List<StallTrial> confirmed() {
+      return trials.stream().filter(StallTrial::isConfirmed).toList();
+    }
+
+    long sum(ToLongFunction<StallTrial> count) {
+      return trials.stream().mapToLong(count).sum();
+    }
+
+    Measurement how() {
+      return of.trials(trials.size()).part(label()).showingShare();
+    }
+
+    Figure worst() {
+      List<Gap> gaps = confirmed().stream().map(StallTrial::longest).toList();
+      return marked(
+          gaps.isEmpty() ? Figure.missing("ms", UNCONFIRMED) : time(Gap.max(gaps), gaps.size()),
+          trials);
+    }
+
+    Figure median() {
+      double[] stalls =
+          confirmed().stream().mapToDouble(one -> one.longest().lengthNs() / NS_PER_MS).toArray();
+      Figure median = LoadFigures.medianOf(stalls, of.run().plan().seed(), "ms");
+      if (worst().atLeast()) {
+        median = Figure.missing("ms", "writes did not always resume");
+      } else if (median.low() != null && median.intervalKind() == IntervalKind.CONFIDENCE) {
+        median = median.withIntervalKind(IntervalKind.MEASURED_CLUSTERS);
+      }
+      return marked(median, trials);
+    }
+
+    /** The replicas that every fault removed without stopping writes or losing a record. */
+    Optional<Figure> survived() {
+      return trials.stream()
+          .flatMap(
+              one ->
+                  Stream.ofNullable(one.found().commands())
+                      .map(
+                          seen ->
+                              seen.resumed() && one.found().lost() == 0
+                                  ? seen.absentReplicas()
+                                  : 0))
+          .min(Integer::compare)
+          .map(least -> Figure.of(least, "replicas", trials.size()));
+    }
+  }
+
+  private record PartitionRow(StallTrial trial, int partition) {}
+
+  private record ChangeRow(StallTrial trial, Change change) {}
+
+  private static Figure time(Gap gap, int trials) {
+    double ms = gap.lengthNs() / NS_PER_MS;
+    return gap.isOpen() ? Figure.atLeast(ms, "ms", trials) : Figure.of(ms, "ms", trials);
+  }
+
+  private static Figure marked(Figure figure, List<StallTrial> trials) {
+    boolean isThrottled = trials.stream().anyMatch(one -> one.found().throttled());
+    return figure.withMarks(isThrottled ? List.of(Mark.QUOTA) : List.of());
+  }
+
+  private List<Row> rows() {
+    return targets.stream()
+        .map(one -> new Row(one, StallTrial.of(one)))
+        .filter(row -> !row.trials().isEmpty())
+        .toList();
+  }
+
+  private Stream<StallTrial> confirmed() {
+    return rows().stream().flatMap(row -> row.confirmed().stream());
+  }
+
+  private List<PartitionRow> partitions() {
+    return confirmed()
+        .flatMap(
+            trial ->
+                IntStream.range(0, trial.stalls().size()).mapToObj(i -> new PartitionRow(trial, i)))
+        .toList();
+  }
+
+  private Columns<Row> columns() {
+    Columns<Row> c = new Columns<>(row -> row.of().prefix() + row.label() + ".");
+    c.about(row -> row.isWatch() ? "during a watch" : "under its fault command");
+    c.show("cluster", row -> row.of().name());
+    c.show("confirmed", row -> row.confirmed().size() + " of " + row.trials().size()).number();
+    c.show("longest stall", Row::worst).cite(WORST).means("The longest stall of any partition.");
+    if (rows().stream().anyMatch(row -> row.trials().size() > 1)) {
+      c.show("median", Row::median)
+          .cite("stall.p50")
+          .means("The median over the trials of the longest stall of any partition.");
+    }
+    c.show(
+            "before",
+            row ->
+                time(
+                    new Gap(
+                        row.trials().stream().mapToLong(StallTrial::controlNs).max().orElseThrow(),
+                        false),
+                    row.trials().size()))
+        .cite("control")
+        .means("The longest stall of any partition just before the disturbance.");
+    c.show("failed appends", row -> row.sum(StallTrial::failed))
+        .cite("failed", "records")
+        .means("The appends that were not acknowledged.");
+    c.show("lost records", row -> row.sum(one -> one.found().lost()))
+        .cite("lost", "records")
+        .means("The acknowledged records that were missing afterwards.");
+    c.csv("survived", row -> row.survived().orElse(null))
+        .citeAs("replicas-lost", Row::survived)
+        .means("The replicas that a partition lost while writes went on and kept every record.");
+    return c;
+  }
+
+  private static Columns<PartitionRow> partitionColumns() {
+    Columns<PartitionRow> c =
+        new Columns<>(
+            row ->
+                String.format(
+                    Locale.ROOT,
+                    "%s%s.f%02d.partition-%d.",
+                    row.trial().of().prefix(),
+                    row.trial().found().label(),
+                    row.trial().number(),
+                    row.partition()));
+    c.show("cluster", row -> row.trial().of().name());
+    c.show("trial", row -> row.trial().number() + 1).number();
+    c.show("partition", PartitionRow::partition).number();
+    c.show(
+            "stall",
+            row -> marked(time(row.trial().stalls().get(row.partition()), 1), List.of(row.trial())))
+        .cite("stall")
+        .means("One partition's longest stall in one trial.");
+    return c;
+  }
+
+  List<DescribedFigure> headlineFigures() {
+    return columns().described(rows(), Row::how);
+  }
+
+  List<DescribedFigure> partitionFigures() {
+    return partitionColumns()
+        .described(
+            partitions(), row -> row.trial().of().trials(1).part(row.trial().found().label()));
+  }
+
+  List<Section> sections() {
+    if (rows().isEmpty()) {
+      return List.of();
+    }
+    Section summary =
+        columns().section("Stalls", "Write stalls and lost records", rows(), List.of(METHOD));
+    return Stream.concat(Stream.of(summary), byPartition(true)).toList();
+  }
+
+  List<Section> supportingSections() {
+    return Stream.concat(byPartition(false), changes()).toList();
+  }
+
+  private Stream<Section> byPartition(boolean isShort) {
+    List<PartitionRow> rows = partitions();
+    return rows.isEmpty() || isShort != (rows.size() <= SUMMARY_ROWS_MAX)
+        ? Stream.empty()
+        : Stream.of(
+            partitionColumns()
+                .section("Stalls by partition", "Each partition's longest stall", rows, List.of()));
+  }
+
+  private Stream<Section> changes() {
+    List<ChangeRow> rows =
+        confirmed()
+            .flatMap(one -> one.found().changes().stream().map(seen -> new ChangeRow(one, seen)))
+            .toList();
+    Columns<ChangeRow> c = new Columns<>();
+    c.show("cluster", row -> row.trial().of().name());
+    c.show("trial", row -> row.trial().number() + 1).number();
+    c.show(
+            "after",
+            row -> Figure.of((row.change().atNs() - row.trial().found().beginNs()) / 1e9, "s", 1))
+        .number();
+    c.show("change", row -> words(row.change()));
+    return rows.isEmpty()
+        ? Stream.empty()
+        : Stream.of(c.section("Reported changes", "What the cluster reported", rows, List.of()));
+  }
+
+  private static String words(Change change) {
+    return ConditionsText.join(
+        brokers(change.left(), " left"),
+        brokers(change.joined(), " joined"),
+        changed(change.leaders(), "leader", "leaders"),
+        changed(change.inSyncSets(), "in-sync set", "in-sync sets"));
+  }
+
+  private static String brokers(List<Integer> ids, String verb) {
+    return ids.isEmpty() ? "" : Sentence.names(ids.stream().map(id -> "broker " + id)) + verb;
+  }
+
+  private static String changed(int count, String one, String several) {
+    return count == 0 ? "" : Figures.count(count, one, several) + " changed";
+  }
+}

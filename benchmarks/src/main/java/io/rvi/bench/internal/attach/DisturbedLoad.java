@@ -1,0 +1,204 @@
+package io.rvi.bench.internal.attach;
+
+import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.internal.attach.input.AttachConfig;
+import io.rvi.bench.internal.attach.input.Target;
+import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
+import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OperationsFile;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** A steady load on a fresh topic, which goes on through a fault or a maintenance. */
+final class DisturbedLoad implements AutoCloseable {
+  private static final Duration FAULT_LOAD_MAX = Duration.ofMinutes(10);
+  private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
+  private static final long LOOK_EVERY_MS = 250;
+
+  private final LoadedTopic topic;
+  private final AttachConfig config;
+  private final PlacementWatch placement;
+  private final RunningLoad load;
+  private long beginNs;
+  private long endNs;
+  private boolean isThrottled;
+
+  /** Starts the load, which must be the topic's first. */
+  DisturbedLoad(LoadedTopic topic) throws StartException, InterruptedException {
+    this.topic = topic;
+    this.config = topic.site.config;
+    this.placement = new PlacementWatch(topic);
+    Duration length = lengthMax(config);
+    this.endNs = length.toNanos();
+    this.load =
+        topic.start(
+            LoadedTopic.plan(Loads.arrivals(config.shape(), config.seed()), Duration.ZERO, length));
+  }
+
+  /** The load ends after this long, whatever the commands and the cluster do. */
+  static Duration lengthMax(AttachConfig config) {
+    Duration watch = config.watch();
+    long fitting = (long) (KeyChecks.APPENDS_MAX / config.shape().ratePerSecond());
+    return watch == null
+        ? Collections.min(List.of(FAULT_LOAD_MAX, Duration.ofSeconds(fitting)))
+        : watch.plus(config.control());
+  }
+
+  private long nowNs() {
+    return load.loop().elapsedNs();
+  }
+
+  /** Whether appends are still being sent. */
+  boolean isRunning() {
+    return nowNs() < endNs;
+  }
+
+  /** Sends no further append. */
+  void stop() {
+    endNs = Math.min(endNs, nowNs());
+    load.loop().stop();
+  }
+
+  /** Asks the cluster for its state once, and ends the load if a quota delays it. */
+  void look() throws InterruptedException {
+    placement.look(this::nowNs);
+    if (isRunning() && topic.isThrottled()) {
+      isThrottled = true;
+      stop();
+    }
+  }
+
+  /** Pauses between two looks. */
+  static void pause() throws InterruptedException {
+    TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
+  }
+
+  private boolean await(BooleanSupplier condition, Duration max) throws InterruptedException {
+    long limitNs = nowNs() + max.toNanos();
+    for (look(); !condition.getAsBoolean(); look()) {
+      if (nowNs() > limitNs) {
+        return false;
+      }
+      pause();
+    }
+    return true;
+  }
+
+  /** Lets the control pass, and returns whether the topic was healthy and unthrottled by then. */
+  boolean awaitControl() throws InterruptedException {
+    var unused = await(() -> nowNs() > config.control().toNanos(), config.control());
+    boolean isHealthy = awaitWrites() && placement.isWhole() && isRunning();
+    placement.forgetChanges();
+    beginNs = nowNs();
+    if (!isHealthy) {
+      stop();
+    }
+    return isHealthy;
+  }
+
+  /** Whether every partition acknowledges an append that is sent from now on. */
+  private boolean awaitWrites() throws InterruptedException {
+    int first = topic.ledger.next();
+    var unused =
+        await(
+            () -> topic.ledger.allAcknowledgedFrom(first) || !isRunning(),
+            config.shape().resumeMax());
+    return topic.ledger.allAcknowledgedFrom(first);
+  }
+
+  /** The same after a pause, because a command may return before its effect begins. */
+  private boolean awaitLastingWrites() throws InterruptedException {
+    var unused = await(() -> !isRunning(), config.control());
+    return awaitWrites();
+  }
+
+  /** Runs the fault, and then the heal, whatever happens in between. */
+  Disturbance.Commands inject(Target.Commands commands, Journal journal)
+      throws IOException, InterruptedException {
+    Site site = topic.site;
+    int leader = placement.leader();
+    String heal =
+        UserCommand.shown(commands.heal())
+            + (" (in "
+                + commands.directory()
+                + ", with "
+                + UserCommand.LEADER
+                + "="
+                + leader
+                + ")");
+    Journal.Pending entry =
+        journal.add(
+            topic.name + ".heal",
+            new Journal.Entry(Journal.Kind.HEAL, site.clusterId(), Leftovers.label(site), heal));
+    int faultExit;
+    boolean resumed;
+    int absent;
+    int healExit;
+    UserCommand fault = null;
+    try {
+      fault = new UserCommand(commands.fault(), commands.directory(), leader);
+      var unused = await(fault::isOver, UserCommand.TIME_MAX);
+      faultExit = fault.kill();
+      resumed = awaitLastingWrites();
+      absent = placement.absentReplicas();
+    } finally {
+      if (fault != null) {
+        var unused = fault.kill();
+      }
+      healExit = heal(commands, leader, entry);
+    }
+    boolean recovered =
+        healExit == 0
+            && await(placement::isWhole, RECOVERY_MAX)
+            && (awaitLastingWrites() || !isRunning());
+    return new Disturbance.Commands(faultExit, healExit, resumed, absent, recovered);
+  }
+
+  /** An interrupt ends the observation, but never the command. */
+  private int heal(Target.Commands commands, int leader, Journal.Pending entry) throws IOException {
+    UserCommand heal = new UserCommand(commands.heal(), commands.directory(), leader);
+    try {
+      var unused = await(heal::isOver, UserCommand.TIME_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    int exitCode = heal.finish();
+    if (exitCode == 0) {
+      entry.clear();
+    }
+    return exitCode;
+  }
+
+  /** Ends the load, reads its records back, and records the result on the site. */
+  void finish(Disturbance.@Nullable Commands commands, RawPlace raw)
+      throws IOException, InterruptedException {
+    stop();
+    var unused = await(() -> topic.pending() == 0, config.control());
+    topic.stopWriting();
+    LoadResult result = load.await();
+    Disturbance found =
+        new Disturbance(
+            beginNs, endNs, placement.changes(), isThrottled, commands, topic.readBack().lost());
+    Site site = topic.site;
+    OperationsFile.write(
+        result.operations(),
+        raw.file(
+            TargetFindings.path(
+                site.name(), site.disturbances.size(), found.label() + TargetFindings.OPERATIONS)));
+    site.disturbances.add(found);
+  }
+
+  @Override
+  public void close() {
+    load.close();
+  }
+}

@@ -1,0 +1,166 @@
+package io.rvi.bench.internal.attach;
+
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.internal.attach.input.AttachConfig;
+import io.rvi.bench.internal.attach.input.Target;
+import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The steps of a run in order: latency, the sweep and the faults, or else a watch. */
+record Measuring(
+    AttachConfig config, List<Site> sites, Journal journal, RawPlace raw, Consumer<String> steps) {
+  /** Work on one fresh topic of each site. */
+  private interface Work {
+    void run(List<LoadedTopic> topics) throws StartException, IOException, InterruptedException;
+  }
+
+  /** Leaves its results on the sites. It ends early, with an exception, if a cluster fails. */
+  void run() throws StartException, IOException, InterruptedException {
+    RatePlan sweep = config.sweep();
+    if (sweep == null) {
+      onFreshTopics(sites, this::watch);
+      return;
+    }
+    SteadyLoads loads = new SteadyLoads(config, raw);
+    for (int i = 1; i <= config.repetitions() && !unthrottled().isEmpty(); i++) {
+      steps.accept("measuring latency, repetition " + i + " of " + config.repetitions());
+      checked(loads::measureLatency);
+    }
+    if (!unthrottled().isEmpty()) {
+      steps.accept("sweeping the rates");
+      checked(topics -> loads.sweep(topics, sweep));
+    }
+    for (Site site : unthrottled()) {
+      int trials = config.faultTrials(site.target);
+      for (int i = 1; i <= trials && !isUnhealed(); i++) {
+        steps.accept("running the fault of " + site.name() + ", trial " + i + " of " + trials);
+        onFreshTopics(List.of(site), topics -> inject(topics.get(0)));
+      }
+    }
+  }
+
+  private List<Site> unthrottled() {
+    return sites.stream().filter(site -> !site.isThrottled).toList();
+  }
+
+  /** Targets may share machines, so one that has not recovered stops the faults of all. */
+  boolean isUnhealed() {
+    return sites.stream()
+        .flatMap(site -> site.disturbances.stream())
+        .map(Disturbance::commands)
+        .anyMatch(commands -> commands != null && !commands.recovered());
+  }
+
+  private void checked(Work work) throws StartException, IOException, InterruptedException {
+    onFreshTopics(
+        unthrottled(),
+        topics -> {
+          try {
+            work.run(topics);
+          } catch (StartException e) {
+            readBack(topics);
+            throw e;
+          }
+          readBack(topics);
+        });
+  }
+
+  private static void readBack(List<LoadedTopic> topics) throws InterruptedException {
+    for (LoadedTopic topic : topics) {
+      var unused = topic.readBack();
+    }
+  }
+
+  private void onFreshTopics(List<Site> some, Work work)
+      throws StartException, IOException, InterruptedException {
+    OpenResources held = new OpenResources();
+    try {
+      List<LoadedTopic> topics = new ArrayList<>();
+      for (Site site : some) {
+        topics.add(held.add(LoadedTopic.create(site, journal)));
+      }
+      work.run(topics);
+      // The bundle is written only at the end, which a run may not reach.
+      for (Site site : some) {
+        long lost = site.records.get(site.records.size() - 1).lost();
+        if (lost > 0) {
+          steps.accept("warning: " + site.name() + " lost " + lost + " acknowledged records");
+        }
+      }
+    } finally {
+      held.close();
+    }
+  }
+
+  private void inject(LoadedTopic topic) throws StartException, IOException, InterruptedException {
+    Target.Commands commands = Objects.requireNonNull(topic.site.target.commands());
+    try (DisturbedLoad load = new DisturbedLoad(topic)) {
+      requireControl(load, topic, "the fault was not run");
+      load.finish(load.inject(commands, journal), raw);
+    }
+  }
+
+  private static void requireControl(DisturbedLoad load, LoadedTopic topic, String consequence)
+      throws StartException, InterruptedException {
+    if (!load.awaitControl()) {
+      String why =
+          topic.isThrottled()
+              ? "a quota throttled the load; lower ratePerSecond"
+              : "a broker was missing, a replica was out of sync or writes had stopped; check the"
+                  + " cluster";
+      readBack(List.of(topic));
+      throw topic.site.failed(
+          new StartException(StartException.Kind.SERVICE, consequence + ", because " + why, null));
+    }
+  }
+
+  private void watch(List<LoadedTopic> topics)
+      throws StartException, IOException, InterruptedException {
+    OpenResources held = new OpenResources();
+    try {
+      steps.accept("measuring the undisturbed load; do not start your maintenance yet");
+      List<DisturbedLoad> loads = new ArrayList<>();
+      for (LoadedTopic topic : topics) {
+        loads.add(held.add(new DisturbedLoad(topic)));
+      }
+      for (int i = 0; i < loads.size(); i++) {
+        requireControl(loads.get(i), topics.get(i), "the watch did not begin");
+      }
+      steps.accept("watching; start your maintenance now, and press Ctrl-C to end the watch early");
+      observe(loads, topics);
+      loads.forEach(DisturbedLoad::stop);
+      steps.accept("reading the records back");
+      for (DisturbedLoad load : loads) {
+        load.finish(null, raw);
+      }
+    } finally {
+      held.close();
+    }
+  }
+
+  private void observe(List<DisturbedLoad> loads, List<LoadedTopic> topics) {
+    Set<LoadedTopic> throttled = new HashSet<>();
+    try {
+      while (loads.stream().anyMatch(DisturbedLoad::isRunning)) {
+        for (DisturbedLoad load : loads) {
+          load.look();
+        }
+        topics.stream()
+            .filter(topic -> topic.isThrottled() && throttled.add(topic))
+            .forEach(
+                topic -> steps.accept("warning: a quota ended the watch of " + topic.site.name()));
+        DisturbedLoad.pause();
+      }
+    } catch (InterruptedException ctrlC) {
+      // Nobody knows beforehand how long a maintenance takes, so this is a regular end.
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.rvi.bench.internal.attach;
+
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.attach.input.AttachConfig;
+import io.rvi.bench.internal.attach.input.Target;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.report.internal.Figures;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+
+/** What a run would do to its clusters, for the user to accept or decline. */
+record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
+  private static final double BYTES_PER_MB = 1e6;
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    for (Site site : sites) {
+      lines.addAll(lines(site));
+    }
+    lines.add("Only a producer's backlog after a stall is sent faster than the peak rate.");
+    lines.add("One consumer reads every record back at full speed, and then the topic is deleted.");
+    if (!leftovers.isEmpty()) {
+      lines.add("Topics of an earlier run are deleted too: " + String.join(", ", leftovers));
+    }
+    if (sites.stream().anyMatch(this::isFailedRepeatedly)) {
+      lines.add(
+          "warning: a cluster gets several faults, and rvi sees only whether its own topic has"
+              + " recovered; make heal wait until all topics have");
+    }
+    return lines;
+  }
+
+  private boolean isFailedRepeatedly(Site site) {
+    return sites.stream()
+            .filter(other -> other.clusterId().equals(site.clusterId()))
+            .mapToInt(other -> config.faultTrials(other.target))
+            .sum()
+        > 1;
+  }
+
+  private List<String> lines(Site site) {
+    RatePlan sweep = config.sweep();
+    int trials = config.faultTrials(site.target);
+    int topics = 2 + (sweep == null ? 0 : config.repetitions() + trials);
+    double peak =
+        Math.max(
+            config.shape().ratePerSecond(), sweep == null ? 0 : Collections.max(sweep.ladder()));
+    int brokers = site.cluster.description().brokers();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        Leftovers.label(site) + ", with " + Figures.count(brokers, "broker", "brokers") + ":");
+    lines.add("  topics     " + site.topicStem() + "1 to " + topics + ", one at a time");
+    lines.add(
+        "             each with "
+            + Figures.count(Layouts.of(config.shape()).partitions(), "partition", "partitions")
+            + (", " + Figures.count(config.replicas(site.target), "replica", "replicas"))
+            + (" and retention.ms=" + site.retentionMs()));
+    lines.add("  peak rate  " + Figures.plain(peak) + " appends/s, " + megabytes(peak) + "/s");
+    lines.add(
+        "  bytes      up to " + megabytes(appendsMax(topics, trials)) + " before replication");
+    Target.Commands commands = site.target.commands();
+    if (commands != null && trials > 0) {
+      String times = Figures.count(trials, "time", "times");
+      lines.add("  fault      " + UserCommand.shown(commands.fault()) + "  (runs " + times + ")");
+      lines.add("  heal       " + UserCommand.shown(commands.heal()));
+    } else {
+      lines.add("  fault      none");
+    }
+    return lines;
+  }
+
+  private double appendsMax(int topics, int trials) {
+    Shape shape = config.shape();
+    RatePlan sweep = config.sweep();
+    Duration time = DisturbedLoad.lengthMax(config).multipliedBy(sweep == null ? 1 : trials);
+    double inSweep = 0;
+    if (sweep != null) {
+      // A warm-up ends with a whole window of one second.
+      WarmUpLimits limits = shape.warmUpLimits();
+      time =
+          time.plus(limits.max())
+              .plus(limits.forFurtherShape().max().multipliedBy(config.repetitions() - 1L))
+              .plus(
+                  shape
+                      .warmUp()
+                      .plus(shape.measured())
+                      .plusSeconds(1)
+                      .multipliedBy(config.repetitions()));
+      inSweep = sweep.ladder().stream().mapToDouble(rate -> rate * seconds(sweep.length())).sum();
+    }
+    double endMarks = (double) topics * Layouts.of(shape).partitions();
+    return shape.ratePerSecond() * seconds(time) + inSweep + endMarks;
+  }
+
+  private static double seconds(Duration time) {
+    return time.toMillis() / 1e3;
+  }
+
+  private String megabytes(double appends) {
+    double megabytes = Math.ceil(10 * appends * config.recordBytes() / BYTES_PER_MB) / 10;
+    return String.format(Locale.ROOT, megabytes < 100 ? "%.1f MB" : "%.0f MB", megabytes);
+  }
+}

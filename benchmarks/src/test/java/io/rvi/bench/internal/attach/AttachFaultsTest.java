@@ -1,0 +1,245 @@
+package io.rvi.bench.internal.attach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.cli.internal.ExitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Fails three real brokers through the commands of a targets file. */
+@Tag("clusters")
+@SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the cluster.
+final class AttachFaultsTest {
+  /** A fault that waits for the test, which acts in its place. It ends with its directory. */
+  private static final String HANDED_OVER =
+      "touch began; while [ -e began ] && [ ! -e ended ]; do sleep 0.1; done";
+
+  /** The exit code after SIGTERM. */
+  private static final int TERMINATED = 128 + 15;
+
+  private static Brokers cluster;
+
+  private Attach rvi;
+
+  @BeforeAll
+  static void startCluster(@TempDir Path directory) throws Exception {
+    cluster = new Brokers(directory);
+    cluster.startThree();
+  }
+
+  @AfterAll
+  static void stopCluster() throws Exception {
+    cluster.stopAll();
+  }
+
+  @BeforeEach
+  void createUser(@TempDir Path directory) throws Exception {
+    rvi = new Attach(directory);
+    rvi.write(
+        "mine.properties",
+        "request.timeout.ms=2000\nreconnect.backoff.max.ms=200\nbootstrap.servers="
+            + cluster.plainAddress());
+  }
+
+  @AfterEach
+  void restoreCluster() throws Exception {
+    rvi.finish();
+    for (int id = 0; id < 3; id++) {
+      cluster.start(id);
+    }
+    cluster.awaitBrokers(3);
+    Brokers.await("no topic", () -> cluster.topics().isEmpty());
+  }
+
+  private void target(String file, String fault, String heal) throws Exception {
+    rvi.write(
+        "targets.yaml",
+        "partitions: 3\ntargets:\n  mine:\n    %s\n    fault: '%s'\n    heal: '%s'\n"
+            .formatted(file, fault, heal));
+  }
+
+  private void target(String fault, String heal) throws Exception {
+    target("client: mine.properties", fault, heal);
+  }
+
+  private static String script(String name) {
+    return "sh " + cluster.directory.resolve(name) + " $LEADER_ID";
+  }
+
+  private static TopicPartition loaded() throws Exception {
+    Brokers.await("one topic", () -> cluster.topics().size() == 1);
+    return new TopicPartition(cluster.topics().iterator().next(), 0);
+  }
+
+  private static TopicPartitionInfo state(TopicPartition partition) throws Exception {
+    return cluster.describe(partition.topic()).partitions().get(0);
+  }
+
+  private static long end(TopicPartition partition) throws Exception {
+    return Objects.requireNonNull(
+            cluster
+                .admin()
+                .listOffsets(Map.of(partition, OffsetSpec.latest()))
+                .all()
+                .get()
+                .get(partition))
+        .offset();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"KILL", "STOP"})
+  void shouldReportTheStallsOfAFailedLeader(String signal) throws Exception {
+    target(script("stop.sh") + " " + signal, script("start.sh"));
+
+    String output = rvi.smoke(ExitCode.FINE, "");
+
+    assertThat(output).contains("Stalls by partition", "mine 1 of 1").doesNotContain("unconfirmed");
+    assertThat(rvi.value("mine/fault.f00.partition-0.stall"))
+        .isGreaterThan(rvi.value("mine/fault.control"));
+    assertThat(rvi.figure("mine/fault.stall.max").atLeast()).isFalse();
+    assertThat(rvi.value("mine/fault.replicas-lost")).isEqualTo(1);
+    assertThat(rvi.value("mine/records.lost")).isZero();
+    assertThat(Attach.textOf(rvi.bundle().directory())).doesNotContain("stop.sh");
+    assertThat(rvi.run(0, "verify " + rvi.bundle().id())).doesNotContain("error");
+    assertThat(rvi.run(0, "review attach --stall 100ms")).contains("No design qualifies");
+  }
+
+  @Test
+  void shouldCallAFaultWithoutEffectUnconfirmedAndHideItsOutput() throws Exception {
+    rvi.write("secret", Brokers.PASSWORD);
+    target("true", "cat secret; cat secret >&2; touch healed");
+
+    assertThat(rvi.smoke(ExitCode.FINE, "")).contains("unconfirmed");
+    assertThat(rvi.figure("mine/fault.stall.max").value()).isNull();
+    assertThat(rvi.inputs.resolve("healed")).exists();
+  }
+
+  @Test
+  void shouldSayThatAWatchSawNothing() throws Exception {
+    target("true", "true");
+
+    assertThat(rvi.smoke(ExitCode.FINE, "--watch 5s")).contains("no maintenance was visible");
+  }
+
+  @Test
+  void shouldReportAWatchedRollingRestart() throws Exception {
+    target("touch injected", "true");
+    rvi.startSmoke("--watch 10m");
+    rvi.awaitOutput("start your maintenance now");
+    TopicPartition partition = loaded();
+    for (int id = 0; id < 3; id++) {
+      cluster.stop(id, "TERM");
+      cluster.start(id);
+      cluster.awaitBrokers(3);
+      Brokers.await("a full in-sync set", () -> state(partition).isr().size() == 3);
+    }
+
+    rvi.process().destroy();
+
+    assertThat(rvi.awaitExit(TERMINATED)).contains("During the watch, the longest stall was");
+    assertThat(rvi.value("mine/watch.stall.max")).isPositive();
+    assertThat(rvi.value("mine/watch.lost")).isZero();
+    assertThat(rvi.run(0, "show attach --all")).contains("broker 0 left", "broker 0 joined");
+    assertThat(rvi.inputs.resolve("injected")).doesNotExist();
+  }
+
+  @Test
+  void shouldExitWithFourAfterAnUncleanElectionLostRecords() throws Exception {
+    rvi.write(
+        "driver.yaml",
+        "replicationFactor: 2\ntopicConfig: |\n  min.insync.replicas=1\n"
+            + "  unclean.leader.election.enable=true\ncommonConfig: |\n"
+            + Files.readString(rvi.inputs.resolve("mine.properties")).indent(2));
+    target("driver: driver.yaml", HANDED_OVER, script("start.sh"));
+    rvi.startSmoke("-P partitions=1");
+    rvi.awaitFile("began");
+    TopicPartition partition = loaded();
+    int leader = state(partition).leader().id();
+    int follower =
+        state(partition).replicas().stream()
+            .filter(one -> one.id() != leader)
+            .findAny()
+            .orElseThrow()
+            .id();
+
+    cluster.stop(follower, "KILL");
+    Brokers.await("the leader alone", () -> state(partition).isr().size() == 1);
+    long before = end(partition);
+    Brokers.await("records on the leader alone", () -> end(partition) > before + 50);
+    cluster.stop(leader, "KILL");
+    cluster.start(follower);
+    rvi.write("ended", "");
+
+    assertThat(rvi.awaitExit(ExitCode.SAFETY))
+        .contains("unclean elections yes (reported)", "Acknowledged records were lost");
+    assertThat(rvi.value("mine/fault.lost")).isGreaterThan(40);
+  }
+
+  @Test
+  void shouldNotCountRecordsAsLostThatTheClusterHasExpired() throws Exception {
+    target(HANDED_OVER, "true");
+    rvi.startSmoke("-P partitions=1");
+    rvi.awaitFile("began");
+    TopicPartition partition = loaded();
+    cluster.admin().deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(100))).all().get();
+    rvi.write("ended", "");
+
+    assertThat(rvi.awaitExit(ExitCode.FINE)).containsPattern("unreadable mine \\d+ 0 100 0 ");
+  }
+
+  @Test
+  void shouldHealAndDeleteItsTopicWhenItIsToldToEnd() throws Exception {
+    target(HANDED_OVER, "touch healed");
+    rvi.startSmoke("");
+    rvi.awaitFile("began");
+    rvi.process().destroy();
+
+    assertThat(rvi.awaitExit(TERMINATED)).doesNotContain("warning");
+    assertThat(rvi.inputs.resolve("healed")).exists();
+    assertThat(rvi.bundle().isComplete()).isFalse();
+  }
+
+  @Test
+  void shouldNameAPendingHealAfterACrashAndInjectNothingMore() throws Exception {
+    target(HANDED_OVER, "touch healed");
+    rvi.startSmoke("");
+    rvi.awaitFile("began");
+    rvi.process().destroyForcibly().waitFor();
+    Files.delete(rvi.inputs.resolve("began"));
+
+    assertThat(rvi.smoke(ExitCode.MACHINE, ""))
+        .contains("its heal command has not succeeded: touch healed", "no fault was run");
+    assertThat(List.of("began", "healed"))
+        .noneMatch(name -> Files.exists(rvi.inputs.resolve(name)));
+    assertThat(rvi.run(ExitCode.USAGE, "attach ../in/targets.yaml")).doesNotContain("warning");
+  }
+
+  @Test
+  void shouldRunNoFurtherFaultAfterAFailedHeal() throws Exception {
+    target("echo >> faults; exit 3", "exit 5");
+
+    assertThat(rvi.smoke(ExitCode.MACHINE, "-P outageTrials=2"))
+        .contains("gets several faults", "has not succeeded: exit 5", "has not recovered");
+    assertThat(Files.readAllLines(rvi.inputs.resolve("faults"))).hasSize(1);
+    assertThat(rvi.bundle().reasons())
+        .contains(
+            "mine: the fault command failed: exit code 3",
+            "mine: the heal command failed: exit code 5");
+  }
+}

@@ -1,0 +1,202 @@
+package io.rvi.bench.internal.attach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.stats.Mark;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Attaches to clusters with TLS, logins and ACLs. Every test also searches for the passwords. */
+@Tag("clusters")
+@SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the clusters.
+final class AttachSecuredTest {
+  /** It has rvi's prefix, so the ACL does not protect it. */
+  private static final String FOREIGN = "rvi-0123456789abcdef0123-old-1";
+
+  private static final String ONE = "replicas: 1\ntargets: {old: {client: old.properties}}";
+
+  private static Brokers first;
+  private static Brokers second;
+
+  private Attach rvi;
+
+  @BeforeAll
+  static void startClusters(@TempDir Path directory) throws Exception {
+    first = new Brokers(directory.resolve("first"));
+    second = new Brokers(directory.resolve("second"));
+    first.startSecured();
+    second.startSecured();
+    first.createStore("stranger.p12");
+    first.admin().createTopics(List.of(new NewTopic(FOREIGN, 1, (short) 1))).all().get();
+  }
+
+  @AfterAll
+  static void stopClusters() throws Exception {
+    first.stopAll();
+    second.stopAll();
+  }
+
+  @BeforeEach
+  void createUser(@TempDir Path directory) throws Exception {
+    rvi = new Attach(directory);
+    rvi.write("targets.yaml", ONE);
+    rvi.write("old.properties", first.login("rvi"));
+  }
+
+  @AfterEach
+  void checkWhatIsLeft() throws Exception {
+    rvi.finish();
+    Brokers.await("only the foreign topic", () -> first.topics().size() <= 1);
+    assertThat(first.topics()).containsExactly(FOREIGN);
+    Brokers.await("no topic", () -> second.topics().isEmpty());
+  }
+
+  @Test
+  void shouldCompareTwoClustersInABundleThatOtherCommandsRead() throws Exception {
+    rvi.write(
+        "driver.yaml",
+        "driverClass: io.openmessaging.benchmark.driver.kafka.KafkaBenchmarkDriver\n"
+            + "replicationFactor: 1\nreset: true\ntopicConfig: |\n  flush.messages=1\n"
+            + "consumerConfig: |\n  group.id=orders\ncommonConfig: |\n"
+            + second.login("rvi").indent(2));
+    rvi.write(
+        "targets.yaml",
+        """
+        replicas: 1
+        consumers: 2
+        targets:
+          old: {client: old.properties}
+          new: {driver: driver.yaml, protocol: raft}
+        """);
+
+    String output = rvi.smoke(ExitCode.FINE, "-P producers=2");
+
+    assertThat(output)
+        .contains("reset is ignored", "rvi does not use group.id", "peak rate 200 appends/s")
+        .contains(
+            "protocol unknown Raft (declared)", "waits for fsync no (reported) yes (reported)")
+        .contains("A difference belongs to the deployments, not to their protocols");
+    assertThat(rvi.figure("new/append.p50.ratio.within-run").marks())
+        .contains(Mark.UNEQUAL_DURABILITY);
+    assertThat(rvi.value("new/end-to-end.p50")).isPositive();
+    assertThat(rvi.value("old/records.lost")).isZero();
+    double promisedMb = Double.parseDouble(output.replaceFirst(".*? up to (\\S+) MB.*", "$1"));
+    assertThat(rvi.value("old/records.intact") * 1_024 / 1e6).isBetween(0.3, promisedMb);
+    assertThat(Attach.textOf(rvi.bundle().directory()))
+        .doesNotContain("127.0.0.1", rvi.inputs.toString(), "old.properties");
+
+    String id = rvi.bundle().id();
+    assertThat(rvi.run(0, "verify " + id)).doesNotContain("error");
+    assertThat(rvi.run(0, "show attach")).contains("Median append latency was");
+    assertThat(rvi.run(0, "cite attach/new/append.p50"))
+        .contains("existing cluster new, 1 replica, with fsync", "1 repetition on 1 cluster");
+    assertThat(rvi.run(0, "compare attach#attach/old/append.p50 attach#attach/new/append.p50"))
+        .contains("append.p50");
+    assertThat(rvi.run(0, "review attach --p99 10ms --to review"))
+        .contains("Your cluster old is not decided");
+  }
+
+  @Test
+  void shouldWriteNothingWithoutConsent() throws Exception {
+    String output = rvi.run(ExitCode.USAGE, "attach ../in/targets.yaml");
+
+    assertThat(output)
+        .contains("topics rvi-", "peak rate 8000 appends/s", "confirm this plan with --yes");
+    assertThat(first.topics()).containsExactly(FOREIGN);
+  }
+
+  @Test
+  void shouldDeleteOnlyItsOwnTopicsAfterItWasKilled() throws Exception {
+    rvi.startSmoke("-P duration=60s");
+    rvi.awaitOutput("measuring latency");
+    Brokers.await(
+        "the run's topic", () -> first.topics().stream().anyMatch(name -> name.endsWith("-2")));
+    rvi.process().destroyForcibly().waitFor();
+    String left =
+        first.topics().stream().filter(name -> name.endsWith("-2")).findAny().orElseThrow();
+
+    assertThat(rvi.smoke(ExitCode.FINE, ""))
+        .contains("Topics of an earlier run are deleted too: " + left);
+  }
+
+  @Test
+  void shouldReportAQuotaAsAQuota() throws Exception {
+    ClientQuotaAlteration quota =
+        new ClientQuotaAlteration(
+            new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "slow")),
+            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 20_000.0)));
+    first.admin().alterClientQuotas(List.of(quota)).all().get();
+    rvi.write("old.properties", first.login("slow"));
+
+    assertThat(rvi.smoke(ExitCode.FINE, "-P duration=5s")).contains("QUOTA: the cluster throttled");
+    assertThat(rvi.figure("old/append.p50").value()).isNull();
+    assertThat(rvi.figure("old/append.p50").marks()).containsExactly(Mark.QUOTA);
+  }
+
+  @Test
+  void shouldLoadALoginPlugInFromTheTargetsClassPath() throws Exception {
+    rvi.write(
+        "old.properties",
+        first.login("rvi").replaceFirst("org\\S+LoginModule", PlugInLogin.class.getName()));
+    assertThat(rvi.smoke(ExitCode.CONFIGURATION, "")).contains("classPath");
+
+    Path classes =
+        Path.of(PlugInLogin.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    rvi.write("targets.yaml", ONE.replace("}}", ", classPath: ['" + classes + "']}}"));
+    assertThat(rvi.run(ExitCode.USAGE, "attach ../in/targets.yaml")).contains("with 1 broker");
+  }
+
+  static Stream<Arguments> mistakes() throws Exception {
+    String good = first.login("rvi");
+    String quoted = '"' + Brokers.PASSWORD + '"';
+    int setting = ExitCode.CONFIGURATION;
+    return Stream.of(
+        Arguments.of("refused the login", setting, good.replace(quoted, "\"planted-wrong\"")),
+        Arguments.of("TLS handshake failed", setting, good.replace("keys.p12", "stranger.p12")),
+        Arguments.of("lacks an ACL", setting, first.login("writer")),
+        Arguments.of("double quotes", setting, good.replace(quoted, "\"a\" planted-rest\"")),
+        Arguments.of("double quotes", setting, good.replace(" password=", "\npassword=")),
+        Arguments.of("each ssl store", setting, good.replace(Brokers.STORE_PASSWORD, "planted-no")),
+        Arguments.of("linger.ms has a value", setting, good + "linger.ms=" + Brokers.PASSWORD),
+        Arguments.of("acks must be all", setting, good + "acks=1"),
+        Arguments.of(
+            "no broker responded",
+            ExitCode.MACHINE,
+            good + "bootstrap.servers=" + first.unusedAddress()));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("mistakes")
+  void shouldGiveOneClearError(String complaint, int exitCode, String properties) throws Exception {
+    rvi.write("old.properties", properties);
+
+    assertThat(rvi.smoke(exitCode, ""))
+        .containsOnlyOnce("error: ")
+        .contains("error: target old (../in/old.properties): ", complaint);
+  }
+
+  @Test
+  void shouldNameAPrefixThatNoAclCovers() throws Exception {
+    rvi.write("targets.yaml", ONE.replace("}}", ", prefix: other-}}"));
+
+    assertThat(rvi.smoke(ExitCode.CONFIGURATION, ""))
+        .containsOnlyOnce("error: ")
+        .contains("cannot create a topic: the user lacks an ACL");
+  }
+}
