@@ -17,9 +17,6 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;
 import io.rvi.spi.ReplicationProtocol;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,23 +54,6 @@ final class ConclusionsTest {
         .isEqualTo("2 / 0");
     assertThat(page(SharedRuns.WARM).select(".decision + p").text())
         .contains("Latency was measured at min ISR 1");
-  }
-
-  @Test
-  void shouldShowTheSameTableInTheReadme() throws IOException {
-    List<String> readme = Files.readAllLines(Path.of("../README.md"));
-    List<String> rows = new ArrayList<>();
-    for (Element row : page(SharedRuns.HEADLINE).select(".decision tr")) {
-      row.select(".ci").remove();
-      String cells = String.join("|", row.children().eachText());
-      rows.add("|" + (row.hasClass("group") ? "**" + cells + "**" : cells) + "|");
-    }
-
-    assertThat(readme.stream().filter(line -> !line.startsWith("|--"))).containsSequence(rows);
-    assertThat(Path.of("../docs/latency-by-replicas.svg"))
-        .as("copy it from rvi report " + SharedRuns.HEADLINE)
-        .content(StandardCharsets.UTF_8)
-        .isEqualTo(SharedRuns.rendered(SharedRuns.HEADLINE, "figures/latency-by-replicas.svg"));
   }
 
   @ParameterizedTest

@@ -31,6 +31,16 @@ final class PublishedReviewTest {
   }
 
   @Test
+  void shouldKeepTheReadmesChartCurrent() throws IOException {
+    Requirements usual = Requirements.usual(Scenario.ONE_SITE, 0);
+
+    assertThat(Files.readString(Path.of("../docs/stalls.svg")))
+        .as("copy it from the directory of ./rvi review --to")
+        .isEqualTo(PublishedReview.get().files(usual).get("figures/stalls.svg"))
+        .contains("prefers-color-scheme: dark", "{ fill: #17171b }");
+  }
+
+  @Test
   void shouldLinkEveryReportFromTheResultsPage() throws IOException {
     assertThat(Jsoup.parse(PublishedReview.PAGE).select("#reports + ul a").eachAttr("href"))
         .isNotEmpty()

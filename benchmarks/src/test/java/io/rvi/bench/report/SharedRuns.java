@@ -17,7 +17,7 @@ final class SharedRuns {
 
   static final String DEFAULT = "20261225T044204Z-aeca36ea";
 
-  /** The run that the README shows. */
+  /** The current run of the preset {@code standard}. */
   static final String HEADLINE = "20261229T021101Z-02299a9a";
 
   /** Released bundles: preset standard on warm JVMs, three zones, and five backends. */

@@ -4,6 +4,7 @@ import static io.rvi.bench.docs.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,32 +23,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The README and the results page show the values and marks that their bundles hold.
- *
- * <p>A number is tied to its id in one of three ways. In text, it is a link with the id as its
- * title. In a table with one row per replica count, the column's header is such a link, with {@code
- * {n}} for the count. In a table with one column per cell, the last column has the id of the row's
- * first figure. An id without a digest belongs to the first bundle that the README links.
+ * The README and the results page show the values and marks that their bundles hold. Each figure is
+ * a link with its full id as the title.
  */
 final class PublishedFiguresTest {
   private static final Pattern TITLED_LINK = Pattern.compile("\\[([^]]+)]\\(\\S+ \"([^\"]+)\"\\)");
   private static final Pattern DIGEST = Pattern.compile("rvi:\\p{XDigit}+");
   private static final Pattern NUMBER = Pattern.compile("(-?\\d+(?:\\.\\d+)?)(k?)");
+  private static final Pattern LOAD = Pattern.compile("[\\d,]+ appends/s");
+  private static final String STANDARD = "rvi:25d3670868ee#";
+
+  /** A last digit must be at least this share of its figure's interval. */
+  private static final double DIGIT_SHARE_MIN = 0.05;
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
   private final Map<String, List<CitedFigure>> figures = new HashMap<>();
-  private final String readme = Files.readString(ROOT.resolve("README.md"));
-  private final Bundle headline =
-      Bundle.open(ROOT.resolve(readme.replaceFirst("(?s).*?\\((results/[^/)]+)/.*", "$1")));
+  private final Map<String, FigureBasis> bases = new HashMap<>();
+  private final String findings =
+      Files.readString(ROOT.resolve("README.md"))
+          .replaceFirst("(?s).*FINDINGS: begin.*?-->(.*)<!-- FINDINGS.*", "$1");
 
   PublishedFiguresTest() throws IOException {}
 
   @Test
   void shouldTieEveryNumberOfTheReadmesFindingsToItsId() throws Exception {
-    String findings = readme.replaceFirst("(?s).*FINDINGS: begin.*?-->(.*)<!-- FINDINGS.*", "$1");
-
-    // ConclusionsTest ties the decision table to the bundle.
-    assertThat(check(findings.replaceAll("(?m)^\\|.*", ""))).isGreaterThan(8);
+    assertThat(check(findings)).isGreaterThan(30);
     String rest =
         TITLED_LINK.matcher(findings).replaceAll("").replaceAll("(?m)^\\|.*|`.*?`|]\\(.*?\\)", "");
     assertThat(rest).as("text without ids").doesNotContainPattern("(?<![a-z\\d])\\d");
@@ -56,12 +57,8 @@ final class PublishedFiguresTest {
   void shouldTieEveryTableOfTheResultsPageToItsIds() throws Exception {
     String page = Files.readString(ROOT.resolve("docs/results.md"));
 
-    assertThat(check(page.substring(page.indexOf("\n## ")))).isGreaterThan(200);
-  }
-
-  @Test
-  void shouldStateTheValidityOfTheFirstBundle() {
-    assertThat(readme).contains("The `standard` run is [" + headline.validity() + "]");
+    assertThat(check(page.substring(page.indexOf("\n## "), page.indexOf("\n## The runs"))))
+        .isGreaterThan(100);
   }
 
   @ParameterizedTest
@@ -80,40 +77,49 @@ final class PublishedFiguresTest {
   }
 
   @Test
-  void shouldCiteOnlyUnmarkedFiguresInTheReadme() throws Exception {
-    assertThat(headline.validity()).isEqualTo(Validity.VALID);
-    for (MatchResult link : TITLED_LINK.matcher(readme).results().toList()) {
-      assertThat(figure(link.group(2)).marks()).as(link.group(2)).isEmpty();
+  void shouldCiteOnlySoundFiguresInTheReadme() throws Exception {
+    for (MatchResult link : TITLED_LINK.matcher(findings).results().toList()) {
+      CitedFigure figure = figure(link.group(2));
+      assertThat(figure.marks()).as(link.group(2)).isEmpty();
+      assertThat(basis(link.group(2)).sample(figure)).as(link.group(2)).doesNotStartWith("1 ");
+      for (BigDecimal shown : numbers(link.group(1))) {
+        assertThat(shown.ulp().doubleValue())
+            .as("the last digit of %s", link.group())
+            .isGreaterThanOrEqualTo(DIGIT_SHARE_MIN * (Figures.high(figure) - Figures.low(figure)));
+      }
     }
-    assertThat(readme).as("marks in the table").doesNotContainPattern("ms \\[");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "[3](x \"tolerance/isr-n3-none-1024/writes-resume.measured\")",
-        "[n/a](x \"tolerance/isr-n3-none-1024/writes-resume.measured\")",
+        "[3](x \"" + STANDARD + "tolerance/isr-n3-none-1024/writes-resume.measured\")",
+        "[n/a](x \"" + STANDARD + "tolerance/isr-n3-none-1024/writes-resume.measured\")",
+        "[0.6 s](x \"" + STANDARD + "outage/isr-n3-none-1024/follower-kill.p50\")",
+        "[none](x \"" + STANDARD + "outage/isr-n3-none-1024/follower-kill.p50\")",
+        "[kept all records](x \"" + STANDARD + "durability/isr-n3-none-1024/all.lost\")",
         "[7.13 ms](x \"rvi:e1cdf32100f3#latency/etcd-n3-none-1024/append.response.p99\")",
-        "| Replicas | p50 |\n|--|--|\n| 3 | 1.0 ms |"
+        "| Replicas | p50 |\n|--|--|\n| 3 | 1.0 ms |",
+        "| Replicas | At 7 appends/s |\n|--|--|\n| 3 | [0.6](x \""
+            + STANDARD
+            + "latency/isr-n3-none-1024/append.response.p50\") |"
       })
-  void shouldRejectAWrongValueAndAMissingValueMarkOrId(String markdown) {
+  void shouldRejectAWrongValueOrLoadAndAMissingValueMarkOrId(String markdown) {
     assertThatThrownBy(() -> check(markdown)).isInstanceOf(AssertionError.class);
   }
 
   /** Checks all tables and titled links, and returns the number of figures in them. */
   private int check(String markdown) throws Exception {
-    int checked = 0;
     for (String block : markdown.split("\n\n", -1)) {
       if (block.startsWith("|")) {
-        checked += checkTable(block.lines().map(PublishedFiguresTest::cells).toList());
-        continue;
-      }
-      for (MatchResult link : TITLED_LINK.matcher(block).results().toList()) {
-        assertShows(link.group(1), link.group(2));
-        checked++;
+        checkTable(block.lines().map(PublishedFiguresTest::cells).toList());
       }
     }
-    return checked;
+    List<MatchResult> links = TITLED_LINK.matcher(markdown).results().toList();
+    for (MatchResult link : links) {
+      assertShows(link.group(1), link.group(2));
+    }
+    return links.size();
   }
 
   private static List<String> cells(String line) {
@@ -122,58 +128,74 @@ final class PublishedFiguresTest {
         .toList();
   }
 
-  private int checkTable(List<List<String>> table) throws Exception {
-    List<String> header = table.get(0);
-    int checked = 0;
+  /** Only headings and the first column have numbers without ids. A load in them is checked. */
+  private void checkTable(List<List<String>> table) throws Exception {
     for (List<String> row : table.subList(2, table.size())) {
       for (int i = 1; i < row.size(); i++) {
-        if (!header.get(i).equals("Id") && !row.get(i).equals("-")) {
-          assertShows(row.get(i), id(header.get(i), row));
-          checked++;
+        assertThat(TITLED_LINK.matcher(row.get(i)).replaceAll("")).doesNotContainPattern("\\d");
+        Matcher load = LOAD.matcher(table.get(0).get(i));
+        Matcher link = TITLED_LINK.matcher(row.get(i));
+        if (load.find() && link.find()) {
+          assertThat(basis(link.group(2)).conditions(figure(link.group(2))))
+              .contains(load.group().replace(",", ""));
         }
       }
     }
-    return checked;
   }
 
-  private static String id(String column, List<String> row) {
-    if (column.startsWith("`")) {
-      return row.get(row.size() - 1).replaceFirst("/[^/]+/", "/" + column + "/").replace("`", "");
-    }
-    assertThat(column).as("a column's id").matches(TITLED_LINK);
-    return TITLED_LINK.matcher(column).replaceFirst("$2").replace("{n}", row.get(0));
+  /** The numbers of a text, with seconds as milliseconds. */
+  private static List<BigDecimal> numbers(String text) {
+    int power = text.matches("[\\d.]+ s\\b.*") ? 3 : 0;
+    return NUMBER
+        .matcher(text)
+        .results()
+        .map(
+            one ->
+                new BigDecimal(one.group(1)).scaleByPowerOfTen(one.group(2).isEmpty() ? power : 3))
+        .toList();
   }
 
   /** The text is a rounded value with an optional interval, and has all of the figure's marks. */
   private void assertShows(String text, String id) throws Exception {
     CitedFigure figure = figure(id);
-    List<MatchResult> numbers = NUMBER.matcher(text).results().toList();
-    assertThat(numbers.size()).as("numbers in %s", text).isIn(1, 3);
+    List<BigDecimal> numbers = numbers(text);
+    switch (text) {
+      case "none" -> assertThat(figure.likeControl()).as(id).isTrue();
+      case "kept all records" -> assertThat(figure.value()).as(id).isZero();
+      case "lost records" -> assertThat(figure.value()).as(id).isPositive();
+      default -> assertThat(numbers.size()).as("numbers in %s", text).isIn(1, 3);
+    }
     for (int i = 0; i < numbers.size(); i++) {
-      BigDecimal shown =
-          new BigDecimal(numbers.get(i).group(1))
-              .scaleByPowerOfTen(numbers.get(i).group(2).isEmpty() ? 0 : 3);
       double exact =
           Objects.requireNonNull(i == 0 ? figure.value() : i == 1 ? figure.low() : figure.high());
-      assertThat(shown)
+      assertThat(numbers.get(i))
           .as(id)
           .isEqualByComparingTo(
-              BigDecimal.valueOf(exact).setScale(shown.scale(), RoundingMode.HALF_UP));
+              BigDecimal.valueOf(exact).setScale(numbers.get(i).scale(), RoundingMode.HALF_UP));
     }
     for (Mark mark : figure.marks()) {
       assertThat(text).as(id).contains(mark.label());
     }
   }
 
-  private CitedFigure figure(String id) throws Exception {
-    int hash = id.indexOf('#');
-    String bundle = id.substring(0, Math.max(hash, 0));
-    List<CitedFigure> held = figures.get(bundle);
-    if (held == null) {
-      held = (bundle.isEmpty() ? headline : shelf.find(bundle)).figures();
-      figures.put(bundle, held);
+  private FigureBasis basis(String id) throws Exception {
+    String key = id.substring(0, id.indexOf('#'));
+    FigureBasis basis = bases.get(key);
+    if (basis == null) {
+      basis = new FigureBasis(shelf.find(key));
+      bases.put(key, basis);
     }
-    FigureId wanted = FigureId.parse(id.substring(hash + 1));
+    return basis;
+  }
+
+  private CitedFigure figure(String id) throws Exception {
+    String key = id.substring(0, id.indexOf('#'));
+    List<CitedFigure> held = figures.get(key);
+    if (held == null) {
+      held = shelf.find(key).figures();
+      figures.put(key, held);
+    }
+    FigureId wanted = FigureId.parse(id.substring(key.length() + 1));
     return held.stream()
         .filter(figure -> figure.id().equals(wanted))
         .findFirst()

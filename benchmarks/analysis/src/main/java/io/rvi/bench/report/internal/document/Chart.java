@@ -32,12 +32,27 @@ public record Chart(
 
   /** The chart as a standalone SVG file, on white. */
   public String svg() {
+    return file(standalone());
+  }
+
+  /** The same for a Markdown document, whose readers may see it on a dark page. */
+  public String adaptiveSvg() {
+    Element svg = standalone();
+    svg.prependElement("style").text(Assets.darkChartStyle());
+    return file(svg);
+  }
+
+  private Element standalone() {
     Canvas canvas = new Canvas(FILE_WIDTH, true, plot);
     canvas.paragraph("ink", Font.HEADLINE, finding.text());
     canvas.grow(4);
     canvas.paragraph("soft", Font.PLAIN, title);
+    return draw(canvas);
+  }
+
+  private static String file(Element svg) {
     return Jsoup.parse("<?xml version='1.0' encoding='UTF-8'?>\n", Parser.xmlParser())
-            .appendChild(draw(canvas))
+            .appendChild(svg)
             .outerHtml()
         + "\n";
   }

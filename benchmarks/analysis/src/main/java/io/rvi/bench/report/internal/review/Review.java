@@ -75,7 +75,7 @@ public final class Review {
     files.put(MARKDOWN, MarkdownRenderer.render(document(TITLE, blocks)));
     view(wanted.setup())
         .charts()
-        .forEach(one -> files.put(one.chart().path() + ".svg", one.chart().svg()));
+        .forEach(one -> files.put(one.chart().path() + ".svg", one.chart().adaptiveSvg()));
     return files;
   }
 
