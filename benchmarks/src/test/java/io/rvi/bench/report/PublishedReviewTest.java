@@ -41,6 +41,12 @@ final class PublishedReviewTest {
   }
 
   @Test
+  void shouldQualifyKafkasStallsWithItsDefaultTimeout() throws IOException {
+    assertThat(PublishedReview.get().index())
+        .containsPattern("failure detection 600ms; Kafka.{1,8}s default is 9 s");
+  }
+
+  @Test
   void shouldLinkEveryReportFromTheResultsPage() throws IOException {
     assertThat(Jsoup.parse(PublishedReview.PAGE).select("#reports + ul a").eachAttr("href"))
         .isNotEmpty()

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** What a reader must know before relying on a view, as far as it concerns that view. */
 record Limits(Evidence evidence, Runs runs) {
+  /** The default of {@code broker.session.timeout.ms}. */
+  static final String KAFKA_TIMEOUT = "9 s";
+
   /** What belongs beside the verdict. */
   String foremost() {
     return Words.sentences(
@@ -184,7 +187,7 @@ record Limits(Evidence evidence, Runs runs) {
     }
     boolean hasKafka =
         evidence.designs.stream().anyMatch(one -> one.cell().backend().equals("kafka"));
-    return line.say(hasKafka ? " Kafka's default session timeout is 9 s." : "");
+    return line.say(hasKafka ? " Kafka's default session timeout is " + KAFKA_TIMEOUT + "." : "");
   }
 
   /** Adds the stalls that the table would make a reader underestimate. */

@@ -151,6 +151,11 @@ record TimeRules(Evidence evidence, Candidate design) {
     if (!evidence.stalls.applies(longest)) {
       doubts.add("measured " + evidence.stalls.place(longest));
     }
+    // A reader who runs Kafka would otherwise expect these stalls of a cluster with default timers.
+    String usual =
+        design.cell().backend().equals("kafka")
+            ? "; Kafka's default is " + Limits.KAFKA_TIMEOUT
+            : "";
     boolean isCrash = isZoned && longest.source().isOnHosts();
     Sentence statement =
         evidence
@@ -159,7 +164,7 @@ record TimeRules(Evidence evidence, Candidate design) {
             .between(
                 "Its longest measured stall of ",
                 (isCrash ? " after a crash" : "")
-                    + Stalls.detection(longest).map(text -> " (" + text + ")").orElse(""));
+                    + Stalls.detection(longest).map(text -> " (" + text + usual + ")").orElse(""));
     Rule rule =
         limit(
             new Time(longest.source(), longest.figure(), "stall", statement, doubts, List.of()),
