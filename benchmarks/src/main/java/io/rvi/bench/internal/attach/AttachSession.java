@@ -138,7 +138,7 @@ public final class AttachSession implements AutoCloseable {
     }
     AttachBundle bundle = new AttachBundle(config, targets, version);
     try {
-      Measuring measuring = new Measuring(config, sites, journal, bundle, steps);
+      Measuring measuring = new Measuring(config, sites, journal, bundle, steps, out);
       String failure = null;
       try {
         measuring.run();

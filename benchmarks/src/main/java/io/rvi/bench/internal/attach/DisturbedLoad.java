@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A steady load on a fresh topic, which goes on through a fault or a maintenance. */
@@ -122,7 +123,7 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /** Runs the fault, and then the heal, whatever happens in between. */
-  Disturbance.Commands inject(Target.Commands commands, Journal journal)
+  Disturbance.Commands inject(Target.Commands commands, Journal journal, Consumer<String> steps)
       throws IOException, InterruptedException {
     Site site = topic.site;
     int leader = placement.leader();
@@ -148,6 +149,7 @@ final class DisturbedLoad implements AutoCloseable {
       fault = new UserCommand(commands.fault(), commands.directory(), leader);
       var unused = await(fault::isOver, UserCommand.TIME_MAX);
       faultExit = fault.kill();
+      steps.accept("waiting for " + site.name() + " to acknowledge writes after the fault");
       resumed = awaitLastingWrites();
       absent = placement.absentReplicas();
     } finally {
@@ -156,11 +158,17 @@ final class DisturbedLoad implements AutoCloseable {
       }
       healExit = heal(commands, leader, entry);
     }
-    boolean recovered =
-        healExit == 0
-            && await(placement::isWhole, RECOVERY_MAX)
-            && (awaitLastingWrites() || !isRunning());
+    boolean recovered = healExit == 0 && awaitRecovery(steps);
     return new Disturbance.Commands(faultExit, healExit, resumed, absent, recovered);
+  }
+
+  private boolean awaitRecovery(Consumer<String> steps) throws InterruptedException {
+    steps.accept(
+        "heal has run; waiting up to "
+            + RECOVERY_MAX.toMinutes()
+            + " min for all brokers and replicas of "
+            + topic.site.name());
+    return await(placement::isWhole, RECOVERY_MAX) && (awaitLastingWrites() || !isRunning());
   }
 
   /** An interrupt ends the observation, but never the command. */

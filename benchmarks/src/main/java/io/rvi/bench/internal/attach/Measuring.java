@@ -16,7 +16,12 @@ import java.util.function.Consumer;
 
 /** The steps of a run in order: latency, the sweep and the faults, or else a watch. */
 record Measuring(
-    AttachConfig config, List<Site> sites, Journal journal, RawPlace raw, Consumer<String> steps) {
+    AttachConfig config,
+    List<Site> sites,
+    Journal journal,
+    RawPlace raw,
+    Consumer<String> steps,
+    Consumer<String> warnings) {
   /** Work on one fresh topic of each site. */
   private interface Work {
     void run(List<LoadedTopic> topics) throws StartException, IOException, InterruptedException;
@@ -92,7 +97,7 @@ record Measuring(
       for (Site site : some) {
         long lost = site.records.get(site.records.size() - 1).lost();
         if (lost > 0) {
-          steps.accept("warning: " + site.name() + " lost " + lost + " acknowledged records");
+          warnings.accept("warning: " + site.name() + " lost " + lost + " acknowledged records");
         }
       }
     } finally {
@@ -104,7 +109,18 @@ record Measuring(
     Target.Commands commands = Objects.requireNonNull(topic.site.target.commands());
     try (DisturbedLoad load = new DisturbedLoad(topic)) {
       requireControl(load, topic, "the fault was not run");
-      load.finish(load.inject(commands, journal), raw);
+      Disturbance.Commands outcome;
+      try {
+        outcome = load.inject(commands, journal, steps);
+      } catch (InterruptedException e) {
+        // A heal that has succeeded leaves no journal entry, although a broker may still be down.
+        warnings.accept(
+            "warning: rvi did not see "
+                + topic.site.name()
+                + " recover from its fault; check it now");
+        throw e;
+      }
+      load.finish(outcome, raw);
     }
   }
 
@@ -156,7 +172,8 @@ record Measuring(
         topics.stream()
             .filter(topic -> topic.isThrottled() && throttled.add(topic))
             .forEach(
-                topic -> steps.accept("warning: a quota ended the watch of " + topic.site.name()));
+                topic ->
+                    warnings.accept("warning: a quota ended the watch of " + topic.site.name()));
         DisturbedLoad.pause();
       }
     } catch (InterruptedException ctrlC) {

@@ -109,7 +109,9 @@ final class AttachFaultsTest {
 
     String output = rvi.smoke(ExitCode.FINE, "");
 
-    assertThat(output).contains("Stalls by partition", "mine 1 of 1").doesNotContain("unconfirmed");
+    assertThat(output)
+        .contains("heal has run; waiting", "Stalls by partition", "mine 1 of 1")
+        .doesNotContain("unconfirmed");
     assertThat(rvi.value("mine/fault.f00.partition-0.stall"))
         .isGreaterThan(rvi.value("mine/fault.control"));
     assertThat(rvi.figure("mine/fault.stall.max").atLeast()).isFalse();
@@ -210,7 +212,9 @@ final class AttachFaultsTest {
     rvi.awaitFile("began");
     rvi.process().destroy();
 
-    assertThat(rvi.awaitExit(TERMINATED)).doesNotContain("warning");
+    assertThat(rvi.awaitExit(TERMINATED))
+        .containsOnlyOnce("warning")
+        .contains("did not see mine recover");
     assertThat(rvi.inputs.resolve("healed")).exists();
     assertThat(rvi.bundle().isComplete()).isFalse();
   }

@@ -109,7 +109,7 @@ final class AttachSecuredTest {
     assertThat(rvi.run(0, "compare attach#attach/old/append.p50 attach#attach/new/append.p50"))
         .contains("append.p50");
     assertThat(rvi.run(0, "review attach --p99 10ms --to review"))
-        .contains("Your cluster old is not decided");
+        .contains("old (your cluster) is not decided");
   }
 
   @Test

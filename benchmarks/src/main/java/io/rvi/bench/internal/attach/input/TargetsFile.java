@@ -101,6 +101,9 @@ public final class TargetsFile {
       throw error(entry, "needs either client (Kafka's properties) or driver (an OMB driver file)");
     }
     Path file = resolve(text(source));
+    if (!Files.exists(file) && text(source).matches(".*:\\d+")) {
+      throw error(source, "must name a file; put this address in one, as bootstrap.servers");
+    }
     List<Path> classPath = classPath(fields.get("classPath"));
     ClientFile reader = new ClientFile(file, home);
     ClientFile.Content content =

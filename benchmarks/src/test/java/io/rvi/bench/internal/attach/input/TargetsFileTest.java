@@ -61,6 +61,7 @@ final class TargetsFileTest {
           targets: {a: {}}                                      | needs either client
           targets: {a: {client: a.properties, driver: d.yaml}}  | needs either client
           targets: {a: {client: b.properties}}                  | b.properties: no such file
+          targets: {a: {client: "127.0.0.1:1"}}                 | must name a file
           targets: {a/b: {client: a.properties}}                | needs a distinct name
           targets: {a: {clint: a.properties}}                   | client
           targets: {a: {client: a.properties, fault: x}}        | needs both fault and heal

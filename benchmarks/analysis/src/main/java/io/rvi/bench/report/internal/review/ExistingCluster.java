@@ -95,13 +95,13 @@ record ExistingCluster(Library library, Source source, String name) {
         Need.P99,
         figure(P99)
             .map(this::p99Limit)
-            .orElseGet(() -> TimeRules.missing("Its p99 was not measured.", again(""))));
+            .orElseGet(() -> TimeRules.missing("Its p99 was not measured.", again("the p99", ""))));
     Judgement standing =
         figure(LOST)
             .filter(lost -> Figures.value(lost) > 0)
             .map(lost -> fails(cite(lost).between("It lost ", " that it had acknowledged.")))
             .orElse(Judgement.SILENT);
-    return new DesignRules("Your cluster " + name, standing, rules);
+    return new DesignRules(name + " (your cluster)", standing, rules);
   }
 
   private static Rule unknown(String failure) {
@@ -111,7 +111,7 @@ record ExistingCluster(Library library, Source source, String name) {
 
   private Rule crashes() {
     Judgement untried =
-        undecided(Sentence.of("No fault showed that it survives that many crashes."))
+        undecided(Sentence.of("No full run showed it writing with that many brokers down."))
             .or(withFault());
     Rule rule = new Rule(Judgement.SILENT).from(1, untried);
     figure("fault.replicas-lost")
@@ -153,7 +153,7 @@ record ExistingCluster(Library library, Source source, String name) {
     return limit(
         new TimeRules.Time(
             source, p99, "p99", statement, doubts, isPooled ? List.of("is pooled") : List.of()),
-        again(""));
+        again("the p99", ""));
   }
 
   /** Too few trials cannot admit a limit, but a stall that was seen rules out every lower one. */
@@ -167,7 +167,7 @@ record ExistingCluster(Library library, Source source, String name) {
     Rule rule =
         limit(
             new TimeRules.Time(source, stall, "stall", statement, doubts, List.of()),
-            again(" -P outageTrials=" + TRIALS_MIN));
+            again("the stalls", " -P outageTrials=" + TRIALS_MIN));
     return isSound
         ? rule.below(Figures.value(stall), fails(statement.between("", " is over the limit.")))
         : rule;
@@ -177,16 +177,19 @@ record ExistingCluster(Library library, Source source, String name) {
     return TimeRules.limit(time, remedy, remedy, new Sentence());
   }
 
-  private static Change again(String options) {
+  private static Change again(String what, String options) {
     return new Change(
-        Change.Kind.RUN, "To measure ", " again, run:", "./rvi attach targets.yaml" + options);
+        Change.Kind.RUN,
+        "To measure " + what + " of ",
+        " in full, run:",
+        "./rvi attach targets.yaml" + options);
   }
 
   private static Change withFault() {
     return new Change(
         Change.Kind.RUN,
-        "To fail ",
-        ", give it fault and heal commands, and run:",
+        "To crash brokers of ",
+        ", give a fault that stops them and a heal that starts them, and run:",
         "./rvi attach targets.yaml");
   }
 }

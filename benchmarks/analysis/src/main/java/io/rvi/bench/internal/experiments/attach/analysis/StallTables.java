@@ -135,7 +135,7 @@ record StallTables(List<Measured> targets) {
           .means("The median over the trials of the longest stall of any partition.");
     }
     c.show(
-            "before",
+            "longest before",
             row ->
                 time(
                     new Gap(
