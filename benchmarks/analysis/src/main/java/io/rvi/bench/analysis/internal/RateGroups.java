@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 public final class RateGroups {
 
-  /** In a shorter step of a sweep, a single pause can decide the p99. */
+  /** In a shorter step, one ordinary garbage collection can delay over 1% of the appends. */
   public static final Duration STEP_MIN = Duration.ofSeconds(30);
 
   private static final int SINGLE_RATE_MAX = 10_000;

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.rate;
 
+import io.rvi.bench.analysis.internal.RateGroups;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
@@ -17,7 +18,6 @@ import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.experiments.rate.analysis.RateAnalysis;
 import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
-import io.rvi.bench.internal.experiments.rate.analysis.SustainedRate;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.bench.lab.Topology;
@@ -55,7 +55,7 @@ public final class RateExperiment implements Experiment {
           SettingType.DURATION,
           "10s",
           "How long the sweep runs at each rate. The first third is not counted. Below "
-              + SustainedRate.STEP_MIN.toSeconds()
+              + RateGroups.STEP_MIN.toSeconds()
               + "s, sustained rates are marked SHORT STEPS.",
           value ->
               value.toMillis() < 1_000 || value.toMillis() > 600_000 ? "must be 1s to 10min" : "");

@@ -70,7 +70,7 @@ public final class RateReporter implements ExperimentReport {
   private static final String SHORT_STEPS =
       Mark.SHORT_STEPS.label()
           + ": each rate was offered for less than "
-          + SustainedRate.STEP_MIN.toSeconds()
+          + RateGroups.STEP_MIN.toSeconds()
           + " s, so a single pause can decide whether it held. Raise rateTime to measure a capacity.";
   private static final String GROUPS =
       "Above 10,000/s, appends are sent in groups, about one per millisecond. A group's appends count with the time and outcome of the whole group.";

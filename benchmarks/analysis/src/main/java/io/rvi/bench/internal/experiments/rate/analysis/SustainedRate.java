@@ -16,7 +16,6 @@ import io.rvi.bench.experiment.internal.marks.SliceMarks;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The rate that a typical cluster sustains, and the marks of a sustained rate. */
 public final class SustainedRate {
-  /** In a shorter step, one ordinary garbage collection can delay over 1% of the appends. */
-  public static final Duration STEP_MIN = RateGroups.STEP_MIN;
-
   private static final String UNIT = "records/s";
 
   private SustainedRate() {}
@@ -81,7 +77,7 @@ public final class SustainedRate {
   /** Whether the sweep offered each rate too briefly to call any of them sustained. */
   static boolean hasShortSteps(Plan run) {
     RatePlan plan = run.rate();
-    return plan != null && plan.length().compareTo(STEP_MIN) < 0;
+    return plan != null && plan.length().compareTo(RateGroups.STEP_MIN) < 0;
   }
 
   /**
