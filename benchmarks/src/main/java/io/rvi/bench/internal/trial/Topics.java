@@ -74,15 +74,20 @@ public final class Topics {
    * @param interval zero for never
    */
   public static ClusterSpec withOwnBalancing(ClusterSpec spec, Duration interval) {
-    LogBackend backend = Lab.backend(spec.backend());
-    if (backend.capabilities().contains(Capability.REASSIGNMENT)
-        || !backend.settings().contains(CommonSettings.LEADER_BALANCE)) {
+    // An unknown backend is reported when its cluster starts, which fails only that cell.
+    if (Lab.backends().stream()
+        .noneMatch(one -> one.name().equals(spec.backend()) && balancesByItself(one))) {
       return spec;
     }
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.putIfAbsent(
         CommonSettings.LEADER_BALANCE.key(), SettingType.DURATION.writer().apply(interval));
     return spec.withSettings(settings);
+  }
+
+  private static boolean balancesByItself(LogBackend backend) {
+    return !backend.capabilities().contains(Capability.REASSIGNMENT)
+        && backend.settings().contains(CommonSettings.LEADER_BALANCE);
   }
 
   /**
