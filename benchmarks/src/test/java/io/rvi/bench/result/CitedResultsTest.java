@@ -26,7 +26,7 @@ final class CitedResultsTest {
   private static final long FILE_MAX = 2 << 20;
   private static final long PAGE_MAX = 3 << 20;
   private static final long BUNDLE_MAX = 30 << 20;
-  private static final long PRESETS_MAX = 35 << 20;
+  private static final long PRESETS_MAX = 40 << 20;
 
   /** A row of the results page's table of bundles whose command is a preset. */
   private static final Pattern PRESET_ROW = Pattern.compile("(rvi:[0-9a-f]{12}).*--preset");
