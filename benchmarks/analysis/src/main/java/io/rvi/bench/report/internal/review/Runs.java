@@ -26,7 +26,10 @@ final class Runs {
   /** One line for each source that has a letter, and one for what several have in common. */
   List<Sentence> lines() {
     List<String> kinds =
-        named.stream().map(one -> one.origin().label + "s on " + one.machines()).distinct().toList();
+        named.stream()
+            .map(one -> one.origin().label + "s on " + one.machines())
+            .distinct()
+            .toList();
     boolean areAlike = named.size() > 1 && kinds.size() == 1;
     List<Sentence> lines = new ArrayList<>();
     for (Source one : named) {
