@@ -11,7 +11,6 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.trial.MemoryBudget;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.report.RunJson;
 import java.time.Duration;
@@ -44,7 +43,7 @@ final class PlanCommand implements Callable<Integer> {
     Plan plan = run.plan();
     Terminal terminal = context.terminal();
     run.notes().forEach(note -> terminal.say("note: " + note));
-    if (run.config().topology() != Topology.HOSTS) {
+    if (!run.config().topology().isRemote()) {
       new MemoryCheck(run)
           .pairing(MemoryBudget.here())
           .ifPresent(poor -> terminal.say("note: " + poor.text()));

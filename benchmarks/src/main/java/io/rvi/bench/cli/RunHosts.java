@@ -8,12 +8,12 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The hosts that a run uses; there are none unless its topology is {@code hosts}. */
+/** The hosts that a run uses; there are none unless its topology is remote. */
 final class RunHosts {
   private RunHosts() {}
 
@@ -37,7 +37,9 @@ final class RunHosts {
     for (int i = 0; i < roles.used(); i++) {
       HostSpec host = hosts.get(i);
       String port = host.login().port().isEmpty() ? "" : " port " + host.login().port();
-      lines.add("  " + Fleet.name(i) + "  " + host.destination() + port + ": " + roles.of(i));
+      String zone = host.zone().isEmpty() ? "" : " in zone " + host.zone();
+      lines.add(
+          "  " + Fleet.name(i) + "  " + host.destination() + port + zone + ": " + roles.of(i));
     }
     if (roles.used() < hosts.size()) {
       lines.add("  not contacted: the other " + (hosts.size() - roles.used()));

@@ -303,7 +303,9 @@ final class RunSession {
               + lost.spec().destination()
               + ": "
               + lost.loss().orElseThrow()
-              + "; the bundle keeps the earlier results; check the host, then resume with the command above");
+              + ": "
+              + lost.explainLoss()
+              + ". The bundle keeps the earlier results, and the command above resumes the run");
     }
     return ExitCode.of(verdict);
   }

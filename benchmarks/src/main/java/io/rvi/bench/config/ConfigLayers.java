@@ -170,6 +170,10 @@ final class ConfigLayers implements HostKeys.Values {
         texts.put(key.key(), Preset.QUICK.texts().getOrDefault(key.key(), key.defaultText()));
       }
     }
+    if (preset == Preset.THREE_ZONES && value(RunKeys.TOPOLOGY).isRemote()) {
+      // The delay stands in for the links between zones, which real hosts have.
+      texts.remove("linkDelay");
+    }
     if (given.containsKey("experiment")) {
       // A preset saves this time only among its own experiments.
       texts.remove("slowMatchedWindows");
@@ -179,7 +183,7 @@ final class ConfigLayers implements HostKeys.Values {
 
   private boolean fitsOneJvm(Collection<LogBackend> all, int nodes) {
     return Runtime.getRuntime().maxMemory() >= nodes * MemoryBudget.EMBEDDED_NODE_BYTES
-        && value(RunKeys.TOPOLOGY) != Topology.HOSTS
+        && !value(RunKeys.TOPOLOGY).isRemote()
         && all.stream()
             .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
             .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());

@@ -4,7 +4,8 @@ import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -84,11 +85,21 @@ public final class JmhParameters {
   private void mapHosts() {
     Collection<String> topologies =
         values.getOrDefault("topology", List.copyOf(explicit.apply("topology")));
-    if (topologies.stream().anyMatch(name -> name.strip().equalsIgnoreCase("hosts"))) {
-      HostKeys.ALL.forEach(key -> used.add(key.key()));
+    List<Topology> remote =
+        Stream.of(Topology.values())
+            .filter(Topology::isRemote)
+            .filter(
+                one ->
+                    topologies.stream().anyMatch(name -> name.strip().equalsIgnoreCase(one.name())))
+            .toList();
+    if (remote.size() > 1) {
+      throw new ConfigException("-p topology: hosts and kubernetes need separate runs; give one");
+    }
+    for (Topology topology : remote) {
+      HostKeys.of(topology).forEach(key -> used.add(key.key()));
       List<HostSpec> hosts =
           HostKeys.hosts(
-              layers, reason -> add(HostKeys.INVENTORY, Deviations.Kind.UNSUPPORTED, reason));
+              topology, layers, (key, reason) -> add(key, Deviations.Kind.UNSUPPORTED, reason));
       values.put("hostsFile", List.of(HostSpec.write(hosts).toString()));
     }
   }
@@ -150,8 +161,10 @@ public final class JmhParameters {
   }
 
   private String whyUnused(String key) {
-    if (HostKeys.ALL.stream().anyMatch(host -> host.key().equals(key))) {
-      return "not used, because the topology is not hosts";
+    for (Setting<?> host : HostKeys.ALL) {
+      if (host.key().equals(key)) {
+        return "not used, because the topology is not " + HostKeys.topologyOf(host);
+      }
     }
     if (key.equals(RunKeys.OUTPUT.key())) {
       return "not used, because only \"rvi jmh\" writes a bundle";

@@ -11,6 +11,7 @@ import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;
@@ -24,9 +25,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +90,7 @@ public final class RunConfigReader {
             deviations);
     checkCombinations(layers, config, problems);
     ParitySheet.of(config, given).refuseUnless(config.allowed());
-    if (config.topology() == Topology.HOSTS) {
+    if (config.topology().isRemote()) {
       HostLimits.check(config, hosts);
     }
     Deviation.notes(deviations).forEach(notes);
@@ -114,23 +117,33 @@ public final class RunConfigReader {
 
   /** How many replicas can have a machine to run on. */
   private static int hosts(ConfigLayers layers, List<Deviation> deviations) {
-    if (layers.value(RunKeys.TOPOLOGY) == Topology.HOSTS) {
-      String key = HostKeys.INVENTORY.key();
-      Consumer<String> notes =
-          reason ->
-              deviations.add(
-                  new Deviation(key, layers.origin(key), Deviations.Kind.UNSUPPORTED, reason));
-      return HostKeys.hosts(layers, notes).size();
-    }
-    for (Setting<?> key : HostKeys.ALL.stream().filter(layers::isUsers).toList()) {
+    Topology topology = layers.value(RunKeys.TOPOLOGY);
+    for (Setting<?> key : HostKeys.ALL) {
+      if (!layers.isUsers(key) || HostKeys.of(topology).contains(key)) {
+        continue;
+      }
+      String needed = HostKeys.topologyOf(key);
       if (!layers.isUsers(RunKeys.TOPOLOGY)) {
         throw new ConfigException(
-            layers.at(key) + "applies only to topology hosts; set topology=hosts");
+            layers.at(key) + "applies only to topology " + needed + "; set topology=" + needed);
       }
       deviations.add(
-          Deviation.unused(key.key(), layers.origin(key.key()), "the topology is not hosts"));
+          Deviation.unused(key.key(), layers.origin(key.key()), "the topology is not " + needed));
     }
-    return Integer.MAX_VALUE;
+    if (!topology.isRemote()) {
+      return Integer.MAX_VALUE;
+    }
+    Set<Deviation> partial = new LinkedHashSet<>();
+    List<HostSpec> hosts =
+        HostKeys.hosts(
+            topology,
+            layers,
+            (key, reason) ->
+                partial.add(
+                    new Deviation(
+                        key.key(), layers.origin(key.key()), Deviations.Kind.UNSUPPORTED, reason)));
+    deviations.addAll(partial);
+    return hosts.size();
   }
 
   private static List<String> allowed(ConfigLayers layers) {

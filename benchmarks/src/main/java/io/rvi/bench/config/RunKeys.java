@@ -160,8 +160,8 @@ public final class RunKeys {
           "topology",
           SettingType.oneOf(Topology.class),
           "processes",
-          "Where nodes run: processes (one JVM each), hosts (one machine each, over SSH)"
-              + " or embedded (one shared JVM, not citable).");
+          "Where nodes run: processes (one JVM each), hosts (one machine each, over SSH),"
+              + " kubernetes (one pod each) or embedded (one shared JVM, not citable).");
 
   static final Setting<String> ZOOKEEPER =
       new Setting<>(

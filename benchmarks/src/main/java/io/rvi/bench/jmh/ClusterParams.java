@@ -4,8 +4,8 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.spi.SettingType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,13 +60,13 @@ public class ClusterParams {
   public String dataDir = "";
 
   /**
-   * A file that describes the SSH hosts. rvi leaves it empty and passes its own through {@link
+   * A file that describes the remote hosts. rvi leaves it empty and passes its own through {@link
    * ForkFiles}, which keeps host names and a random path out of JMH's results.
    */
   @Param("")
   public String hostsFile = "";
 
-  /** Connects to the SSH hosts, if the topology uses any. The connections end with the fork. */
+  /** Connects to the remote hosts, if the topology uses any. The connections end with the fork. */
   @Setup(Level.Trial)
   public void connect() throws IOException {
     connect(hostsFile.isEmpty() ? ForkFiles.hostsFile() : hostsFile, topology);
@@ -74,7 +74,7 @@ public class ClusterParams {
 
   static void connect(String hostsFile, String topology) throws IOException {
     if (!hostsFile.isEmpty()) {
-      boolean isUsed = SettingType.oneOf(Topology.class).parse(topology) == Topology.HOSTS;
+      boolean isUsed = SettingType.oneOf(Topology.class).parse(topology).isRemote();
       List<HostSpec> hosts = isUsed ? HostSpec.read(Path.of(hostsFile)) : List.of();
       requireConnected(hosts, Fleet.open(hosts).problems().keySet());
     }

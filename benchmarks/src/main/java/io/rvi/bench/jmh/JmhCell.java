@@ -2,10 +2,9 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload.Layout;
-import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import java.nio.file.Path;
@@ -99,7 +98,7 @@ public final class JmhCell {
             .resultFormat(ResultFormatType.JSON)
             .result(json.toString())
             .output(log.toString());
-    if (cell.topology() == Topology.HOSTS) {
+    if (cell.topology().isRemote()) {
       List<HostSpec> hosts = Fleet.current().hosts().stream().map(RemoteHost::spec).toList();
       options.addProfiler(
           ForkFiles.class,

@@ -54,7 +54,8 @@ public final class JmhCommand {
         -p workload=<file>          Set the parameters from an OpenMessaging Benchmark
                                     workload file.
         -p hosts=<a,b,c>            With -p topology=hosts, run the nodes on these SSH
-                                    hosts. The other keys of that topology work too.
+                                    hosts. The other keys of that topology work too,
+                                    and so do those of topology kubernetes.
         -p output=<dir>             Where "rvi jmh" writes its result bundle (default:
                                     results).
       """;

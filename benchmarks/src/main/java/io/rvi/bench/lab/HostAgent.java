@@ -4,14 +4,14 @@ import io.rvi.bench.internal.engine.survey.LocalSurvey;
 import io.rvi.bench.internal.engine.survey.Survey;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.internal.RunDirectory;
+import io.rvi.bench.lab.internal.agent.AgentSession;
+import io.rvi.bench.lab.internal.agent.SetupStage;
 import io.rvi.bench.lab.internal.host.Firewall;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.internal.host.NativeLibraries;
 import io.rvi.bench.lab.internal.rpc.RpcServer;
 import io.rvi.bench.lab.internal.rpc.Wire;
 import io.rvi.bench.lab.internal.server.HostLaunchers;
-import io.rvi.bench.lab.internal.ssh.SetupStage;
-import io.rvi.bench.lab.internal.ssh.SshSession;
 import io.rvi.spi.StartException;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
@@ -28,13 +28,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The process that ssh starts on a host. It serves the harness on its standard streams, and removes
- * its processes, firewall table and files when its lease ends.
+ * The process that ssh or kubectl starts on a host. It serves the harness on its standard streams,
+ * and removes its processes, firewall table and files when its lease ends.
  */
 final class HostAgent {
   private HostAgent() {}
 
-  /** Takes rvi's directory, the data address and whether sudo is allowed. */
+  /** Takes rvi's directory, the data address, whether sudo is allowed, and a pod's name or "". */
   public static void main(String[] arguments) {
     PrintStream out =
         new PrintStream(
@@ -45,13 +45,16 @@ final class HostAgent {
     System.setOut(System.err);
     int exit = ServerProcess.EXIT_MACHINE;
     try {
-      serve(Path.of(arguments[0]), address(arguments[1]), Boolean.parseBoolean(arguments[2]), out);
+      InetAddress address = address(arguments[1]);
+      String owner = arguments[3].isEmpty() ? address.getHostAddress() : arguments[3];
+      serve(Path.of(arguments[0]), owner, address, Boolean.parseBoolean(arguments[2]), out);
       exit = ServerProcess.EXIT_FINE;
     } catch (Refusal e) {
-      out.println(SshSession.failed(e.stage, String.valueOf(e.getMessage())));
+      out.println(AgentSession.failed(e.stage, String.valueOf(e.getMessage())));
     } catch (IOException | StartException | InterruptedException | RuntimeException e) {
       out.println(
-          SshSession.failed(SetupStage.WORK_DIRECTORY, e + "; set hostWork to another directory"));
+          AgentSession.failed(
+              SetupStage.WORK_DIRECTORY, e + "; set hostWork to another directory"));
     } finally {
       out.flush();
       // Watchdogs take care of whatever is left.
@@ -59,11 +62,12 @@ final class HostAgent {
     }
   }
 
-  private static void serve(Path work, InetAddress address, boolean sudo, PrintStream out)
+  private static void serve(
+      Path work, String owner, InetAddress address, boolean sudo, PrintStream out)
       throws IOException, StartException, InterruptedException {
     requireNativeLibraries(work);
     // Hosts may share a home directory, and must not take each other's runs for dead ones.
-    Path base = work.resolve(address.getHostAddress());
+    Path base = work.resolve(owner);
     StaleResources.clear(base);
     try (RunDirectory run = RunDirectory.create(base);
         Firewall firewall = sudo ? firewall(address) : null;
@@ -74,7 +78,7 @@ final class HostAgent {
               .offer(Survey.class, new LocalSurvey(host.place(run.path())))
               .offer(HostLaunchers.class, ProcessLauncher::guarded);
       out.println(
-          SshSession.ready(Wire.VERSION + " " + address.getHostAddress() + " " + run.path()));
+          AgentSession.ready(Wire.VERSION + " " + address.getHostAddress() + " " + run.path()));
       out.flush();
       callee.serve(
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), Wire.LEASE);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.engine.HostRoles;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.RunJson;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +46,29 @@ final class HostKeysTest {
         .isEqualTo(RunJson.write(local));
   }
 
+  @Test
+  void shouldPutThreeZonesOnThreeHostsAndTheirOwnLinks() {
+    String run = "preset=three-zones topology=hosts hosts=a,b,c,d,e";
+    RunConfig config = read(run);
+    HostRoles roles = new HostRoles(PlanDraft.plan(config), 5);
+
+    assertThat(config.load().linkDelay()).isEmpty();
+    assertThat(roles.used()).isEqualTo(3);
+    assertThat(IntStream.range(0, 3).mapToObj(roles::of))
+        .containsExactly(
+            "node 1; ZooKeeper of isr-n3",
+            "node 2; ZooKeeper of isr-n3",
+            "node 3; ZooKeeper of isr-n3");
+    assertThat(read(run + " linkDelay=2ms").load().linkDelay()).contains("2ms");
+  }
+
+  @Test
+  void shouldNoteAKeyOfTheOtherRemoteTopology() {
+    var unused = read("topology=hosts hosts=a,b,c kubeContext=test");
+
+    assertThat(notes).anyMatch(note -> note.contains("the topology is not kubernetes"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -58,7 +83,11 @@ final class HostKeysTest {
         "topology=hosts hosts=a sshConfig=absent | no file absent",
         "topology=hosts hosts=a,b,c replicas=5 | needs 5 hosts",
         "topology=hosts hosts=a,b experiment=slow | needs 3 hosts",
-        "topology=hosts hosts=a,b,c experiment=durability,deployment | durability, deployment cannot run",
+        "topology=hosts hosts=a,b,c experiment=durability,distance | durability, distance cannot run",
+        "topology=hosts hosts=a,b,c,d,e preset=three-zones replicas=3,5 | highest replica count, 5",
+        "kubeContext=test | set topology=kubernetes",
+        "topology=kubernetes kubeContext=test | needs both kubeContext and kubeNamespace",
+        "topology=kubernetes kubeContext=test kubeNamespace=--all | not the name of a namespace",
         "topology=hosts hosts=a,b,c -c faults.yaml | faults cannot run"
       })
   void shouldRefuse(String keys, String message) {

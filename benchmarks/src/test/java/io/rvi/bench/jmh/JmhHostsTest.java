@@ -2,7 +2,7 @@ package io.rvi.bench.jmh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -39,7 +39,8 @@ final class HostAgentTest {
                 HostAgent.class.getName(),
                 work.toString(),
                 "127.0.0.1",
-                "false")
+                "false",
+                "")
             .redirectErrorStream(true)
             .start();
     try {

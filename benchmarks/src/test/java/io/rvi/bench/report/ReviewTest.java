@@ -14,6 +14,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.internal.HostZones;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.report.internal.review.Need;
 import io.rvi.bench.report.internal.review.Requirements;
@@ -339,6 +340,22 @@ final class ReviewTest {
                 crashes,
                 zones))
         .contains("- Raft with fsync " + outcome + ".", "900 ms after a crash");
+  }
+
+  @Test
+  void shouldJudgeAZoneLossOnOwnHostsAndSayWhetherTheirZonesAreKnown() {
+    MadeUpRun own =
+        run()
+            .time(RAFT_ON_HOSTS, "deployment", "zone-loss.led", 1_000)
+            .time(RAFT_ON_HOSTS, "deployment", "zone-loss.followed", 100)
+            .total(RAFT_ON_HOSTS, "deployment", "zone-loss.worst", 2_000, "ms");
+    Requirements wanted = new Requirements(Scenario.THREE_ZONES, 0, 0, Map.of(Need.STALL, 1_500.0));
+
+    assertThat(verdict(wanted, own.own()))
+        .contains("Raft with fsync does not qualify.", "not known to be in different zones")
+        .doesNotContain("after a crash");
+    assertThat(verdict(wanted, own.setting(HostZones.OWN, "a, b, c").own()))
+        .doesNotContain("not known to be in different zones");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.HostZones;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
@@ -162,6 +163,14 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
             .collect(Collectors.joining());
     facts.add(
         fact("placement", Figures.count(count, "host", "hosts") + sharing + ", one per node"));
+    HostZones zones = new HostZones(hosts);
+    if (!zones.names().isEmpty()) {
+      facts.add(
+          fact(
+              zones.names().size() == count ? HostZones.OWN : "shared zones",
+              String.join(", ", zones.names())));
+    }
+    zones.clients(Conditions::medianUs).ifPresent(where -> facts.add(fact("clients", where)));
     for (JsonNode host : hosts.path("machines")) {
       JsonNode env = host.path("environment");
       facts.add(

@@ -334,7 +334,7 @@ public final class Cluster implements AutoCloseable {
 
   /** The process of a node that runs in one of its own on this machine. */
   public OptionalLong pid(NodeId node) {
-    return spec.topology() == Topology.HOSTS ? OptionalLong.empty() : slot(node).pid();
+    return spec.topology().isRemote() ? OptionalLong.empty() : slot(node).pid();
   }
 
   /** The links, when the cluster is wired {@link Wiring#PROXIED}. */

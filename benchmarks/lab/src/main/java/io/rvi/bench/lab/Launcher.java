@@ -23,7 +23,7 @@ interface Launcher extends AutoCloseable {
     return switch (spec.topology()) {
       case EMBEDDED -> new EmbeddedLauncher();
       case PROCESSES -> new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
-      case HOSTS -> new RemoteLauncher(placement, spec.jvm());
+      case HOSTS, KUBERNETES -> new RemoteLauncher(placement, spec.jvm());
     };
   }
 

@@ -10,5 +10,12 @@ public enum Topology {
    * Each node on a machine of its own, reached over SSH; clients in this JVM. The command line and
    * JMH connect to the hosts.
    */
-  HOSTS
+  HOSTS,
+  /** Like {@link #HOSTS}, with each node in a pod that is reached through kubectl. */
+  KUBERNETES;
+
+  /** Whether the servers run on other machines than the clients. */
+  public boolean isRemote() {
+    return this == HOSTS || this == KUBERNETES;
+  }
 }

@@ -4,7 +4,9 @@ import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.kubernetes.Kubectl;
+import io.rvi.bench.lab.internal.kubernetes.Pods;
 import io.rvi.bench.lab.internal.ssh.Inventory;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -13,9 +15,10 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The keys of topology {@code hosts}. */
+/** The keys of the topologies {@code hosts} and {@code kubernetes}. */
 public final class HostKeys {
   private static final String NONE = "none";
   private static final HostSpec PLAIN =
@@ -68,11 +71,58 @@ public final class HostKeys {
           "false",
           "Whether link cuts may drop packets with nftables, through sudo on each host.");
 
+  public static final Setting<String> KUBE_CONTEXT =
+      Setting.of(
+          "kubeContext",
+          SettingType.TEXT,
+          NONE,
+          "The kubectl context for topology=kubernetes. Without it, rvi must run in a pod, and uses"
+              + " that pod's service account.");
+
+  public static final Setting<String> KUBE_NAMESPACE =
+      Setting.of(
+          "kubeNamespace",
+          SettingType.TEXT,
+          NONE,
+          "The namespace of the pods. It is required with kubeContext, and is otherwise that of"
+              + " the pod in which rvi runs.");
+
+  public static final Setting<String> KUBE_SELECTOR =
+      Setting.of(
+          "kubeSelector",
+          SettingType.TEXT,
+          "app.kubernetes.io/name=rvi-host",
+          "The label selector of the pods on which the nodes run.");
+
   /** All of them. They describe the user's machines, so a bundle holds none. */
   public static final List<Setting<?>> ALL =
-      List.of(HOSTS, INVENTORY, GROUP, SSH_CONFIG, WORK, JAVA, SUDO);
+      List.of(
+          HOSTS,
+          INVENTORY,
+          GROUP,
+          SSH_CONFIG,
+          WORK,
+          JAVA,
+          SUDO,
+          KUBE_CONTEXT,
+          KUBE_NAMESPACE,
+          KUBE_SELECTOR);
 
   private HostKeys() {}
+
+  /** The keys that a topology reads. */
+  public static List<Setting<?>> of(Topology topology) {
+    return switch (topology) {
+      case HOSTS -> List.of(HOSTS, INVENTORY, GROUP, SSH_CONFIG, WORK, JAVA, SUDO);
+      case KUBERNETES -> List.of(KUBE_CONTEXT, KUBE_NAMESPACE, KUBE_SELECTOR, WORK, JAVA);
+      case EMBEDDED, PROCESSES -> List.of();
+    };
+  }
+
+  /** The name of the first topology that reads a key. */
+  public static String topologyOf(Setting<?> key) {
+    return of(Topology.HOSTS).contains(key) ? "hosts" : "kubernetes";
+  }
 
   /** The values of a configuration. */
   public interface Values {
@@ -110,9 +160,10 @@ public final class HostKeys {
 
   /** The hosts of a checked configuration; empty in other topologies. */
   public static List<HostSpec> hosts(RunConfig config, String home) {
-    return config.topology() != Topology.HOSTS
+    return !config.topology().isRemote()
         ? List.of()
         : hosts(
+            config.topology(),
             new Values() {
               @Override
               public <T> T value(Setting<T> key) {
@@ -130,18 +181,51 @@ public final class HostKeys {
               }
             },
             // Reading the configuration has reported these.
-            note -> {});
+            (key, note) -> {});
   }
 
-  /** Reads the list or the inventory, or throws a {@link ConfigException}. */
-  public static List<HostSpec> hosts(Values values, Consumer<String> notes) {
+  /**
+   * Reads the list, the inventory or the pods, or throws a {@link ConfigException}.
+   *
+   * @param notes told of a key that is honoured only in part, and why
+   */
+  public static List<HostSpec> hosts(
+      Topology topology, Values values, BiConsumer<Setting<?>, String> notes) {
+    return topology == Topology.KUBERNETES
+        ? pods(values, note -> notes.accept(KUBE_SELECTOR, note))
+        : sshHosts(values, note -> notes.accept(INVENTORY, note));
+  }
+
+  private static List<HostSpec> pods(Values values, Consumer<String> notes) {
+    String selector = values.value(KUBE_SELECTOR);
+    if (selector.isBlank()) {
+      throw new ConfigException(
+          values.at(KUBE_SELECTOR) + "would select every pod; name a label, as in app=rvi");
+    }
+    HostSpec defaults =
+        new HostSpec("host", PLAIN.login(), "", values.value(WORK), values.value(JAVA), false);
+    try {
+      Kubectl kubectl =
+          Kubectl.of(
+              given(values, KUBE_CONTEXT), given(values, KUBE_NAMESPACE), Kubectl.SERVICE_ACCOUNT);
+      return Pods.select(kubectl, selector, notes).stream().map(defaults::at).toList();
+    } catch (IllegalArgumentException e) {
+      throw new ConfigException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String given(Values values, Setting<String> key) {
+    return values.value(key).equals(NONE) ? "" : values.value(key);
+  }
+
+  private static List<HostSpec> sshHosts(Values values, Consumer<String> notes) {
     List<String> listed = values.value(HOSTS);
     String inventory = values.value(INVENTORY);
     if (listed.equals(List.of(NONE)) == inventory.equals(NONE)) {
       throw new ConfigException(
           values.at(HOSTS) + "topology hosts needs either hosts or inventory, as in hosts=a,b,c");
     }
-    String group = values.value(GROUP).equals(NONE) ? "" : values.value(GROUP);
+    String group = given(values, GROUP);
     if (!group.isEmpty() && inventory.equals(NONE)) {
       throw new ConfigException(values.at(GROUP) + "applies only to an inventory; unset it");
     }

@@ -33,6 +33,10 @@ public final class BundleCloser {
     }
     RunVerdict verdict = judge(run, config, hosts.hasDiskInMemory());
     verdict.addIf(!hosts.sharedKernels().isEmpty(), Severity.DEGRADED, "hosts share a kernel");
+    verdict.addIf(
+        HostLimits.spansZones(config) && hosts.sharesZone(),
+        Severity.DEGRADED,
+        "hosts share a zone");
     return verdict;
   }
 

@@ -45,6 +45,11 @@ public interface Experiment {
     return true;
   }
 
+  /** Whether each host stands for a zone, which holds one node and one of the coordinators. */
+  default boolean spansZones() {
+    return false;
+  }
+
   /** The ZooKeeper servers or controllers of its clusters, for backends that have any. */
   default int coordinators() {
     return 1;

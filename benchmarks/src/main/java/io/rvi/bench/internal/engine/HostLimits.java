@@ -8,9 +8,15 @@ import io.rvi.bench.experiment.Plan;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What topology {@code hosts} cannot run. */
+/** What the remote topologies cannot run. */
 public final class HostLimits {
   private HostLimits() {}
+
+  /** Whether each host of a run stands for a zone. */
+  public static boolean spansZones(RunConfig config) {
+    return Experiments.all().stream()
+        .anyMatch(one -> one.spansZones() && config.value(Experiments.KEY).contains(one.name()));
+  }
 
   /** Refuses by name what cannot run on so many hosts. */
   public static void check(RunConfig config, int hosts) {
@@ -28,8 +34,23 @@ public final class HostLimits {
       throw config.refusal(
           Experiments.KEY,
           String.join(", ", refused)
-              + " cannot run with topology hosts; use topology processes, or choose among "
+              + " cannot run on remote hosts; use topology processes, or choose among "
               + String.join(", ", possible));
+    }
+    // With more hosts than nodes, a cluster's coordinators would leave the zones of its nodes.
+    int widest = CellFilter.cells(plan).mapToInt(Cell::replicas).max().orElse(0);
+    for (Plan.Extra trial : plan.extras()) {
+      if (trial.cell().replicas() < widest
+          && Experiments.all().stream()
+              .anyMatch(one -> one.spansZones() && one.name().equals(trial.experiment()))) {
+        throw config.refusal(
+            Experiments.KEY,
+            "on remote hosts, "
+                + trial.experiment()
+                + " must have the run's highest replica count, "
+                + widest
+                + "; run it separately for each count");
+      }
     }
     for (Cell cell :
         Stream.concat(CellFilter.cells(plan), plan.extras().stream().map(Plan.Extra::cell))

@@ -27,9 +27,10 @@ public final class HostRoles {
   /** The roles among so many hosts. */
   public HostRoles(PlannedRun run, int listed) {
     this.run = run;
-    this.listed = listed;
     List<Cell> cells = CellFilter.cells(run.plan()).toList();
     nodes = cells.stream().mapToInt(Cell::replicas).max().orElse(0);
+    // In zones, the coordinators run beside the nodes, and spare hosts stay unused.
+    this.listed = HostLimits.spansZones(run.config()) ? Math.min(listed, nodes) : listed;
     for (Trial trial : run.trials()) {
       int count = Experiments.of(trial).coordinators(trial);
       trial.cells().forEach(cell -> place(cell, count));

@@ -13,7 +13,6 @@ import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.NodeHosts;
 import io.rvi.bench.lab.PauseLog;
 import io.rvi.bench.lab.ThreadTimes;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.host.CpuQuota;
 import io.rvi.bench.lab.internal.host.CpuTicks;
 import io.rvi.bench.lab.internal.host.LocalHost;
@@ -201,7 +200,7 @@ final class LoadWatch {
         jvms,
         isCpuTimeComplete ? List.copyOf(uses.values()) : null,
         Runtime.getRuntime().availableProcessors(),
-        cluster.spec().topology() == Topology.HOSTS ? machines() : null,
+        cluster.spec().topology().isRemote() ? machines() : null,
         ticks.total() == 0
             ? null
             : new LoadConditions.Steal(

@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +58,7 @@ public final class CellFilter {
 
   /** Whether the plan's nodes run on hosts of their own. */
   public static boolean isOnHosts(Plan plan) {
-    return cells(plan).anyMatch(cell -> cell.topology() == Topology.HOSTS);
+    return cells(plan).anyMatch(cell -> cell.topology().isRemote());
   }
 
   /** The plan of the cells to keep. */

@@ -87,7 +87,7 @@ public final class Predictions {
             cell.replicas());
     String links =
         isDelayed ? ", links delayed " + shape.linkDelay() + ", one append at a time" : "";
-    String trips = cell.topology() == Topology.HOSTS ? "round trips between hosts" : "loopback";
+    String trips = cell.topology().isRemote() ? "round trips between hosts" : "loopback";
     String basis = trips + " and fsync as calibrated" + links + ", no time of the implementation";
     List<Prediction> predictions = new ArrayList<>();
     if (latency.p50Ms() != null && latency.p99Ms() != null) {

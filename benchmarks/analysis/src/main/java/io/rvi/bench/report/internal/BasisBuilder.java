@@ -42,6 +42,7 @@ public final class BasisBuilder {
   private final Deviations deviations;
   private final boolean isCold;
   private final boolean sharesKernel;
+  private final HostZones zones;
   private final List<String> javaReleases;
 
   /** Reads the run's configuration and environment, if it has a bundle. */
@@ -53,6 +54,7 @@ public final class BasisBuilder {
     isCold =
         read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
     sharesKernel = !read(Conditions.ENV_PATH).at("/hosts/sharedKernels").isEmpty();
+    zones = new HostZones(read(Conditions.ENV_PATH).path("hosts"));
     javaReleases =
         javaReleases(read(Conditions.ENV_PATH).at("/hosts/machines").findValues("environment"));
   }
@@ -141,6 +143,9 @@ public final class BasisBuilder {
       Shape shape = run.plan().shape();
       boolean hasWorkload = how.conditions.contains(Condition.WORKLOAD);
       conditions.add(load);
+      // Early, because a citation drops its last conditions when it is too long.
+      boolean isInZones = how.conditions.contains(Condition.ZONES) && cell.topology().isRemote();
+      conditions.add(isInZones ? zones.inWords() : "");
       conditions.addAll(how.phrases);
       conditions.add(hasWorkload ? Layouts.inWords(Layouts.of(shape)) : "");
       conditions.add(
@@ -161,6 +166,7 @@ public final class BasisBuilder {
               : cell.topology()) {
             case EMBEDDED -> "one JVM (not citable)";
             case HOSTS -> sharesKernel ? "hosts that share a kernel" : "one host per node";
+            case KUBERNETES -> sharesKernel ? "pods that share a node" : "one pod per machine";
             case PROCESSES -> "one host";
           });
     }

@@ -59,6 +59,8 @@ public final class Measurement {
     WORKLOAD,
     LINK_DELAY,
     FAILURE_DETECTION,
+    /** On remote hosts, each stood for a zone. */
+    ZONES,
     /** The plan may have put the nodes into the client's JVM. */
     GRID_LOAD,
     /** A separate ZooKeeper or controllers were never failed. */

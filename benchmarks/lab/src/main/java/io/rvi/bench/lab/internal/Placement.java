@@ -4,7 +4,6 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Party;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Volumes;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -22,7 +21,7 @@ import java.util.List;
 public record Placement(List<Place> places, int nodes) {
   /** The hosts of a cluster whose directory is {@code local} on this machine. */
   public static Placement of(ClusterSpec spec, Place local) throws StartException {
-    if (spec.topology() != Topology.HOSTS) {
+    if (!spec.topology().isRemote()) {
       return new Placement(List.of(local), spec.nodes());
     }
     List<RemoteHost> hosts = Fleet.current().hosts();
@@ -40,7 +39,7 @@ public record Placement(List<Place> places, int nodes) {
   }
 
   private static StartException refusal(String why) {
-    return new StartException(StartException.Kind.CONFIGURATION, "topology hosts: " + why, null);
+    return new StartException(StartException.Kind.CONFIGURATION, "remote hosts: " + why, null);
   }
 
   public Place of(Party server) {

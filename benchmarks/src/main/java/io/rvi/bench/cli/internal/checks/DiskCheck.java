@@ -11,7 +11,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import java.io.IOException;
@@ -74,7 +73,7 @@ final class DiskCheck {
   }
 
   private Result space(Path place) throws IOException {
-    boolean holdsData = config.topology() != Topology.HOSTS;
+    boolean holdsData = !config.topology().isRemote();
     long needed = holdsData ? needed(Cell::replicas) : RESERVE_BYTES;
     FileStore store = Files.getFileStore(place);
     long free = store.getUsableSpace();

@@ -4,11 +4,13 @@ import io.rvi.api.Flush;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.HostLimits;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.engine.survey.Survey;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.lab.internal.kubernetes.Pod;
 import io.rvi.bench.report.internal.BasisBuilder;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,9 +20,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Checks each host of topology {@code hosts}. */
+/** Checks each host of a remote topology. */
 record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
   private static final Duration TRIP_TIME = Duration.ofMillis(30);
   private static final int TRIP_BYTES = 64;
@@ -48,7 +51,22 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
               String.join(", ", group)
                   + " share a kernel; use separate machines for figures to cite"));
     }
+    List<String> zones = fleet.connected().stream().map(host -> host.spec().zone()).toList();
+    if (HostLimits.spansZones(config)) {
+      zones(zones).ifPresent(text -> results.add(new Result("zones", Grade.POOR, text)));
+    }
     return results;
+  }
+
+  /** What keeps hosts in these zones from standing for one zone each. */
+  static Optional<String> zones(List<String> zones) {
+    if (FleetRecord.sharesZone(zones)) {
+      return Optional.of("some hosts share a zone, which degrades the run; use one in each zone");
+    }
+    return Optional.of(
+            "the zone of some hosts is unknown, and citations will say so; set rvi_zone in an"
+                + " inventory, or label the nodes with topology.kubernetes.io/zone")
+        .filter(text -> zones.contains(""));
   }
 
   static Optional<Result> mixedJava(List<JsonNode> environments) {
@@ -92,7 +110,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
     if (free < diskBytes) {
       unfit.add((diskBytes >> 20) + " MiB are needed, so set hostWork to a larger disk");
     }
-    List<String> poor = flaws(found, config.grid().flushes());
+    List<String> poor = flaws(found, config.grid().flushes(), host.spec().pod());
     if (trips.get(0).medianUs() > 2 * farthestHostUs + 1_000) {
       poor.add("that distance is part of every latency, so run rvi nearer to the hosts");
     }
@@ -106,7 +124,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
   }
 
   /** What a host's environment shows that makes figures worse. */
-  static List<String> flaws(JsonNode found, List<Flush> flushes) {
+  static List<String> flaws(JsonNode found, List<Flush> flushes, @Nullable Pod pod) {
     List<String> flaws = new ArrayList<>();
     if (flushes.stream().anyMatch(flush -> flush != Flush.NONE)
         && found.at("/disk/inMemory").asBoolean(false)) {
@@ -116,7 +134,12 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
         > found.at("/machine/processors").asInt(1) / 2.0) {
       flaws.add("other work there will distort the results");
     }
-    if (found.path("machine").has("cpuQuota")) {
+    if (pod != null && !pod.cpuLimit().isEmpty()) {
+      flaws.add(
+          "its CPU limit of "
+              + pod.cpuLimit()
+              + " stalls processes that exceed it, so remove resources.limits.cpu and keep the request");
+    } else if (found.path("machine").has("cpuQuota")) {
       flaws.add(PreflightChecks.throttled(found.at("/machine/cpuQuota").asDouble()));
     }
     if (found.at("/network/ephemeralPorts").asBoolean(false)) {

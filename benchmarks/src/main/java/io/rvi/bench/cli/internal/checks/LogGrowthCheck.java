@@ -45,7 +45,7 @@ public record LogGrowthCheck(PlannedRun run) {
   public List<Result> results() {
     List<Result> results = new ArrayList<>();
     heap(Runtime.getRuntime().maxMemory()).ifPresent(results::add);
-    if (run.config().topology() != Topology.HOSTS) {
+    if (!run.config().topology().isRemote()) {
       disk(BundleWriter.nearestExisting(run.config().work()).toFile().getUsableSpace())
           .ifPresent(results::add);
     }

@@ -11,7 +11,6 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.ExternalZooKeeper;
 import io.rvi.bench.lab.LoopVolume;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.host.ChildJvm;
@@ -70,7 +69,7 @@ public final class PreflightChecks {
       return List.of(new Result("work", Grade.UNFIT, String.valueOf(e.getMessage())));
     }
     List<Result> results = new ArrayList<>();
-    boolean isOnHosts = config.topology() == Topology.HOSTS;
+    boolean isOnHosts = config.topology().isRemote();
     MemoryCheck memory = new MemoryCheck(PlanDraft.plan(config));
     int cpus = Runtime.getRuntime().availableProcessors();
     if (isOnHosts) {
@@ -147,7 +146,7 @@ public final class PreflightChecks {
   static String throttled(double quota) {
     return String.format(
         Locale.ROOT,
-        "a cgroup's quota of %.2f CPUs stalls processes that exceed it, so limit CPUs with a cpuset instead",
+        "a cgroup's quota of %.2f CPUs stalls processes that exceed it, so remove the CPU limit, or use a cpuset instead",
         quota);
   }
 

@@ -8,12 +8,13 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.survey.Survey;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.bench.lab.internal.kubernetes.Pod;
 import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Sha256;
@@ -104,8 +105,10 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     for (RemoteHost host : Fleet.current().hosts()) {
       // Two machines of one type differ in their distance from the others.
       HostSpec spec = host.spec();
-      String place =
-          String.join("\n", spec.destination(), spec.login().port(), spec.address(), spec.work());
+      Pod pod = spec.pod();
+      // A pod that was replaced on its node has another address, but is the same machine.
+      String where = pod == null ? spec.address() : pod.node();
+      String place = String.join("\n", spec.destination(), spec.login().port(), where, spec.work());
       parts.add(Part.hidden(Kind.MACHINE, "the address or directory of " + host.name(), place));
       addMachine(" of " + host.name(), host.root(Survey.class).describe(), parts);
     }
@@ -145,7 +148,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   private static @Nullable String place(Assignment given, String home) throws IOException {
-    if (Stream.of(HostKeys.HOSTS, HostKeys.GROUP, HostKeys.WORK, HostKeys.JAVA, HostKeys.SUDO)
+    if (HostKeys.ALL.stream()
+        .filter(key -> !List.of(HostKeys.INVENTORY, HostKeys.SSH_CONFIG).contains(key))
         .anyMatch(remote -> remote.key().equals(given.key()))) {
       return null;
     }

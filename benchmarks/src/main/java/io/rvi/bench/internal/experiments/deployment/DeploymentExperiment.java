@@ -86,10 +86,14 @@ public final class DeploymentExperiment implements Experiment {
     return "one node per zone, spread leaders";
   }
 
-  /** It models a network, which real hosts already have. */
   @Override
-  public boolean runsOnHosts() {
-    return false;
+  public boolean spansZones() {
+    return true;
+  }
+
+  @Override
+  public int coordinators(Trial trial) {
+    return Layouts.zooKeeperServers(trial.cells().get(0).replicas());
   }
 
   @Override
@@ -160,7 +164,9 @@ public final class DeploymentExperiment implements Experiment {
       Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
     return List.of(
         trial.cells().stream()
-            .map(cell -> MemoryBudget.Need.of(ZonedCluster.spec(specs.apply(cell)), cell))
+            .map(
+                cell ->
+                    MemoryBudget.Need.of(ZonedCluster.spec(specs.apply(cell), plan.shape()), cell))
             .toList());
   }
 
@@ -177,6 +183,10 @@ public final class DeploymentExperiment implements Experiment {
       draft.note("deployment skips pauses and zone loss: they need topology processes");
     } else if (!config.ownsZooKeeper()) {
       draft.note("deployment leaves the external ZooKeeper out of its zones, delays and traffic");
+    }
+    if (config.topology().isRemote() && config.load().linkDelay().isEmpty()) {
+      draft.note(
+          "deployment does not count traffic over real links: its proxies would add latency");
     }
     return new DeploymentPlan(
         config.value(WorkloadKeys.PARTITIONS),

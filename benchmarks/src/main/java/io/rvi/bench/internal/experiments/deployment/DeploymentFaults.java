@@ -56,9 +56,12 @@ record DeploymentFaults(
     for (long secondNs = fromNs; secondNs < untilNs; secondNs += PAUSE_EVERY_NS) {
       // The second half stays free, so that two pauses never merge into a longer one.
       waitUntil(secondNs + random.nextLong(PAUSE_EVERY_NS / 2));
+      // Timed from request to request, so that the trips to a remote host do not lengthen it.
+      long pausedNs = load.loop().elapsedNs();
       Injected paused = Harm.pause(zoned.cluster(), List.of(node));
-      waitUntil(load.loop().elapsedNs() + pause.toNanos());
+      waitUntil(pausedNs + pause.toNanos() / 2);
       Clusters.evidence(paused);
+      waitUntil(pausedNs + pause.toNanos());
       paused.heal();
     }
     waitUntil(untilNs);

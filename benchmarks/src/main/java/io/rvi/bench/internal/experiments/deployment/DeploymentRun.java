@@ -71,7 +71,8 @@ final class DeploymentRun implements PairedGroup.Member {
             memory.split(
                 runs,
                 run ->
-                    MemoryBudget.Need.of(ZonedCluster.spec(run.context.spec(run.cell)), run.cell),
+                    MemoryBudget.Need.of(
+                        ZonedCluster.spec(run.context.spec(run.cell), run.shape), run.cell),
                 List.of(run -> run.cell.replicas())),
             order,
             number ->
@@ -137,7 +138,9 @@ final class DeploymentRun implements PairedGroup.Member {
 
   private void finishSteady() throws TrialException, IOException, InterruptedException {
     LoadTrial trial = started().trial();
-    bytes = new CrossZoneBytes(serverBytes, clientBytes, trial.sent() * cell.recordBytes());
+    if (started().zoned().cluster().links().isPresent()) {
+      bytes = new CrossZoneBytes(serverBytes, clientBytes, trial.sent() * cell.recordBytes());
+    }
     steady =
         trial.finish(
             context.raw(),

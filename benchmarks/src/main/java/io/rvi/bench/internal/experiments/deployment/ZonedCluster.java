@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.deployment;
 
 import io.rvi.api.LogClient;
 import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
@@ -21,9 +22,10 @@ import java.util.Map;
 /** A running cluster with its topic, and with its servers and clients placed in zones. */
 record ZonedCluster(Cluster cluster, TopicClients clients, Zones zones) {
 
-  /** A cell's own cluster, as this experiment needs it. */
-  static ClusterSpec spec(ClusterSpec own) {
-    return own.withWiring(Wiring.PROXIED)
+  /** A cell's own cluster, as this experiment needs it. Real links get no proxies. */
+  static ClusterSpec spec(ClusterSpec own, Shape shape) {
+    boolean isReal = own.topology().isRemote() && Loads.delay(shape).isEmpty();
+    return own.withWiring(isReal ? own.wiring() : Wiring.PROXIED)
         .withServices(own.services().withServers(Layouts.zooKeeperServers(own.nodes())));
   }
 
@@ -36,7 +38,7 @@ record ZonedCluster(Cluster cluster, TopicClients clients, Zones zones) {
       TrialContext context, ClusterSpec own, Cell cell, Shape shape, OpenResources held)
       throws StartException, TrialException, InterruptedException {
     Workload.Layout layout = Layouts.of(shape);
-    Cluster cluster = held.add(context.lab().start(spec(own)));
+    Cluster cluster = held.add(context.lab().start(spec(own, shape)));
     LogClient first = held.add(cluster.connect("load", Map.of()));
     Topics.create(first, LoadTrial.TOPIC, layout.partitions(), cell.replicas());
     TopicClients clients =

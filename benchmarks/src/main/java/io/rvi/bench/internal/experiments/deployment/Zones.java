@@ -21,22 +21,23 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Places the parties of a proxied cluster in zones: zone z holds node z, ZooKeeper server z, and
- * every n-th producer and consumer.
+ * Places the parties of a cluster in zones: zone z holds node z, ZooKeeper server z, and every n-th
+ * producer and consumer. Without proxies, no traffic is delayed or counted.
  */
 final class Zones {
   private final Cluster cluster;
-  private final Links links;
   private final Map<Party, Integer> zones = new LinkedHashMap<>();
 
   Zones(Cluster cluster) {
     this.cluster = cluster;
-    this.links = cluster.links().orElseThrow();
     cluster.nodes().forEach(node -> zones.put(Party.node(node), node.value()));
     int servers = cluster.zooKeeper().map(ZooKeeperEnsemble::servers).orElse(0);
     IntStream.rangeClosed(1, servers).forEach(id -> zones.put(Party.zooKeeper(id), id));
     List<Party> clients =
-        links.parties().stream().filter(party -> party.kind() == Party.Kind.CLIENT).toList();
+        cluster.links().stream()
+            .flatMap(links -> links.parties().stream())
+            .filter(party -> party.kind() == Party.Kind.CLIENT)
+            .toList();
     spread(clients.stream().filter(one -> TopicClients.isConsumer(one.name())).toList());
     spread(clients.stream().filter(one -> !TopicClients.isConsumer(one.name())).toList());
   }
@@ -49,6 +50,7 @@ final class Zones {
 
   /** Delays everything that crosses a zone boundary. */
   void delay(Delay oneWay) {
+    Links links = cluster.links().orElseThrow();
     crossings().forEach(way -> links.shape(way.from, way.to, LinkShape.delayed(oneWay)));
   }
 
@@ -65,7 +67,12 @@ final class Zones {
   private long bytes(Predicate<Way> which) {
     return crossings()
         .filter(which)
-        .mapToLong(way -> links.traffic(way.from, way.to).passedBytes())
+        .mapToLong(
+            way ->
+                cluster
+                    .links()
+                    .map(links -> links.traffic(way.from, way.to).passedBytes())
+                    .orElse(0L))
         .sum();
   }
 

@@ -201,7 +201,7 @@ public final class LatencyExperiment implements Experiment {
       checkHighRate(config);
     }
     if (config.value(OneJvm.KEY)
-        && (config.topology() == Topology.HOSTS
+        && (config.topology().isRemote()
             || config.grid().backends().stream()
                 .anyMatch(name -> BackendSupport.of(name).lacks(Topology.EMBEDDED).isPresent()))) {
       throw config.refusal(

@@ -14,6 +14,8 @@ import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.host.CpuTicks;
+import io.rvi.bench.lab.internal.kubernetes.Kubectl;
+import io.rvi.bench.lab.internal.kubernetes.Pod;
 import io.rvi.bench.result.Json;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,9 +89,26 @@ final class PreflightChecksTest {
             {"machine": {"cpuQuota": 0.5}, "network": {"epoll": false, "ephemeralPorts": true}}
             """);
 
-    assertThat(HostChecks.flaws(found, List.of()))
+    assertThat(HostChecks.flaws(found, List.of(), null))
         .containsExactly(
             PreflightChecks.throttled(0.5), StartChecks.EPHEMERAL, StartChecks.NO_EPOLL);
+  }
+
+  @Test
+  void shouldExplainThePodsCpuLimitInPlaceOfItsQuota() {
+    Pod pod = new Pod(new Kubectl("test", "rvi"), "rvi-host-0", "uid", "node", "host", 0, "500m");
+
+    assertThat(HostChecks.flaws(Json.parse("{\"machine\": {\"cpuQuota\": 0.5}}"), List.of(), pod))
+        .singleElement()
+        .asString()
+        .contains("CPU limit of 500m", "remove resources.limits.cpu");
+  }
+
+  @Test
+  void shouldWantOneKnownZoneForEachHost() {
+    assertThat(HostChecks.zones(List.of("a", "b", "c"))).isEmpty();
+    assertThat(HostChecks.zones(List.of("a", "", "a")).orElseThrow()).contains("share a zone");
+    assertThat(HostChecks.zones(List.of("a", "", "")).orElseThrow()).contains("unknown");
   }
 
   @Test

@@ -9,9 +9,11 @@ import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Wiring;
 import io.rvi.spi.CommonSettings;
 import java.time.Duration;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,9 +26,23 @@ final class FailureRunTest {
     return ClusterSpec.of(backend, 3, Topology.PROCESSES);
   }
 
+  private static Shape shape(@Nullable String linkDelay) {
+    Duration second = Duration.ofSeconds(1);
+    return new Shape(100, second, second, Duration.ZERO, second, 0, linkDelay, null, null);
+  }
+
+  @Test
+  void shouldPutProxiesOnRealLinksOnlyToDelayThem() {
+    ClusterSpec pods = ClusterSpec.of("raft", 3, Topology.KUBERNETES);
+
+    assertThat(ZonedCluster.spec(pods, shape(null)).wiring()).isEqualTo(Wiring.DIRECT);
+    assertThat(ZonedCluster.spec(pods, shape("1ms")).wiring()).isEqualTo(Wiring.PROXIED);
+    assertThat(ZonedCluster.spec(spec("raft"), shape(null)).wiring()).isEqualTo(Wiring.PROXIED);
+  }
+
   @Test
   void shouldTurnOffC2OnlyForFailures() {
-    assertThat(ZonedCluster.spec(spec("raft")).jvm()).isEqualTo(JvmSpec.DEFAULT);
+    assertThat(ZonedCluster.spec(spec("raft"), shape(null)).jvm()).isEqualTo(JvmSpec.DEFAULT);
     assertThat(FailureRun.spec(spec("raft")).jvm().flags()).contains("-XX:TieredStopAtLevel=1");
   }
 
@@ -54,9 +70,7 @@ final class FailureRunTest {
   @CsvSource({", 100", "25ms, 250"})
   void shouldNotTakeTheDistanceBetweenZonesForABacklog(String linkDelay, long limitMs) {
     Cell cell = new Cell("memory", 3, Flush.NONE, 64, Topology.EMBEDDED, Map.of(), true);
-    Duration second = Duration.ofSeconds(1);
-    Shape shape = new Shape(100, second, second, Duration.ZERO, second, 0, linkDelay, null, null);
 
-    assertThat(DisturbedLoad.pace(cell, shape).medianMax()).hasMillis(limitMs);
+    assertThat(DisturbedLoad.pace(cell, shape(linkDelay)).medianMax()).hasMillis(limitMs);
   }
 }

@@ -64,7 +64,7 @@ public record BackendSupport(LogBackend backend) {
 
   /** Why it cannot run in a topology, and which to use. */
   public Optional<String> lacks(Topology topology) {
-    if (topology == Topology.HOSTS) {
+    if (topology.isRemote()) {
       return lacks(Feature.REMOTE_HOSTS).map(why -> why + "; use topology=processes");
     }
     return lacks(Feature.EMBEDDED)

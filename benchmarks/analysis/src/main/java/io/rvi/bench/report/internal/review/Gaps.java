@@ -45,6 +45,11 @@ record Gaps(Library library, Candidate design) {
     return measure("To measure three zones for ", "three-zones", zoneOptions());
   }
 
+  Change ownZones() {
+    return measure(
+        "To measure three zones on your own machines for ", "three-zones", zoneOptions() + hosts());
+  }
+
   /** Latency at a round trip that the harness adds. */
   Change distance(double roundTripMs) {
     boolean isInPreset = isDeployed() && design.syncs() != design.usesInSyncSet();

@@ -4,6 +4,7 @@ import io.rvi.bench.analysis.internal.model.Downtime;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.report.internal.Deployments;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.HostZones;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.review.Stalls.Lost;
 import io.rvi.bench.result.internal.meaning.Implementations;
@@ -32,10 +33,20 @@ record Limits(Evidence evidence, Runs runs) {
   }
 
   private String simulation() {
-    return evidence.setup.scenario() == Scenario.THREE_ZONES
-            && evidence.times().anyMatch(one -> !one.source().isOnHosts())
-        ? "Zones were simulated."
-        : "";
+    if (evidence.setup.scenario() != Scenario.THREE_ZONES) {
+      return "";
+    }
+    boolean isSimulated = evidence.times().anyMatch(one -> !one.source().isOnHosts());
+    boolean isUnknown =
+        evidence
+            .times()
+            .map(Reading::source)
+            .anyMatch(
+                one -> one.isOnHosts() && one.data().conditions().value(HostZones.OWN).isEmpty());
+    return Words.sentences(
+        Stream.of(
+            isSimulated ? "Zones were simulated." : "",
+            isUnknown ? "Your hosts are not known to be in different zones." : ""));
   }
 
   /** A design with fsync may meet a limit only because the measured disks were fast. */
@@ -171,10 +182,15 @@ record Limits(Evidence evidence, Runs runs) {
     boolean hasControllers =
         evidence.zoneLosses.byDesign().keySet().stream()
             .anyMatch(one -> one.cell().has(Cell.Trait.CONTROLLERS));
-    return evidence.times().anyMatch(one -> one.source().isOnHosts())
-        ? "rvi cannot tell whether your hosts are in different zones, and measures crashes on them, not zone losses."
-        : "The zones shared one host's CPUs, which probably lengthens stalls and tails."
-            + (hasControllers ? " A lost zone had none of Kafka's controllers." : "");
+    List<Reading> own = evidence.times().filter(one -> one.source().isOnHosts()).toList();
+    String controllers = hasControllers ? " A lost zone had none of Kafka's controllers." : "";
+    if (own.isEmpty()) {
+      return "The zones shared one host's CPUs, which probably lengthens stalls and tails."
+          + controllers;
+    }
+    return (own.stream().anyMatch(Stalls::isOfZones) ? "" : "No zone was lost on your hosts. ")
+        + "All clients ran on one machine."
+        + controllers;
   }
 
   private Sentence detection() {

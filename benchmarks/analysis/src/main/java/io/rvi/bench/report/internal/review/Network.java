@@ -86,8 +86,8 @@ record Network(Source source, Kind kind, String prefix, double addedMs) {
   }
 
   /**
-   * Whether it can stand for a scenario. Real hosts may be in different zones, and the experiment
-   * on zones cannot run there, so their plain latency does.
+   * Whether it can stand for a scenario. Real hosts may be in different zones, so their plain
+   * latency can stand for zones too.
    *
    * @param wantedMs the reader's round trip; 0 for any that is usual on one site or between zones
    */

@@ -2,7 +2,6 @@ package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.analysis.internal.model.LatencyModel;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.ReportData;
@@ -149,7 +148,7 @@ public final class Source {
   }
 
   boolean isOnHosts() {
-    return cells().stream().anyMatch(cell -> cell.topology() == Topology.HOSTS);
+    return cells().stream().anyMatch(cell -> cell.topology().isRemote());
   }
 
   /** The calibrated median between its nodes, without added delays; 0 if unknown. */

@@ -34,14 +34,23 @@ record Stalls(Scenario scenario, double roundTripMs) {
     }
   }
 
-  /** The median stall. Real hosts cannot lose a zone, so between zones their crashes count too. */
+  /** The median stall. Real hosts may be in zones, so a crash there counts if no zone was lost. */
   Optional<Reading> median(Source source, Candidate design, Lost lost) {
-    if (scenario == Scenario.THREE_ZONES && !source.isOnHosts()) {
-      return read(source, design, "a zone is lost", Subject.ZONES, "zone-loss." + lost.partitions);
+    if (scenario == Scenario.THREE_ZONES) {
+      Optional<Reading> zone =
+          read(source, design, "a zone is lost", Subject.ZONES, "zone-loss." + lost.partitions);
+      if (zone.isPresent() || !source.isOnHosts()) {
+        return zone;
+      }
     }
     // Without outage trials, the first kill of a crash trial takes their place.
     String kill = lost.event.label();
     return read(source, design, "a node crashes", Subject.STALLS, kill + ".p50", kill);
+  }
+
+  /** Whether a stall comes from the experiment that loses zones. */
+  static boolean isOfZones(Reading stall) {
+    return stall.sibling(ZONE_WORST).isPresent();
   }
 
   /** The median stall after a node's crash, where {@link #median} is that of a lost zone. */

@@ -156,7 +156,7 @@ record TimeRules(Evidence evidence, Candidate design) {
         design.cell().backend().equals("kafka")
             ? "; Kafka's default is " + Limits.KAFKA_TIMEOUT
             : "";
-    boolean isCrash = isZoned && longest.source().isOnHosts();
+    boolean isCrash = isZoned && !Stalls.isOfZones(longest);
     Sentence statement =
         evidence
             .library
@@ -169,7 +169,7 @@ record TimeRules(Evidence evidence, Candidate design) {
         limit(
             new Time(longest.source(), longest.figure(), "stall", statement, doubts, List.of()),
             doubts.isEmpty() ? gaps.shorterDetection(scenario, longest) : gap,
-            gaps.ownStalls(),
+            isZoned ? gaps.ownZones() : gaps.ownStalls(),
             new Sentence());
     if (isCrash) {
       evidence.zoneLosses.of(design).ifPresent(zone -> withhold(rule, longest, statement, zone));
@@ -192,7 +192,7 @@ record TimeRules(Evidence evidence, Candidate design) {
                 evidence
                     .library
                     .cite(zone, zone.text())
-                    .between(", but a simulated zone loss stalled it for ", "."));
+                    .between(", but a zone loss stalled it for ", "."));
     rule.from(
         high,
         undecided(reason)

@@ -3,7 +3,7 @@ package io.rvi.bench.lab.internal.fleet;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,7 +76,7 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /** The hosts in use; there are none unless the topology is {@code hosts}. */
+  /** The hosts in use; there are none unless the topology is remote. */
   public static Fleet current() {
     return current;
   }

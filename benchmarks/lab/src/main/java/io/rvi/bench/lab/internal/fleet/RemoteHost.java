@@ -3,11 +3,11 @@ package io.rvi.bench.lab.internal.fleet;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.internal.host.Remote;
+import io.rvi.bench.lab.internal.agent.AgentSession;
+import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.agent.Upload;
 import io.rvi.bench.lab.internal.rpc.RpcClient;
 import io.rvi.bench.lab.internal.rpc.Wire;
-import io.rvi.bench.lab.internal.ssh.HostSpec;
-import io.rvi.bench.lab.internal.ssh.SshSession;
-import io.rvi.bench.lab.internal.ssh.Upload;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -29,11 +29,12 @@ public final class RemoteHost implements AutoCloseable {
 
   private final String name;
   private final HostSpec spec;
-  private final SshSession session;
+  private final AgentSession session;
   private final RpcClient caller;
   private final Place place;
   private final Path workRoot;
   private final Map<Path, Path> copies = new HashMap<>();
+  private volatile boolean isExplained;
 
   /** Connects, copies the harness if necessary, and starts its agent. */
   RemoteHost(String name, HostSpec spec) throws IOException {
@@ -45,7 +46,7 @@ public final class RemoteHost implements AutoCloseable {
             .filter(Files::exists)
             .toList();
     List<Upload> uploads = uploads(classPath);
-    session = new SshSession(spec);
+    session = new AgentSession(spec);
     workRoot = session.cache(uploads).get(0).resolve("../..").normalize();
     String[] ready = session.start(AGENT).split(" ", 3);
     if (!ready[0].equals(Integer.toString(Wire.VERSION))) {
@@ -53,7 +54,7 @@ public final class RemoteHost implements AutoCloseable {
       throw new IOException("its agent speaks version " + ready[0] + "; rebuild rvi");
     }
     caller = new RpcClient(name, session.output(), session.input(), Wire.LEASE, Fleet::redact);
-    caller.whenLost(session::abort);
+    caller.whenLost(session::giveUp);
     place = new Place(caller.root(Host.class), ready[1], Path.of(ready[2]));
   }
 
@@ -92,15 +93,20 @@ public final class RemoteHost implements AutoCloseable {
     return caller.loss();
   }
 
+  /** The cause of a {@link #loss} and its remedy. It names the host, so no bundle may hold it. */
+  public String explainLoss() {
+    isExplained = true;
+    return session.explainLoss();
+  }
+
   /**
-   * The paths of local files on the host. Copying has its own ssh process, so heartbeats do not
-   * queue behind a file. It shares the TCP connection only if the user has a control master
-   * running.
+   * The paths of local files on the host. Copying has its own process, so heartbeats do not queue
+   * behind a file. It shares the TCP connection only if the user has a control master running.
    */
   public synchronized List<Path> copy(List<Path> files) throws IOException {
     if (!copies.keySet().containsAll(files)) {
       List<Upload> uploads = uploads(files);
-      try (SshSession copying = new SshSession(spec)) {
+      try (AgentSession copying = new AgentSession(spec)) {
         List<Path> cached = copying.cache(uploads);
         IntStream.range(0, files.size()).forEach(i -> copies.put(files.get(i), cached.get(i)));
       }
@@ -116,8 +122,15 @@ public final class RemoteHost implements AutoCloseable {
     return uploads;
   }
 
+  /** Also tells the user of a loss that no command has explained, such as one before a run. */
   @Override
   public void close() {
+    if (loss().isPresent() && !isExplained) {
+      System.getLogger(RemoteHost.class.getName())
+          .log(System.Logger.Level.WARNING, "host " + spec.destination() + ": " + explainLoss());
+    }
+    // Closing ends the connection too.
+    isExplained = true;
     session.close();
   }
 }

@@ -21,7 +21,7 @@ import tools.jackson.databind.module.SimpleModule;
 /** The messages between harness and agent, one JSON object per line. */
 public final class Wire {
   /** Both ends run the same jar; an agent still announces this before its first message. */
-  public static final int VERSION = 4;
+  public static final int VERSION = 5;
 
   /** Either end gives up on the other after this much silence. */
   public static final Duration LEASE = Duration.ofSeconds(10);

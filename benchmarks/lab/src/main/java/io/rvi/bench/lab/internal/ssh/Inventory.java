@@ -1,5 +1,7 @@
 package io.rvi.bench.lab.internal.ssh;
 
+import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.host.ToolRun;
 import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +27,8 @@ public final class Inventory {
 
   private static final String ALL = "all";
 
-  private static final Set<String> OWN = Set.of("rvi_address", "rvi_work", "rvi_java", "rvi_sudo");
+  private static final Set<String> OWN =
+      Set.of("rvi_address", "rvi_work", "rvi_java", "rvi_sudo", "rvi_zone");
 
   /** Ignoring these would connect in another way than Ansible does. */
   private static final List<String> UNSUPPORTED =
@@ -53,9 +56,8 @@ public final class Inventory {
     if (!Files.isReadable(file)) {
       throw new IllegalArgumentException("cannot read " + file + "; check the path");
     }
-    try (Ansible list =
-        new Ansible(
-            directory, "ansible-inventory", "--list", "--inventory=" + file.toAbsolutePath())) {
+    try (ToolRun list =
+        ansible(directory, "ansible-inventory", "--list", "--inventory=" + file.toAbsolutePath())) {
       AnsibleConfig config = config(directory, notes);
       config.note().ifPresent(notes);
       return parse(list.output(file.toString()), group, defaults, config);
@@ -71,11 +73,21 @@ public final class Inventory {
     }
   }
 
+  /** Starts a command in the directory where it looks for {@code ansible.cfg}. */
+  private static ToolRun ansible(Path directory, String... command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(List.of(command)).directory(directory.toFile());
+    // By default, a file that cannot be parsed yields a warning and part of its hosts.
+    builder.environment().put("ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED", "true");
+    builder.environment().put("ANSIBLE_NOCOLOR", "true");
+    builder.environment().put("ANSIBLE_FORCE_COLOR", "false");
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    return new ToolRun(builder);
+  }
+
   private static AnsibleConfig config(Path directory, Consumer<String> notes)
       throws InterruptedException {
-    try (Ansible dump =
-        new Ansible(
-            directory, "ansible-config", "dump", "--only-changed", "-t", "connection", "ssh")) {
+    try (ToolRun dump =
+        ansible(directory, "ansible-config", "dump", "--only-changed", "-t", "connection", "ssh")) {
       return AnsibleConfig.parse(dump.output("its configuration"));
     } catch (IOException | IllegalArgumentException e) {
       // Old versions cannot list a plug-in's settings, and the inventory may suffice.
@@ -198,7 +210,9 @@ public final class Inventory {
         value(variables, "", "rvi_address"),
         value(variables, defaults.work(), "rvi_work"),
         value(variables, defaults.java(), "rvi_java"),
-        sudo.matches("(?i)true|yes|on|1"));
+        sudo.matches("(?i)true|yes|on|1"),
+        value(variables, "", "rvi_zone"),
+        null);
   }
 
   /** The first of some synonyms that is set. */

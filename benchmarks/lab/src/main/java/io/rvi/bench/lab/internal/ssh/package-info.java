@@ -1,6 +1,4 @@
-/**
- * Describes the user's remote hosts, and starts a JVM on them through the system's OpenSSH client.
- */
+/** Reads the user's SSH hosts from an Ansible inventory. */
 @NullMarked
 package io.rvi.bench.lab.internal.ssh;
 

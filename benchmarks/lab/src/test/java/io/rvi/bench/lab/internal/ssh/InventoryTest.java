@@ -3,8 +3,10 @@ package io.rvi.bench.lab.internal.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.host.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,10 +112,10 @@ final class InventoryTest {
     List<String> notes = new ArrayList<>();
 
     assertThat(Inventory.read(file, "", DEFAULTS, directory, notes::add))
-        .extracting(SshCommand::login)
+        .extracting(HostSpec::destination, HostSpec::login)
         .containsExactly(
-            "ssh -F config -p 2200 -i '/keys/bench key' bench@a",
-            "ssh -F config -p 2222 -i '/keys/bench key' ann@b");
+            tuple("bench@a", new HostSpec.Login("config", "2200", "/keys/bench key")),
+            tuple("ann@b", new HostSpec.Login("config", "2222", "/keys/bench key")));
     assertThat(notes)
         .singleElement()
         .asString()

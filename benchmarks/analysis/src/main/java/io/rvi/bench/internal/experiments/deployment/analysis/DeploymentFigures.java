@@ -171,6 +171,9 @@ public final class DeploymentFigures {
             .map(DeploymentFinding::bytes)
             .filter(bytes -> bytes != null && bytes.payload() > 0)
             .toList();
+    if (counts.isEmpty() && cell().topology().isRemote()) {
+      return Figure.missing("x", "not counted over real links");
+    }
     return figures.median(counts, bytes -> (double) part.applyAsLong(bytes) / bytes.payload(), "x");
   }
 

@@ -136,7 +136,8 @@ public final class DeploymentReporter implements ExperimentReport {
 
   private static Measurement loads(DeploymentFigures row) {
     return Measurement.ofLoads(NAME, row.cell().name(), row.loads().size())
-        .with(Basis.Trait.OWN_MARKS);
+        .with(Basis.Trait.OWN_MARKS)
+        .under(Measurement.Condition.ZONES);
   }
 
   private static Measurement trials(FailureStalls row) {
@@ -153,6 +154,7 @@ public final class DeploymentReporter implements ExperimentReport {
         .under(
             Measurement.Condition.WORKLOAD,
             Measurement.Condition.LINK_DELAY,
+            Measurement.Condition.ZONES,
             Measurement.Condition.FAILURE_DETECTION);
   }
 

@@ -240,7 +240,7 @@ public final class LatencyReporter implements ExperimentReport {
             + (DecisionView.varies(rows, Row::flush) ? "" : "flush " + first.flush() + ", ")
             + switch (Pairing.isInOneJvm(run.plan()) ? "embedded" : first.topology()) {
               case "embedded" -> "one JVM (not citable)";
-              case "hosts" -> "one host per node";
+              case "hosts", "kubernetes" -> "one host per node";
               default -> "one host";
             }
             + (shape.linkDelay() == null ? "." : ", links delayed by " + shape.linkDelay() + ".");

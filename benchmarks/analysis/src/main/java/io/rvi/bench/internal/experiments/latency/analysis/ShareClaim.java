@@ -11,7 +11,6 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
-import io.rvi.bench.lab.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -126,7 +125,7 @@ record ShareClaim(Plan plan, Findings findings) {
           "%s: two more replicas%s added %.2f ms of a %s of %.2f ms, %.0f %% (%.0f to"
               + " %.0f %%)",
           three.cell().name(),
-          three.cell().topology() == Topology.HOSTS ? "" : " on this host",
+          three.cell().topology().isRemote() ? "" : " on this host",
           three.median() - one.median(),
           three.metric(),
           three.median(),

@@ -1,18 +1,20 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.agent;
 
+import io.rvi.bench.lab.internal.host.ProcessOutput;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One ssh process, which runs {@link SshCommand#SCRIPT} on a host. */
-public final class SshSession implements AutoCloseable {
+/** One process of ssh or kubectl, which runs {@link AgentScript#SCRIPT} on a host. */
+public final class AgentSession implements AutoCloseable {
   private static final long SETUP_MAX_S = 90;
 
   /** A copy that is slower than this counts as stalled. */
@@ -33,17 +35,26 @@ public final class SshSession implements AutoCloseable {
   private SetupStage reached = SetupStage.CONNECTION;
   private String java = "";
   private String word = "";
+  private @Nullable Ending ending;
 
-  /** Starts ssh. */
-  public SshSession(HostSpec host) throws IOException {
-    this(host, new ProcessBuilder(SshCommand.of(host)).start());
+  /** Connects. */
+  public AgentSession(HostSpec host) throws IOException {
+    this(host, launch(Transport.of(host)));
   }
 
-  SshSession(HostSpec host, Process process) {
+  AgentSession(HostSpec host, Process process) {
     this.host = host;
     this.process = process;
     this.output = process.inputReader(StandardCharsets.UTF_8);
     this.errors = ProcessOutput.all(process.getErrorStream());
+  }
+
+  /** Ctrl-C reaches the whole process group, and the harness needs its connections to clean up. */
+  private static Process launch(Transport transport) throws IOException {
+    List<String> line =
+        new ArrayList<>(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "rvi-agent"));
+    line.addAll(transport.line());
+    return new ProcessBuilder(line).start();
   }
 
   /**
@@ -60,7 +71,7 @@ public final class SshSession implements AutoCloseable {
           expect("login");
           proxies = process.descendants().toList();
           reached = SetupStage.LOGIN;
-          say(SshCommand.settings(host));
+          say(AgentScript.settings(host));
           java = expect("java ");
           reached = SetupStage.WORK_DIRECTORY;
           Path cache = Path.of(expect("cache "));
@@ -86,7 +97,8 @@ public final class SshSession implements AutoCloseable {
 
   /**
    * Runs a class on the files of {@link #cache}. Its arguments are rvi's directory, the data
-   * address and whether sudo is allowed. It prints {@link #ready} or {@link #failed}.
+   * address, whether sudo is allowed, and a pod's name. It prints {@link #ready} or {@link
+   * #failed}.
    *
    * @return the text that it gave to {@link #ready}
    */
@@ -102,12 +114,12 @@ public final class SshSession implements AutoCloseable {
 
   /** The line by which a started class reports success. */
   public static String ready(String text) {
-    return SshCommand.MARK + "ready " + text;
+    return AgentScript.MARK + "ready " + text;
   }
 
   /** The line by which it reports a cause and a remedy instead. */
   public static String failed(SetupStage stage, String text) {
-    return SshCommand.MARK + SshCommand.ERROR + stage + " " + text.replaceAll("\\s+", " ");
+    return AgentScript.MARK + AgentScript.ERROR + stage + " " + text.replaceAll("\\s+", " ");
   }
 
   /** The remote command's standard input. */
@@ -138,9 +150,18 @@ public final class SshSession implements AutoCloseable {
       if (output.ready()) {
         next();
       }
-      String text = errors.copy().completeOnTimeout("", LAST_WORDS_MAX_S, TimeUnit.SECONDS).join();
+      throw new IOException(
+          new Diagnosis(host, reached, java, word, end(stalled.getNow(false))).text(), e);
+    } finally {
+      stalled.complete(false);
+    }
+  }
+
+  /** Records how the process has ended, and only then kills it, which would hide that. */
+  private synchronized Ending end(boolean isStalled) {
+    if (ending == null) {
       Integer exitCode =
-          stalled.getNow(false)
+          isStalled
               ? null
               : process
                   .onExit()
@@ -148,12 +169,30 @@ public final class SshSession implements AutoCloseable {
                   .completeOnTimeout(null, LAST_WORDS_MAX_S, TimeUnit.SECONDS)
                   .join();
       abort();
-      throw new IOException(
-          new Diagnosis(host, reached, java, word, loginOutput.toString(), text, exitCode).text(),
-          e);
-    } finally {
-      stalled.complete(false);
+      String text = errors.copy().completeOnTimeout("", LAST_WORDS_MAX_S, TimeUnit.SECONDS).join();
+      ending = new Ending(loginOutput.toString(), text, exitCode);
     }
+    return ending;
+  }
+
+  /** Ends a session whose agent no longer answers. */
+  public void giveUp() {
+    var unused = end(false);
+  }
+
+  /** Why the agent no longer answers, and the remedy. For a pod, this asks the API. */
+  public String explainLoss() {
+    Ending last = end(false);
+    return Transport.of(host)
+        .afterLogin(last)
+        .orElseGet(
+            () ->
+                new Failure(
+                    SetupStage.JAVA,
+                    "the session ended with exit code " + last.exitCode(),
+                    last.sinceLogin(),
+                    "check the memory of both machines, and what else may kill processes there"))
+        .text();
   }
 
   private void say(String line) throws IOException {
@@ -175,13 +214,13 @@ public final class SshSession implements AutoCloseable {
   private void next() throws IOException {
     word = "";
     for (String line = output.readLine(); line != null; line = output.readLine()) {
-      int mark = line.indexOf(SshCommand.MARK);
+      int mark = line.indexOf(AgentScript.MARK);
       // A login script may print anything, even the mark.
-      if (reached == SetupStage.CONNECTION ? line.endsWith(SshCommand.LOGGED_IN) : mark >= 0) {
+      if (reached == SetupStage.CONNECTION ? line.endsWith(AgentScript.LOGGED_IN) : mark >= 0) {
         word =
             reached == SetupStage.CONNECTION
                 ? "login"
-                : line.substring(mark + SshCommand.MARK.length());
+                : line.substring(mark + AgentScript.MARK.length());
         return;
       }
       if (loginOutput.length() < LOGIN_OUTPUT_MAX) {
@@ -191,8 +230,9 @@ public final class SshSession implements AutoCloseable {
   }
 
   /**
-   * Kills ssh and the proxies that it started for jump hosts, which also frees threads that are
-   * blocked on it. Proxies are noted at login too, because they are orphans once ssh has died.
+   * Kills the process and the proxies that ssh started for jump hosts, which also frees threads
+   * that are blocked on it. Proxies are noted at login too, because they are orphans once ssh has
+   * died.
    */
   public void abort() {
     List<ProcessHandle> children = process.descendants().toList();

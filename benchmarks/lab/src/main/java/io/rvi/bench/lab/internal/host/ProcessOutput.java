@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.host;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
 /** Drains a stream of a process, so that the process never blocks on it. */
-final class ProcessOutput {
+public final class ProcessOutput {
   private static final int BYTES_MAX = 64 << 20;
 
   private ProcessOutput() {}
 
   /** Completes when the stream ends. */
-  static CompletableFuture<String> all(InputStream stream) {
+  public static CompletableFuture<String> all(InputStream stream) {
     CompletableFuture<String> text = new CompletableFuture<>();
     Thread reader = new Thread(() -> text.complete(read(stream)), "process-output");
     reader.setDaemon(true);

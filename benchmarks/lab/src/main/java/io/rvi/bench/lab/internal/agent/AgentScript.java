@@ -1,15 +1,13 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.agent;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The command line of ssh. The remote command is a constant: paths and addresses follow as lines of
- * its input, so no shell ever parses them.
+ * The shell script that copies rvi to a host and starts its agent. It is a constant: paths and
+ * addresses follow as lines of its input, so no shell ever parses them.
  */
-final class SshCommand {
+final class AgentScript {
   /** Starts each line that the script prints, because a login script may print others. */
   static final String MARK = "rvi: ";
 
@@ -33,7 +31,7 @@ final class SshCommand {
       version() { "$@" -XX:-UsePerfData -Xmx32m -version </dev/null >&2; };
       recent() { version "$1" --enable-native-access=ALL-UNNAMED 2>/dev/null; };
       say login >&2; say login;
-      IFS= read -r java; IFS= read -r work; read -r address; read -r sudo;
+      IFS= read -r java; IFS= read -r work; read -r address; read -r sudo; read -r owner;
       case $java in ./*) java=$HOME/${java#./};; esac;
       case $work in ./*) work=$HOME/${work#./};; esac;
       unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS;
@@ -64,62 +62,38 @@ final class SshCommand {
       exec "$java" -XX:+UseSerialGC -Xmx512m -XX:-UsePerfData -Xlog:disable
         "-XX:ErrorFile=$work/agent-%p.crash"
         "-Djava.io.tmpdir=$work" "-Djna.tmpdir=$work" -cp "$jars" "$main" "$work" "${address:-$3}" "$sudo"
+        "$owner"
       """
           .strip()
           .replaceAll("\\n *", " ");
 
-  private static final int CONNECT_MAX_S = 10;
+  private AgentScript() {}
 
-  private SshCommand() {}
-
-  /** Host-key checks, keys and jump hosts stay as the user has configured them. */
-  static List<String> of(HostSpec host) {
-    // Ctrl-C reaches the whole process group, and the harness needs its connections to clean up.
-    List<String> line = new ArrayList<>(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "rvi-ssh"));
-    line.addAll(List.of("ssh", "-T", "-a", "-x"));
-    for (String option :
-        List.of(
-            "BatchMode=yes",
-            "ConnectTimeout=" + CONNECT_MAX_S,
-            // Ends ssh within a minute if the host goes silent after rvi was killed.
-            "ServerAliveInterval=15",
-            "ServerAliveCountMax=4",
-            // A master would carry the user's own sessions, and rvi kills its ssh at the end.
-            "ControlMaster=no",
-            "ClearAllForwardings=yes",
-            "RemoteCommand=none")) {
-      line.addAll(List.of("-o", option));
-    }
-    line.addAll(options(host.login()));
-    line.addAll(List.of("--", host.destination(), "sh -c '" + SCRIPT + "'"));
-    return line;
+  /** The first lines of the script's input. */
+  static String settings(HostSpec host) {
+    // The script replaces a leading dot with the home directory.
+    String java = host.java().matches("\\w[^/]*") ? host.java() : anchored(host.java());
+    // A pod's replacement has the same name and volume, but another address.
+    String owner = host.pod() == null ? "" : host.destination();
+    return String.join(
+        "\n", java, anchored(host.work()), host.address(), Boolean.toString(host.sudo()), owner);
   }
 
-  /** What a user types to log in as rvi does. */
-  static String login(HostSpec host) {
-    return typed(List.of("ssh"), host, List.of());
-  }
-
-  /** What a user types to see a stage fail. */
+  /** The command that shows a stage fail when it is run on the host. */
   static String reproducing(HostSpec host, SetupStage stage, String java) {
     String work = remote(anchored(host.work()).replaceFirst("/?$", "/rvi-work"));
-    String command =
-        switch (stage) {
-          case CONNECTION, LOGIN -> "true";
-          case JAVA -> quoted(java) + " -version";
-          case WORK_DIRECTORY ->
-              "mkdir -p " + work + " && findmnt -o TARGET,AVAIL,OPTIONS -T " + work;
-          case DATA_ADDRESS -> "ip -4 address";
-          case FIREWALL -> "sudo -n nft list tables";
-        };
-    return typed(List.of("ssh", "-o", "BatchMode=yes"), host, List.of(command));
+    return switch (stage) {
+      case CONNECTION, LOGIN -> "true";
+      case JAVA -> quoted(java) + " -version";
+      case WORK_DIRECTORY -> "mkdir -p " + work + " && findmnt -o TARGET,AVAIL,OPTIONS -T " + work;
+      case DATA_ADDRESS -> "ip -4 address";
+      case FIREWALL -> "sudo -n nft list tables";
+    };
   }
 
-  private static String typed(List<String> start, HostSpec host, List<String> command) {
-    return Stream.of(start, options(host.login()), List.of(host.destination()), command)
-        .flatMap(List::stream)
-        .map(SshCommand::quoted)
-        .collect(Collectors.joining(" "));
+  /** A command line as a user types it. */
+  static String typed(List<String> words) {
+    return words.stream().map(AgentScript::quoted).collect(Collectors.joining(" "));
   }
 
   private static String remote(String anchored) {
@@ -128,28 +102,6 @@ final class SshCommand {
 
   private static String quoted(String word) {
     return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-  }
-
-  private static List<String> options(HostSpec.Login login) {
-    List<String> line = new ArrayList<>();
-    add(line, "-F", login.config());
-    add(line, "-p", login.port());
-    add(line, "-i", login.keyFile());
-    return line;
-  }
-
-  private static void add(List<String> line, String option, String value) {
-    if (!value.isEmpty()) {
-      line.addAll(List.of(option, value));
-    }
-  }
-
-  /** The first lines of the script's input. */
-  static String settings(HostSpec host) {
-    // The script replaces a leading dot with the home directory.
-    String java = host.java().matches("\\w[^/]*") ? host.java() : anchored(host.java());
-    return String.join(
-        "\n", java, anchored(host.work()), host.address(), Boolean.toString(host.sudo()));
   }
 
   private static String anchored(String path) {

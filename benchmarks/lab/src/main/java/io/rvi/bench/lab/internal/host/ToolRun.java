@@ -1,15 +1,13 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.host;
 
 import io.rvi.bench.lab.internal.secret.Secrets;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One running command of Ansible. */
-final class Ansible implements AutoCloseable {
-  /** A dynamic inventory may ask a cloud's API. */
+/** One running query of a tool of the user's, such as Ansible or kubectl. */
+public final class ToolRun implements AutoCloseable {
+  /** A tool may have to ask a cloud's API. */
   private static final long WAIT_S = 120;
 
   private final String tool;
@@ -17,15 +15,9 @@ final class Ansible implements AutoCloseable {
   private final CompletableFuture<String> output;
   private final CompletableFuture<String> errors;
 
-  /** Starts it in a directory, where it looks for {@code ansible.cfg}. */
-  Ansible(Path directory, String... command) throws IOException {
-    tool = command[0];
-    ProcessBuilder builder = new ProcessBuilder(List.of(command)).directory(directory.toFile());
-    // By default, a file that cannot be parsed yields a warning and part of its hosts.
-    builder.environment().put("ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED", "true");
-    builder.environment().put("ANSIBLE_NOCOLOR", "true");
-    builder.environment().put("ANSIBLE_FORCE_COLOR", "false");
-    builder.environment().put("LC_ALL", "C.UTF-8");
+  /** Starts it without input. */
+  public ToolRun(ProcessBuilder builder) throws IOException {
+    tool = builder.command().get(0);
     process = builder.start();
     process.getOutputStream().close();
     output = ProcessOutput.all(process.getInputStream());
@@ -38,11 +30,8 @@ final class Ansible implements AutoCloseable {
    * @param subject what it reads, for messages
    * @throws IllegalArgumentException if it fails, with what it said
    */
-  String output(String subject) throws InterruptedException {
-    if (!process.waitFor(WAIT_S, TimeUnit.SECONDS)) {
-      throw new IllegalArgumentException(
-          tool + " did not read " + subject + " in " + WAIT_S + " s");
-    }
+  public String output(String subject) throws InterruptedException {
+    String text = outputOfAnyExit(subject);
     if (process.exitValue() != 0) {
       throw new IllegalArgumentException(
           tool
@@ -50,6 +39,15 @@ final class Ansible implements AutoCloseable {
               + subject
               + "; it says: "
               + Secrets.inSource(errors.join()).strip().replaceAll("\\s+", " "));
+    }
+    return text;
+  }
+
+  /** The same for a query whose exit code is part of its answer. */
+  public String outputOfAnyExit(String subject) throws InterruptedException {
+    if (!process.waitFor(WAIT_S, TimeUnit.SECONDS)) {
+      throw new IllegalArgumentException(
+          tool + " did not read " + subject + " in " + WAIT_S + " s");
     }
     return output.join();
   }

@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.agent;
 
 import io.rvi.bench.lab.internal.host.Digests;
 import java.io.BufferedOutputStream;

@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.agent;
 
 import java.util.Locale;
 

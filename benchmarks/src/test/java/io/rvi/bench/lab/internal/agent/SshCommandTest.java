@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -61,8 +61,9 @@ final class SshCommandTest {
   void shouldPassOnlyTheDestinationAndLoginToSsh() {
     HostSpec.Login login = new HostSpec.Login("-my config", "2222", "-my key");
     List<String> line =
-        SshCommand.of(new HostSpec("me@db-1", login, "10.0.0.5", "/my work", "/my/java", true));
-    List<String> plain = SshCommand.of(PLAIN);
+        new SshCommand(new HostSpec("me@db-1", login, "10.0.0.5", "/my work", "/my/java", true))
+            .line();
+    List<String> plain = new SshCommand(PLAIN).line();
 
     assertThat(line)
         .endsWith(
@@ -77,7 +78,7 @@ final class SshCommandTest {
             plain.get(plain.size() - 1));
     assertThat(String.join(" ", line))
         .doesNotContain("10.0.0.5", "/my work", "/my/java", "StrictHostKeyChecking");
-    assertThat(SshCommand.SCRIPT).doesNotContain("'", "\\", "!", "\n");
+    assertThat(AgentScript.SCRIPT).doesNotContain("'", "\\", "!", "\n");
   }
 
   @ParameterizedTest
@@ -129,7 +130,7 @@ final class SshCommandTest {
 
   @Test
   void shouldNeverBecomeTheUsersControlMaster() {
-    assertThat(SshCommand.of(PLAIN)).containsSequence("-o", "ControlMaster=no");
+    assertThat(new SshCommand(PLAIN).line()).containsSequence("-o", "ControlMaster=no");
   }
 
   @Test
@@ -137,7 +138,7 @@ final class SshCommandTest {
   void shouldDeleteAStalledCopyWhenItsTimeIsUp() throws IOException, InterruptedException {
     Process shell = shell(PLAIN);
     try {
-      String input = SshCommand.settings(at("~", JAVA)) + "\nsome.jar 100 1\npart";
+      String input = AgentScript.settings(at("~", JAVA)) + "\nsome.jar 100 1\npart";
       shell.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
       shell.getOutputStream().flush();
 
@@ -155,7 +156,7 @@ final class SshCommandTest {
     assertThat(java.toFile().setExecutable(true)).isTrue();
     HostSpec host = at("a b", java.toString());
 
-    try (SshSession session = new SshSession(host, shell(host))) {
+    try (AgentSession session = new AgentSession(host, shell(host))) {
       var unused = session.cache(List.of());
       assertThat(session.start("Main"))
           .contains("-XX:ErrorFile=" + home.toRealPath() + "/a b/rvi-work/agent-%p.crash");
@@ -168,14 +169,14 @@ final class SshCommandTest {
 
   /** As sshd does, gives the last argument of ssh to a shell in the home directory. */
   private Process shell(HostSpec host) throws IOException {
-    List<String> line = SshCommand.of(host);
+    List<String> line = new SshCommand(host).line();
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", line.get(line.size() - 1));
     shell.environment().put("HOME", home.toString());
     return shell.directory(home.toFile()).start();
   }
 
   private Path cache(HostSpec host, Path file) throws IOException {
-    try (SshSession session = new SshSession(host, shell(host))) {
+    try (AgentSession session = new AgentSession(host, shell(host))) {
       return session.cache(List.of(Upload.of(file))).get(0);
     }
   }

@@ -1,10 +1,13 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.agent;
 
+import io.rvi.bench.lab.internal.kubernetes.Pod;
+import io.rvi.bench.lab.internal.kubernetes.Pods;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -14,9 +17,18 @@ import tools.jackson.databind.json.JsonMapper;
  * @param address the data address; empty for the one at which the host took the SSH connection
  * @param work an existing or creatable directory, in which rvi uses only {@code rvi-work}
  * @param sudo whether cuts may use nftables
+ * @param zone its availability zone; empty if it is unknown
+ * @param pod null for a host that is reached over SSH; else the destination is the pod's name
  */
 public record HostSpec(
-    String destination, Login login, String address, String work, String java, boolean sudo) {
+    String destination,
+    Login login,
+    String address,
+    String work,
+    String java,
+    boolean sudo,
+    String zone,
+    @Nullable Pod pod) {
   private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9._-]*";
 
   /**
@@ -45,6 +57,10 @@ public record HostSpec(
         "is not an SSH destination; write host or user@host, and put ports and options in the SSH configuration");
     require(
         address.isEmpty() || address.matches(NAME), address, "is not an IPv4 address or host name");
+    require(
+        zone.isEmpty() || zone.matches(NAME),
+        zone,
+        "is not the name of a zone; use letters, digits, dots, dashes and underscores");
     // Paths travel as lines, and end up in a class path and in a quoted JVM option.
     for (String path : List.of(work, java)) {
       require(
@@ -52,6 +68,18 @@ public record HostSpec(
           path,
           "is not a usable path; it must not be empty or contain a colon, quote or line break");
     }
+  }
+
+  /** An SSH host in an unknown zone. */
+  public HostSpec(
+      String destination, Login login, String address, String work, String java, boolean sudo) {
+    this(destination, login, address, work, java, sudo, "", null);
+  }
+
+  /** A pod; the directory and the Java command are taken from this one. */
+  public HostSpec at(Pods.Found found) {
+    return new HostSpec(
+        found.pod().name(), login, found.address(), work, java, false, found.zone(), found.pod());
   }
 
   /** Reads {@code destination} or {@code destination=address}; the rest is taken from this one. */

@@ -1,4 +1,4 @@
-package io.rvi.bench.lab.internal.ssh;
+package io.rvi.bench.lab.internal.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The script in a local shell, after what ssh or a login would do. {@code .ci/hosts} uses sshd. */
 @EnabledOnOs(OS.LINUX)
-final class SshSessionTest {
+final class AgentSessionTest {
   private static final HostSpec.Login LOGIN = new HostSpec.Login("", "2222", "/keys/my key");
   private static final String JAVA_HOME = System.getProperty("java.home");
   private static final String SSH = "ssh -o BatchMode=yes -p 2222 -i '/keys/my key' ann@a ";
@@ -112,7 +112,7 @@ final class SshSessionTest {
     Path file = Files.writeString(home.resolve("some.jar"), "content");
     String login = "mkdir project; cd project; echo 'rvi: welcome'; printf 'no line break'";
 
-    try (SshSession session = session(at("~", JAVA_HOME + "/bin/java"), login)) {
+    try (AgentSession session = session(at("~", JAVA_HOME + "/bin/java"), login)) {
       assertThat(session.cache(List.of(Upload.of(file))).get(0))
           .hasParentRaw(home.toRealPath().resolve("rvi-work/cache"));
     }
@@ -123,7 +123,7 @@ final class SshSessionTest {
   void shouldEndAJumpHostsProxyWithSsh() throws Exception {
     // Like ssh -W to a silent host, this child ignores that its parent has gone.
     String proxy = "mkfifo pipe; timeout 60 cat pipe >/dev/null 2>&1 & echo $! >pid";
-    try (SshSession session = session(at("~", JAVA_HOME + "/bin/java"), proxy)) {
+    try (AgentSession session = session(at("~", JAVA_HOME + "/bin/java"), proxy)) {
       var unused = session.cache(List.of());
       ProcessHandle child =
           ProcessHandle.of(Long.parseLong(Files.readString(home.resolve("pid")).strip()))
@@ -139,9 +139,10 @@ final class SshSessionTest {
   void shouldNameTheStageThatTheAgentReports() throws IOException {
     Path java =
         program(
-            "java", "echo '" + SshSession.failed(SetupStage.FIREWALL, "no nft; install it") + "'");
+            "java",
+            "echo '" + AgentSession.failed(SetupStage.FIREWALL, "no nft; install it") + "'");
 
-    try (SshSession session = session(at("~", java.toString()), "true")) {
+    try (AgentSession session = session(at("~", java.toString()), "true")) {
       var unused = session.cache(List.of());
       assertThatIOException()
           .isThrownBy(() -> session.start("Main"))
@@ -162,12 +163,12 @@ final class SshSessionTest {
     return file;
   }
 
-  private SshSession session(HostSpec host, String before) throws IOException {
-    List<String> line = SshCommand.of(host);
+  private AgentSession session(HostSpec host, String before) throws IOException {
+    List<String> line = new SshCommand(host).line();
     ProcessBuilder shell =
         new ProcessBuilder("sh", "-c", BANNER + before + "; " + line.get(line.size() - 1));
     shell.environment().put("HOME", home.toString());
-    return new SshSession(host, shell.directory(home.toFile()).start());
+    return new AgentSession(host, shell.directory(home.toFile()).start());
   }
 
   private String started(String before) throws IOException {
@@ -175,7 +176,7 @@ final class SshSessionTest {
   }
 
   private String started(HostSpec host, String before) throws IOException {
-    try (SshSession session = session(host, before)) {
+    try (AgentSession session = session(host, before)) {
       var unused = session.cache(List.of());
       return session.start("Absent");
     }

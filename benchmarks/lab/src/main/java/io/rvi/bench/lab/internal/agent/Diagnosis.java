@@ -1,0 +1,67 @@
+package io.rvi.bench.lab.internal.agent;
+
+import java.util.List;
+
+/**
+ * Explains a session that ended during its setup: its stage, the cause in the host's words, the
+ * remedy and a command that shows the same.
+ *
+ * @param reached the last stage that the script announced, or the connection before that
+ * @param java the command that the script chose
+ * @param word the script's last word, if it had one
+ */
+record Diagnosis(HostSpec host, SetupStage reached, String java, String word, Ending ending) {
+  private static final String SET_JAVA =
+      "install a JDK 17 or later there, or set hostJava to its bin/java";
+  private static final String SET_WORK = "set hostWork to another directory";
+
+  /** One line for the user. */
+  String text() {
+    if (word.startsWith(AgentScript.ERROR)) {
+      String[] parts = word.substring(AgentScript.ERROR.length()).split(" ", 2);
+      return text(SetupStage.valueOf(parts[0]), parts[1]);
+    }
+    Failure failure =
+        reached == SetupStage.CONNECTION ? Transport.of(host).beforeLogin(ending) : afterLogin();
+    return text(failure.stage(), failure.text());
+  }
+
+  private String text(SetupStage stage, String causeAndRemedy) {
+    return stage.label()
+        + ": "
+        + causeAndRemedy
+        + "; to reproduce: "
+        + Transport.of(host).typed(AgentScript.reproducing(host, stage, java));
+  }
+
+  private Failure afterLogin() {
+    List<String> said = ending.sinceLogin();
+    return switch (word) {
+      case "no-java" ->
+          new Failure(
+              SetupStage.JAVA,
+              "no JDK: " + java + " was not found",
+              said,
+              SET_JAVA + " (login profiles are not read)");
+      case "old-java" -> new Failure(SetupStage.JAVA, "its Java is too old", said, SET_JAVA);
+      case "bad-java" -> new Failure(SetupStage.JAVA, java + " does not start", said, SET_JAVA);
+      case "no-directory" ->
+          new Failure(
+              SetupStage.WORK_DIRECTORY,
+              "cannot create a directory rvi-work of its own in " + host.work(),
+              said,
+              SET_WORK);
+      case "no-space" ->
+          new Failure(
+              SetupStage.WORK_DIRECTORY, "cannot store the jars in " + host.work(), said, SET_WORK);
+      default -> Transport.of(host).afterLogin(ending).orElseGet(() -> exit(said));
+    };
+  }
+
+  private Failure exit(List<String> said) {
+    String exited = " exited with code " + ending.exitCode();
+    return reached == SetupStage.JAVA
+        ? new Failure(SetupStage.JAVA, "rvi's agent" + exited, said, SET_JAVA)
+        : new Failure(reached, "the shell" + exited, said, "check the host");
+  }
+}

@@ -1,0 +1,37 @@
+package io.rvi.bench.lab.internal.agent;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the process of a {@link Transport} ended.
+ *
+ * @param output what the login printed on standard output
+ * @param errors its standard error, which includes banners and the remote command's
+ * @param exitCode null if it stalled
+ */
+record Ending(String output, String errors, @Nullable Integer exitCode) {
+
+  boolean isExit(int code) {
+    return exitCode != null && exitCode == code;
+  }
+
+  /** What precedes the script's mark is a banner or comes from a login script. */
+  List<String> sinceLogin() {
+    int mark = errors.lastIndexOf(AgentScript.LOGGED_IN);
+    return lines(errors.substring(mark < 0 ? 0 : mark + AgentScript.LOGGED_IN.length()));
+  }
+
+  List<String> lastLines() {
+    List<String> all = lines(errors + "\n" + output);
+    return all.subList(Math.max(0, all.size() - Failure.QUOTED_LINES_MAX), all.size());
+  }
+
+  /** Without control characters, which a terminal would obey. */
+  static List<String> lines(String text) {
+    return text.lines()
+        .map(line -> line.replaceAll("\\p{Cntrl}", " ").strip())
+        .filter(line -> !line.isEmpty())
+        .toList();
+  }
+}

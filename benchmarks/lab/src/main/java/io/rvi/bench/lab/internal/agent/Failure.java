@@ -1,0 +1,22 @@
+package io.rvi.bench.lab.internal.agent;
+
+import java.util.List;
+
+/**
+ * Why a host cannot be used.
+ *
+ * @param said the host's own words
+ */
+record Failure(SetupStage stage, String cause, List<String> said, String remedy) {
+  static final int QUOTED_LINES_MAX = 3;
+  private static final int QUOTED_CHARACTERS_MAX = 400;
+
+  /** The cause and the remedy on one line. */
+  String text() {
+    String quote = String.join(" / ", said.stream().limit(QUOTED_LINES_MAX).toList());
+    if (quote.length() > QUOTED_CHARACTERS_MAX) {
+      quote = quote.substring(0, QUOTED_CHARACTERS_MAX) + "...";
+    }
+    return cause + (quote.isEmpty() ? "" : " (" + quote + ")") + "; " + remedy;
+  }
+}

@@ -1,0 +1,67 @@
+package io.rvi.bench.lab.internal.agent;
+
+import io.rvi.bench.lab.internal.kubernetes.Pod;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reaches a pod through {@code kubectl exec}. Most failures give kubectl the same exit code, so
+ * their cause is read from the API.
+ */
+record PodCommand(Pod pod) implements Transport {
+  /** A process that a signal has ended has a higher exit code. */
+  private static final int SIGNALLED = 128;
+
+  @Override
+  public List<String> line() {
+    return pod.exec(AgentScript.SCRIPT);
+  }
+
+  @Override
+  public String typed(String command) {
+    return AgentScript.typed(pod.exec(command));
+  }
+
+  @Override
+  public Failure beforeLogin(Ending ending) {
+    return trouble()
+        .orElseGet(
+            () ->
+                new Failure(
+                    SetupStage.CONNECTION,
+                    "kubectl exec ran no command",
+                    ending.lastLines(),
+                    "check that the image has sh, and that the API server reaches the pod's node"));
+  }
+
+  @Override
+  public Optional<Failure> afterLogin(Ending ending) {
+    return trouble().or(() -> ofKubectl(ending));
+  }
+
+  private Optional<Failure> trouble() {
+    return pod.trouble()
+        .map(one -> new Failure(SetupStage.CONNECTION, one.cause(), List.of(), one.remedy()));
+  }
+
+  /** Why kubectl itself has ended; empty if it has only passed on the exit code of its command. */
+  static Optional<Failure> ofKubectl(Ending ending) {
+    Integer code = ending.exitCode();
+    List<String> said = ending.sinceLogin();
+    if (ending.isExit(0) || said.contains("command terminated with exit code " + code)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        code != null && code > SIGNALLED
+            ? new Failure(
+                SetupStage.CONNECTION,
+                "kubectl was killed by signal " + (code - SIGNALLED),
+                List.of(),
+                "check the memory of the machine or pod in which rvi runs")
+            : new Failure(
+                SetupStage.CONNECTION,
+                "kubectl exec broke off or stalled, although the API shows the pod as running",
+                said,
+                "check its node and the connection to the API server"));
+  }
+}

@@ -1,0 +1,5 @@
+/** Describes a remote host, and starts rvi's agent on it through ssh or kubectl. */
+@NullMarked
+package io.rvi.bench.lab.internal.agent;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package io.rvi.bench.lab.internal.kubernetes;
+
+import io.rvi.bench.lab.internal.host.ToolRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The user's kubectl, bound to one cluster and namespace. It never uses the current context, which
+ * may be a production cluster's and may change during a run. Its methods throw {@link
+ * IllegalArgumentException} with a cause and a remedy.
+ *
+ * @param context empty for the cluster and the service account of the pod that rvi runs in
+ */
+public record Kubectl(String context, String namespace) {
+  /** Where Kubernetes mounts a pod's credentials. */
+  public static final Path SERVICE_ACCOUNT =
+      Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+
+  /** Checks the namespace, because kubectl reads an empty one as the context's own. */
+  public Kubectl {
+    if (!namespace.matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?")) {
+      throw new IllegalArgumentException(
+          "\"" + namespace + "\" is not the name of a namespace; check kubeNamespace");
+    }
+  }
+
+  /** The given context and namespace. Inside a pod, either may be empty for the pod's own. */
+  public static Kubectl of(String context, String namespace, Path serviceAccount) {
+    Path own = serviceAccount.resolve("namespace");
+    if (context.isEmpty() ? !Files.isReadable(own) : namespace.isEmpty()) {
+      throw new IllegalArgumentException(
+          "topology kubernetes needs both kubeContext and kubeNamespace, unless rvi runs in a pod"
+              + " and uses its service account; \"kubectl config get-contexts\" lists yours");
+    }
+    try {
+      return new Kubectl(context, namespace.isEmpty() ? Files.readString(own).strip() : namespace);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot read " + own + "; set kubeNamespace", e);
+    }
+  }
+
+  /** A command line. Values are joined to their options, so that none is read as an option. */
+  public List<String> command(String... arguments) {
+    List<String> line = new ArrayList<>(List.of("kubectl"));
+    // Without a configuration, kubectl uses the service account. --request-timeout would stop that.
+    line.add(context.isEmpty() ? "--kubeconfig=/dev/null" : "--context=" + context);
+    line.add("--namespace=" + namespace);
+    line.addAll(List.of(arguments));
+    return line;
+  }
+
+  /** Reads objects. The result is a missing node if kubectl prints nothing. */
+  JsonNode get(String subject, String... arguments) {
+    List<String> line = command("get", "--output=json");
+    line.addAll(List.of(arguments));
+    try {
+      return JsonMapper.shared().readTree(ask(line, run -> run.output(subject)));
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(
+          "kubectl did not print JSON for " + subject + "; check the kubectl on your PATH", e);
+    }
+  }
+
+  /** Whether the API server denies an action. A server that does not answer denies none. */
+  boolean denies(String verb, String resource, String... options) {
+    List<String> line = command("auth", "can-i", verb, resource);
+    line.addAll(List.of(options));
+    // The documented answers are "yes" and "no", which a reason may follow.
+    return ask(line, run -> run.outputOfAnyExit("a permission")).startsWith("no");
+  }
+
+  private static String ask(List<String> line, Answer answer) {
+    try (ToolRun run = new ToolRun(new ProcessBuilder(line))) {
+      return answer.of(run);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot run kubectl (" + e.getMessage() + "); install it on your PATH", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalArgumentException("interrupted while waiting for kubectl", e);
+    }
+  }
+
+  private interface Answer {
+    String of(ToolRun run) throws InterruptedException;
+  }
+}

@@ -1,0 +1,5 @@
+/** Reads pods, nodes and permissions through the user's kubectl. */
+@NullMarked
+package io.rvi.bench.lab.internal.kubernetes;
+
+import org.jspecify.annotations.NullMarked;
