@@ -15,6 +15,7 @@
   </files>
   <fileSets>
     <fileSet><directory>src/main/resources/examples</directory><outputDirectory>examples</outputDirectory></fileSet>
+    <fileSet><directory>kubernetes</directory><outputDirectory>kubernetes</outputDirectory></fileSet>
     <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
     <!-- The current published bundles, whole, because cite and review check every file. Naming them keeps out superseded ones and a developer's own.
          They are not in results/, where a user's runs from this directory would pass for published ones. -->
