@@ -30,6 +30,7 @@
         <include>20261229T095548Z-5abcfcdc/**</include>
         <include>20261230T062655Z-fd431d2f/**</include>
         <include>20261230T092018Z-1ff1ca29/**</include>
+        <include>20261230T113431Z-e9a96d9b/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

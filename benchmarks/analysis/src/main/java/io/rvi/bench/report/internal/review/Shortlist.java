@@ -32,16 +32,21 @@ final class Shortlist {
   Shortlist(List<Source> sources) {
     List<Cell> all = new ArrayList<>();
     for (Source source : sources) {
-      // Published key-value stores are points of reference, not logs to choose from.
-      boolean hidesStores = source.isPublished() && sources.size() > 1;
+      boolean hidesReferences = source.isPublished() && sources.size() > 1;
       source.cells().stream()
-          .filter(cell -> !hidesStores || !cell.has(Cell.Trait.KEY_VALUE_STORE))
+          .filter(cell -> !hidesReferences || !isReference(cell))
           .forEach(all::add);
     }
     cells =
         Groups.by(all, cell -> List.of(Design.of(cell), cell.recordBytes())).stream()
             .map(same -> same.get(0))
             .toList();
+  }
+
+  /** Key-value stores and unmodified Ratis are published to check our Raft, not to be chosen. */
+  private static boolean isReference(Cell cell) {
+    return cell.has(Cell.Trait.KEY_VALUE_STORE)
+        || (cell.has(Cell.Trait.EXTERNAL) && Replication.of(cell) != Replication.IN_SYNC_SET);
   }
 
   /** The most failures that the largest cluster is sized for; at least 1. */
