@@ -33,9 +33,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.RunResult;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The result bundle of one JMH command. Forks add their raw files through {@link ForkFiles}. */
@@ -43,6 +45,10 @@ final class JmhBundle {
 
   /** For each part of the machine's calibration. */
   private static final Duration CALIBRATION = Duration.ofMillis(300);
+
+  /** Forks inherit these from {@code ./rvi}. They hold the user's paths and affect no figure. */
+  private static final Pattern LAUNCHER_FLAG =
+      Pattern.compile("-Drvi\\.(columns|launcher|published)=");
 
   private final PlannedRun planned;
   private final @Nullable FleetRecord hosts;
@@ -101,8 +107,18 @@ final class JmhBundle {
     if (!losses.cells().isEmpty()) {
       writer.add(Section.RAW, Losses.FILE, RunFiles.write(losses));
     }
-    writer.add(Section.RAW, JmhPlan.FILE, JmhSession.json(results));
+    writer.add(Section.RAW, JmhPlan.FILE, withoutLauncherFlags(JmhSession.json(results)));
     return writer.raw(JmhPlan.FILE);
+  }
+
+  private static String withoutLauncherFlags(String results) {
+    JsonNode entries = Json.parse(results);
+    for (JsonNode entry : entries) {
+      entry
+          .withArrayProperty("jvmArgs")
+          .removeIf(flag -> LAUNCHER_FLAG.matcher(flag.asString()).lookingAt());
+    }
+    return Json.text(entries);
   }
 
   /** Judges the stored results and closes the bundle. */
