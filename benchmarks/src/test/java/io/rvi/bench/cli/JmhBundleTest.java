@@ -59,6 +59,27 @@ final class JmhBundleTest {
   }
 
   @Test
+  void shouldNotStoreWhereRviIsInstalled() throws IOException {
+    Bundle bundle =
+        bundle(
+            jmh(
+                APPENDS.replace("-f 0", "-f 1")
+                    + " -p backend=memory -jvmArgsPrepend -Xss2m -jvmArgsAppend -Drvi.published=/home/someone"));
+
+    assertThat(List.of(bundle.read("raw/jmh.json"), bundle.read("derived/jmh-scores.json")))
+        .allSatisfy(text -> assertThat(text).contains("-Xss2m").doesNotContain("/home/someone"));
+  }
+
+  @Test
+  void shouldSuggestCitingAFigureThatWasMeasured() throws IOException {
+    Bundle bundle = bundle(jmh(APPENDS + " -p backend=memory"));
+
+    assertThat(bundle.read("report/report.md"))
+        .contains(
+            "./rvi cite '" + BundleText.key(bundle) + "#jmh/memory-n1-none-1024/AppendLatency.");
+  }
+
+  @Test
   void shouldCompareTwoBundlesAndNameEqualSeriesEqually() throws IOException {
     Bundle first = bundle(jmh(APPENDS + " -p backend=memory"));
     Bundle second = bundle(jmh(APPENDS + " -p backend=memory -t 2"));

@@ -15,7 +15,6 @@ import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.document.Table;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
-import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +30,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** The collapsed reference sections at the end of a report. */
-record Appendix(List<ExperimentReport> reports, ReportData data) {
+record Appendix(List<ExperimentReport> reports, ReportData data, Outline outline) {
   private static final List<String> LIMITS =
       List.of(
           "Crashes tolerated (W) counts killed replica processes whose disks stay"
@@ -252,8 +251,11 @@ record Appendix(List<ExperimentReport> reports, ReportData data) {
   private Items commands() {
     Conditions.Standing standing = data.conditions().standing();
     String example =
-        data.book().ids().stream()
-            .map(FigureId::toString)
+        Stream.concat(
+                outline.findings().stream().flatMap(Sentence::figureIds),
+                data.book().all().stream()
+                    .filter(figure -> figure.value() != null)
+                    .map(figure -> figure.id().toString()))
             .findFirst()
             .orElse("experiment/cell/metric");
     String id = "'" + standing.citation() + "#" + example + "'";

@@ -59,7 +59,7 @@ public final class ReportDocument {
    */
   public Map<String, String> files(Optional<Form> review) {
     List<Block> head = firstScreen();
-    Appendix appendix = new Appendix(reports, data);
+    Appendix appendix = new Appendix(reports, data, outline);
 
     List<Block> page = new ArrayList<>(List.of(contents()));
     review.ifPresent(form -> page.add(new Section("pick", PICK, form)));

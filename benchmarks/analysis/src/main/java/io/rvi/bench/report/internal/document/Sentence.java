@@ -58,7 +58,7 @@ public final class Sentence {
 
   /** Turns a count such as {@code 1 crashes} into {@code 1 crash}. */
   public static String singular(String count) {
-    return count.replaceFirst("^(1 (crash|trial))e?s$", "$1");
+    return count.replaceFirst("^(1 (crash|kill|loss|record|trial))e?s$", "$1");
   }
 
   /** Appends plain text. */
@@ -148,6 +148,11 @@ public final class Sentence {
   /** The text without markup or shortcuts. */
   public String text() {
     return pieces.stream().map(Piece::plain).collect(Collectors.joining());
+  }
+
+  /** The ids of the bundle's figures that it shows. */
+  public Stream<String> figureIds() {
+    return pieces.stream().filter(piece -> piece.kind() == Kind.FIGURE).map(Piece::target);
   }
 
   List<Piece> pieces() {

@@ -137,7 +137,12 @@ final class JmhReporter implements ExperimentReport {
 
   private static Sentence finding(String metric, List<CitedFigure> figures) {
     Stream<Sentence> values =
-        figures.stream().map(one -> new Sentence().show(one).say(" for " + one.id().cell()));
+        figures.stream()
+            .map(
+                one ->
+                    new Sentence()
+                        .show(one, Sentence.singular(one.shortText()))
+                        .say(" for " + one.id().cell()));
     return Sentence.of("JMH measured ")
         .code(metric)
         .say(" as ")
