@@ -25,12 +25,14 @@
         <include>index.html</include>
         <include>20261228T180013Z-21d4c0a3/**</include>
         <include>20261229T021101Z-02299a9a/**</include>
-        <include>20261229T040646Z-398d9547/**</include>
         <include>20261229T061925Z-f856886d/**</include>
         <include>20261229T095548Z-5abcfcdc/**</include>
         <include>20261230T062655Z-fd431d2f/**</include>
         <include>20261230T092018Z-1ff1ca29/**</include>
         <include>20261230T113431Z-e9a96d9b/**</include>
+        <include>20261230T131025Z-7753e709/**</include>
+        <include>20261230T135159Z-61d5a8ac/**</include>
+        <include>20261230T135718Z-61dee558/**</include>
       </includes>
     </fileSet>
     <fileSet><directory>../reference-impl/kafka/target/backend</directory><outputDirectory>lib/kafka</outputDirectory></fileSet>

@@ -136,8 +136,10 @@ final class PublishedFiguresTest {
         Matcher load = LOAD.matcher(table.get(0).get(i));
         Matcher link = TITLED_LINK.matcher(row.get(i));
         if (load.find() && link.find()) {
+          String rate = load.group().replace(",", "");
+          // JMH's benchmarks can also read, so they count operations.
           assertThat(basis(link.group(2)).conditions(figure(link.group(2))))
-              .contains(load.group().replace(",", ""));
+              .containsAnyOf(rate, rate.replace("appends", "operations"));
         }
       }
     }
