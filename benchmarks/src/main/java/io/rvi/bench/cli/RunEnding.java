@@ -25,9 +25,8 @@ record RunEnding(Terminal terminal, RunConfig config) {
     brief.orElseGet(() -> report.summary(width)).forEach(terminal::print);
     if (config.preset() == Preset.BRIEF) {
       say(
-          config.value(OneJvm.KEY)
-              ? "Published times differ: they come from another machine and separate processes."
-              : "Published times differ: they come from another machine and longer loads.");
+          "Each stall is one noisy trial. Published times differ: they come from another machine"
+              + (config.value(OneJvm.KEY) ? " and separate processes." : " and longer loads."));
     }
   }
 

@@ -201,7 +201,8 @@ final class ReviewTest {
             new Requirements(Scenario.THREE_ZONES, 0, 0, needs),
             new Requirements(Scenario.ONE_SITE, 2, 0, needs),
             new Requirements(Scenario.ONE_SITE, 0, 2, needs))) {
-      assertThat(verdict(wanted, loopback)).contains("is not decided. Its p99 was not measured.");
+      assertThat(verdict(wanted, loopback))
+          .contains("is not decided. Its p99 was not measured in this scenario.");
     }
     assertThat(verdict(new Requirements(Scenario.DISTANT_SITES, 9, 2, needs), loopback))
         .contains("does not qualify.", "a round trip of 9 ms and an fsync of 2 ms");

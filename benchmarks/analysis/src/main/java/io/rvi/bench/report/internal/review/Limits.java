@@ -61,7 +61,7 @@ record Limits(Evidence evidence, Runs runs) {
                 .distinct());
     return times.isEmpty() || evidence.setup.fsyncMs() > 0
         ? ""
-        : "An fsync took " + times + "; give your own fsync time if it differs.";
+        : "An fsync took " + times + "; give your own time with --fsync if it differs.";
   }
 
   /** Empty if the sizes differ, because the designs' names then have them. */

@@ -25,7 +25,7 @@ record TimeRules(Evidence evidence, Candidate design) {
         measured
             .map(this::measuredP99)
             .or(() -> evidence.modelled(design).map(this::modelledP99))
-            .orElseGet(() -> missing("Its p99 was not measured.", latencyGap()));
+            .orElseGet(() -> missing("Its p99 was not measured in this scenario.", latencyGap()));
     double tripMs = design.cell().replicas() > 1 ? evidence.roundTripMs : 0;
     double fsyncMs = design.syncs() ? evidence.setup.fsyncMs() : 0;
     // Where a measurement is lower, its hardware was a little faster than the reader's.

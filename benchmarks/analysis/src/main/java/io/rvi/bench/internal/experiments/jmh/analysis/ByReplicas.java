@@ -125,7 +125,7 @@ record ByReplicas(List<Score> scores, String varied) {
     Score first = scores.get(0);
     if (!isLatency()) {
       return List.of(
-          "Writes resume after so many crashes; acknowledged records survive so many disk losses.");
+          "Writes resume after this many crashes; acknowledged records survive this many disk losses.");
     }
     int forks = first.entry().forks();
     List<String> notes = new ArrayList<>();

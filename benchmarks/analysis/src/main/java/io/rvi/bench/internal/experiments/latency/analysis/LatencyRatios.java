@@ -293,7 +293,7 @@ final class LatencyRatios {
             rules
                 .sections(
                     "All against majority",
-                    "The baseline (bare sockets and files) under both acknowledgement rules; each ratio follows from the jitter of its links, which is chosen where they are delayed")
+                    "The baseline (bare sockets and files) under both acknowledgement rules. Each ratio depends on the jitter of the links, and the jitter of a delayed link is a setting")
                 .stream())
         .toList();
   }
