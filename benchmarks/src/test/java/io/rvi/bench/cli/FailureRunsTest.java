@@ -125,7 +125,7 @@ final class FailureRunsTest {
             "isr.replica.recovery.wait.max=500ms",
             "lossRecords=20",
             "resumeMax=8s")
-        .expect(ExitCode.FINE, "from one disk: serves again", "from one disk: stays offline");
+        .expect(ExitCode.FINE, "isr (min ISR 2) served every record again, but raft did not");
 
     Bundle bundle = verified();
     for (String cell : List.of("tolerance/isr-n3-m2-none-1024/", "tolerance/raft-n3-none-1024/")) {
@@ -145,6 +145,7 @@ final class FailureRunsTest {
             "run",
             temp,
             "backend=kafka",
+            "replicas=3",
             "kafka.min.insync.replicas=2",
             "experiment=durability",
             "durabilityEvents=acker-with-laggards",
