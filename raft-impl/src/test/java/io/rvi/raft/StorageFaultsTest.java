@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -516,9 +517,7 @@ final class StorageFaultsTest {
   void shouldHandOverWhenTheDiskOfTheLeaderHangs() throws Exception {
     // given a node whose log writers hang from their start on
     NodeId hung = leader();
-    CodeInjectionForTesting.put(
-        "SegmentedRaftLogWorker.runWorker",
-        (local, remote, arguments) -> local.toString().equals(hung.toString()) && hang());
+    hangLogWritersOf(hung);
     cluster.kill(hung);
     cluster.start(hung);
     await("a leader", () -> describe().leader().isPresent());
@@ -534,6 +533,39 @@ final class StorageFaultsTest {
     healed.countDown();
     cluster.kill(leader());
     assertThat(log.append(new byte[1]).get().offset()).isEqualTo(RECORDS + 1);
+  }
+
+  /** Ratis refuses a transfer from a leader that has committed nothing in its term. */
+  @Test
+  @Tag(ELECTION)
+  void shouldReplaceALeaderWhoseDiskHangsBeforeItsFirstCommit() throws Exception {
+    // given a node with a hung disk that wins, because the only other running node lacks a record
+    NodeId hung = leader();
+    List<NodeId> others = cluster.nodes().stream().filter(node -> !node.equals(hung)).toList();
+    NodeId behind = others.get(0);
+    NodeId absent = others.get(1);
+    cluster.kill(behind);
+    append("held by two");
+    cluster.kill(absent);
+    cluster.kill(hung);
+    hangLogWritersOf(hung);
+    cluster.start(hung);
+    cluster.start(behind);
+    await("the hung node to lead and send the record", () -> logEndOn(behind) == RECORDS + 1);
+
+    // when the healthy nodes become a majority
+    cluster.start(absent);
+
+    // then
+    assertThat(leader()).isIn(others);
+    assertThat(log.append(new byte[1]).get().offset()).isEqualTo(RECORDS + 1);
+  }
+
+  /** Affects the log writers that the node starts from now on. */
+  private void hangLogWritersOf(NodeId node) {
+    CodeInjectionForTesting.put(
+        "SegmentedRaftLogWorker.runWorker",
+        (local, remote, arguments) -> local.toString().equals(node.toString()) && hang());
   }
 
   /** As long as the test lasts, and at most a minute. */
@@ -564,9 +596,17 @@ final class StorageFaultsTest {
   }
 
   private long highWatermarkOn(NodeId node) {
+    return offsetOn(node, TopicDescription.ReplicaState::highWatermark);
+  }
+
+  private long logEndOn(NodeId node) {
+    return offsetOn(node, TopicDescription.ReplicaState::logEnd);
+  }
+
+  private long offsetOn(NodeId node, ToLongFunction<TopicDescription.ReplicaState> offset) {
     return describe().replicaStates().stream()
         .filter(state -> state.node().equals(node))
-        .mapToLong(TopicDescription.ReplicaState::highWatermark)
+        .mapToLong(offset)
         .findFirst()
         .orElse(-1);
   }

@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.transport.StepDown;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * <p>Once a transfer starts, Ratis rejects all writes until there is a new leader or the transfer
  * times out. This class therefore first waits, for a limited time, until a follower is caught up.
  * If that follower fails to take over, the next one is tried.
+ *
+ * <p>Ratis refuses every transfer until the leader has committed the first entry of its term, and
+ * any voter change. A leader whose disk hangs never commits them, so it steps down instead.
  */
 final class HandOver {
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
@@ -146,6 +150,7 @@ final class HandOver {
     private final RaftServer.Division division;
     private final Successors successors;
     private @Nullable CompletableFuture<RaftClientReply> attempt;
+    private boolean steppingDown;
 
     Transfer(RaftServer.Division division, Applied asking) {
       this.division = division;
@@ -160,15 +165,31 @@ final class HandOver {
       if (!division.getInfo().isLeader()) {
         return true;
       }
-      if (attempt != null && !attempt.isDone()) {
+      if (steppingDown || (attempt != null && !attempt.isDone())) {
         return false;
       }
       Optional<Successors.Candidate> best = successors.best();
-      if (best.isPresent() && (best.get().caughtUp() || waited.compareTo(CATCH_UP_MAX) > 0)) {
-        successors.tried(best.get());
-        attempt = to(server, division, best.get().id(), ATTEMPT_MAX);
+      if (best.isEmpty()) {
+        return true;
       }
-      return best.isEmpty();
+      boolean overdue = waited.compareTo(CATCH_UP_MAX) > 0;
+      if (isTransferable()) {
+        if (best.get().caughtUp() || overdue) {
+          successors.tried(best.get());
+          attempt = to(server, division, best.get().id(), ATTEMPT_MAX);
+        }
+      } else if (overdue && successors.anyVoterHasWholeLog()) {
+        LOG.warn("{}: stepping down, because it cannot commit", division.getMemberId());
+        steppingDown = true;
+        StepDown.request(division);
+      }
+      return false;
+    }
+
+    private boolean isTransferable() {
+      return division.getInfo().isLeaderReady()
+          && division.getRaftConf().getLogEntryIndex()
+              <= division.getRaftLog().getLastCommittedIndex();
     }
   }
 

@@ -1,6 +1,8 @@
 package io.rvi.raft.node;
 
+import io.rvi.api.NodeId;
 import io.rvi.raft.machine.FollowerProgress;
+import io.rvi.raft.wire.Names;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,6 +77,15 @@ final class Successors {
   /** The given follower; empty if it is unknown or unresponsive. */
   Optional<Candidate> of(RaftPeerId follower) {
     return candidates().stream().filter(candidate -> candidate.id().equals(follower)).findFirst();
+  }
+
+  /** Whether a responsive voter could get this node's vote if this node stepped down. */
+  boolean anyVoterHasWholeLog() {
+    long lastIndex = division.getRaftLog().getNextIndex() - 1;
+    Set<NodeId> voters = Names.nodes(division.getRaftConf().getCurrentPeers());
+    return candidates().stream()
+        .filter(candidate -> voters.contains(Names.node(candidate.id())))
+        .anyMatch(candidate -> candidate.matchIndex() >= lastIndex);
   }
 
   /** Marks a follower as tried, so that {@link #best} moves on to the next. */

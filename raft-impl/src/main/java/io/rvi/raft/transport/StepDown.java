@@ -8,11 +8,11 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.LoggerFactory;
 
 /** Makes a leader step down without naming a successor. */
-final class StepDown {
+public final class StepDown {
   private StepDown() {}
 
   /** Returns without waiting. */
-  static void request(RaftServer.Division replica) {
+  public static void request(RaftServer.Division replica) {
     RaftGroupMemberId leader = replica.getMemberId();
     TransferLeadershipRequest request =
         new TransferLeadershipRequest(

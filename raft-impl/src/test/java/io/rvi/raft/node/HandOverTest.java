@@ -17,9 +17,12 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.DivisionProperties;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
@@ -33,8 +36,15 @@ final class HandOverTest {
   /** The leader has committed up to here, and applied it. */
   private static final long COMMITTED = 100;
 
+  /** The last entry of the leader's log. */
+  private static final long LAST = 110;
+
   private final AtomicBoolean leading = new AtomicBoolean(true);
   private final List<RaftPeerId> targets = new ArrayList<>();
+  private int stepDowns;
+  private boolean ready = true;
+  private long configurationIndex;
+  private List<RaftPeerId> voters = List.of(SELF, TWO, THREE);
 
   @Test
   void shouldPassOverAFollowerThatLacksEntriesThoughItAnsweredLast() {
@@ -85,6 +95,41 @@ final class HandOverTest {
     assertThat(targets).isEmpty();
   }
 
+  @Test
+  void shouldStepDownWhenItCannotCommitTheFirstEntryOfItsTerm() {
+    ready = false;
+
+    handOverWithMatchIndices(COMMITTED, LAST);
+
+    assertThat(targets).isEmpty();
+    assertThat(stepDowns).isOne();
+  }
+
+  @Test
+  void shouldStepDownWhenItCannotCommitAVoterChange() {
+    configurationIndex = COMMITTED + 1;
+
+    handOverWithMatchIndices(LAST, COMMITTED);
+
+    assertThat(targets).isEmpty();
+    assertThat(stepDowns).isOne();
+  }
+
+  @Test
+  void shouldNotStepDownUnlessAVoterHasItsWholeLog() {
+    ready = false;
+    voters = List.of(SELF, TWO);
+
+    handOverWithMatchIndices(LAST - 1, LAST);
+
+    assertThat(leading).isTrue();
+  }
+
+  private void handOverWithMatchIndices(long... matchIndices) {
+    handOver(Map.of(TWO, COMMITTED, THREE, COMMITTED), FOLLOWERS)
+        .all(List.of(division(new long[] {0, 0}, matchIndices)));
+  }
+
   /** Of a server whose followers take over if they are willing, and refuse at once if not. */
   private HandOver handOver(Map<RaftPeerId, Long> applied, List<RaftPeerId> willing) {
     RaftServer server =
@@ -122,6 +167,12 @@ final class HandOverTest {
     return CompletableFuture.failedFuture(new IllegalStateException("nobody reads this"));
   }
 
+  private CompletableFuture<?> stepDown() {
+    stepDowns++;
+    leading.set(false);
+    return new CompletableFuture<>();
+  }
+
   private RaftServer.Division division(long[] silentMs, long[] matchIndices) {
     LeaderInfoProto.Builder followers = LeaderInfoProto.newBuilder();
     for (int i = 0; i < silentMs.length; i++) {
@@ -136,14 +187,31 @@ final class HandOverTest {
             DivisionInfo.class,
             Map.of(
                 "isLeader", isLeader,
+                "isLeaderReady", ready,
                 "getRoleInfoProto", RoleInfoProto.newBuilder().setLeaderInfo(followers).build(),
                 "getFollowerMatchIndices", matchIndices,
                 "getLastAppliedIndex", COMMITTED));
+    Supplier<CompletableFuture<?>> stepDown = this::stepDown;
+    List<RaftPeer> peers =
+        voters.stream().map(id -> RaftPeer.newBuilder().setId(id).build()).toList();
     return answering(
         RaftServer.Division.class,
         Map.of(
-            "getMemberId", RaftGroupMemberId.valueOf(SELF, RaftGroupId.randomId()),
-            "getInfo", info,
-            "getRaftLog", answering(RaftLog.class, Map.of("getLastCommittedIndex", COMMITTED))));
+            "getMemberId",
+            RaftGroupMemberId.valueOf(SELF, RaftGroupId.randomId()),
+            "getInfo",
+            info,
+            "getRaftLog",
+            answering(
+                RaftLog.class,
+                Map.of("getLastCommittedIndex", COMMITTED, "getNextIndex", LAST + 1)),
+            "getRaftConf",
+            answering(
+                RaftConfiguration.class,
+                Map.of("getLogEntryIndex", configurationIndex, "getCurrentPeers", peers)),
+            "properties",
+            answering(DivisionProperties.class, Map.of("maxRpcTimeoutMs", 600)),
+            "getRaftServer",
+            answering(RaftServer.class, Map.of("transferLeadershipAsync", stepDown))));
   }
 }
