@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
  * times out. This class therefore first waits, for a limited time, until a follower is caught up.
  * If that follower fails to take over, the next one is tried.
  *
- * <p>Ratis refuses every transfer until the leader has committed the first entry of its term, and
- * any voter change. A leader whose disk hangs never commits them, so it steps down instead.
+ * <p>Ratis refuses every transfer during a voter change, and until the leader has applied the first
+ * entry of its term. Neither ends while the leader's disk hangs, so a leader that is still refused
+ * after {@link #CATCH_UP_MAX} steps down instead.
  */
 final class HandOver {
   private static final Logger LOG = LoggerFactory.getLogger(HandOver.class);
@@ -173,23 +174,23 @@ final class HandOver {
         return true;
       }
       boolean overdue = waited.compareTo(CATCH_UP_MAX) > 0;
-      if (isTransferable()) {
-        if (best.get().caughtUp() || overdue) {
-          successors.tried(best.get());
-          attempt = to(server, division, best.get().id(), ATTEMPT_MAX);
-        }
-      } else if (overdue && successors.anyVoterHasWholeLog()) {
-        LOG.warn("{}: stepping down, because it cannot commit", division.getMemberId());
+      if (overdue && attempt != null && mayBeRefused() && successors.anyVoterHasWholeLog()) {
+        LOG.warn("{}: leadership cannot be transferred; stepping down", division.getMemberId());
         steppingDown = true;
         StepDown.request(division);
+      } else if (best.get().caughtUp() || overdue) {
+        successors.tried(best.get());
+        attempt = to(server, division, best.get().id(), ATTEMPT_MAX);
       }
       return false;
     }
 
-    private boolean isTransferable() {
-      return division.getInfo().isLeaderReady()
-          && division.getRaftConf().getLogEntryIndex()
-              <= division.getRaftLog().getLastCommittedIndex();
+    /** A follower that is no voter is usually catching up, which begins a voter change. */
+    private boolean mayBeRefused() {
+      return !division.getInfo().isLeaderReady()
+          || division.getRaftConf().getLogEntryIndex()
+              > division.getRaftLog().getLastCommittedIndex()
+          || successors.anyIsNoVoter();
     }
   }
 

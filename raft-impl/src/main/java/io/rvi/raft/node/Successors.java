@@ -1,8 +1,6 @@
 package io.rvi.raft.node;
 
-import io.rvi.api.NodeId;
 import io.rvi.raft.machine.FollowerProgress;
-import io.rvi.raft.wire.Names;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,11 +79,24 @@ final class Successors {
 
   /** Whether a responsive voter could get this node's vote if this node stepped down. */
   boolean anyVoterHasWholeLog() {
-    long lastIndex = division.getRaftLog().getNextIndex() - 1;
-    Set<NodeId> voters = Names.nodes(division.getRaftConf().getCurrentPeers());
-    return candidates().stream()
-        .filter(candidate -> voters.contains(Names.node(candidate.id())))
-        .anyMatch(candidate -> candidate.matchIndex() >= lastIndex);
+    try {
+      long lastIndex = division.getRaftLog().getNextIndex() - 1;
+      return candidates().stream()
+          .anyMatch(candidate -> isVoter(candidate.id()) && candidate.matchIndex() >= lastIndex);
+    } catch (IllegalStateException closed) {
+      return false;
+    }
+  }
+
+  /** Whether this node replicates to a follower, responsive or not, that is not a voter. */
+  boolean anyIsNoVoter() {
+    return FollowerProgress.of(division.getInfo()).stream()
+        .anyMatch(follower -> !isVoter(follower.id()));
+  }
+
+  private boolean isVoter(RaftPeerId id) {
+    return division.getRaftConf().getCurrentPeers().stream()
+        .anyMatch(peer -> peer.getId().equals(id));
   }
 
   /** Marks a follower as tried, so that {@link #best} moves on to the next. */

@@ -99,9 +99,8 @@ final class HandOverTest {
   void shouldStepDownWhenItCannotCommitTheFirstEntryOfItsTerm() {
     ready = false;
 
-    handOverWithMatchIndices(COMMITTED, LAST);
+    handOverInVain(COMMITTED, LAST);
 
-    assertThat(targets).isEmpty();
     assertThat(stepDowns).isOne();
   }
 
@@ -109,10 +108,36 @@ final class HandOverTest {
   void shouldStepDownWhenItCannotCommitAVoterChange() {
     configurationIndex = COMMITTED + 1;
 
-    handOverWithMatchIndices(LAST, COMMITTED);
+    handOverInVain(LAST, COMMITTED);
 
-    assertThat(targets).isEmpty();
     assertThat(stepDowns).isOne();
+  }
+
+  @Test
+  void shouldStepDownWhileANewVoterIsCatchingUp() {
+    voters = List.of(SELF, TWO);
+
+    handOverInVain(LAST, 3);
+
+    assertThat(stepDowns).isOne();
+  }
+
+  @Test
+  void shouldTryATransferBeforeSteppingDown() {
+    voters = List.of(SELF, TWO);
+
+    handOver(Map.of(TWO, COMMITTED, THREE, 3L), FOLLOWERS)
+        .all(List.of(division(new long[] {0, 0}, new long[] {LAST, 3})));
+
+    assertThat(targets).containsExactly(TWO);
+    assertThat(stepDowns).isZero();
+  }
+
+  @Test
+  void shouldKeepLeadingWhenOnlyTheFollowersRefuse() {
+    handOverInVain(LAST, LAST);
+
+    assertThat(leading).isTrue();
   }
 
   @Test
@@ -120,13 +145,13 @@ final class HandOverTest {
     ready = false;
     voters = List.of(SELF, TWO);
 
-    handOverWithMatchIndices(LAST - 1, LAST);
+    handOverInVain(LAST - 1, LAST);
 
     assertThat(leading).isTrue();
   }
 
-  private void handOverWithMatchIndices(long... matchIndices) {
-    handOver(Map.of(TWO, COMMITTED, THREE, COMMITTED), FOLLOWERS)
+  private void handOverInVain(long... matchIndices) {
+    handOver(Map.of(TWO, COMMITTED, THREE, COMMITTED), List.of())
         .all(List.of(division(new long[] {0, 0}, matchIndices)));
   }
 
