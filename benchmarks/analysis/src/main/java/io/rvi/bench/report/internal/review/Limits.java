@@ -128,7 +128,7 @@ record Limits(Evidence evidence, Runs runs) {
     if (evidence.times().anyMatch(Reading::isPooled)) {
       lines.add(
           Sentence.of(
-              "A pooled p99 combines all repetitions, because none had enough appends alone."));
+              "A pooled p99 combines all repetitions, because at least one had too few appends."));
     }
     lines.add(detection());
     if (evidence.designs.stream().anyMatch(design -> evidence.modelled(design).isPresent())) {

@@ -146,7 +146,7 @@ record LinkClaims(Plan plan, Findings findings) {
     String id = "C16";
     String claim =
         "with three replicas, a majority's p99 is one follower's p90, and ISR's p99 is"
-            + " its p99.5";
+            + " one follower's p99.5";
     Optional<String> unfit = unfit();
     if (unfit.isEmpty() && !(Loads.delay(plan.shape()).orElseThrow() instanceof Delay.Lognormal)) {
       unfit = Optional.of("links were not delayed lognormally (linkDelay)");
