@@ -151,6 +151,10 @@ final class DisturbedLoad implements AutoCloseable {
       faultExit = fault.kill();
       steps.accept("waiting for " + site.name() + " to acknowledge writes after the fault");
       resumed = awaitLastingWrites();
+      if (resumed) {
+        // Requests to a paused broker time out, so the last view may be from before the fault.
+        var unusedView = await(placement::isCurrent, config.shape().resumeMax());
+      }
       absent = placement.absentReplicas();
     } finally {
       if (fault != null) {

@@ -76,6 +76,11 @@ final class PlacementWatch {
     return List.copyOf(changes);
   }
 
+  /** Whether the cluster answered the last request. */
+  boolean isCurrent() {
+    return isCurrent;
+  }
+
   /** The most replicas that one partition lacks. */
   int absentReplicas() {
     return latest.partitions().stream()

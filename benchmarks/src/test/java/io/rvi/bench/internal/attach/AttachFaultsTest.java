@@ -3,11 +3,24 @@ package io.rvi.bench.internal.attach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.internal.attach.input.AttachConfig;
+import io.rvi.bench.internal.attach.input.Target;
+import io.rvi.bench.internal.attach.input.TargetsFile;
+import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
+import io.rvi.bench.lab.Lab;
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.Attachable;
+import io.rvi.spi.attach.ExistingCluster;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
@@ -120,6 +133,54 @@ final class AttachFaultsTest {
     assertThat(Attach.textOf(rvi.bundle().directory())).doesNotContain("stop.sh");
     assertThat(rvi.run(0, "verify " + rvi.bundle().id())).doesNotContain("error");
     assertThat(rvi.run(0, "review attach --stall 100ms")).contains("No design qualifies");
+  }
+
+  @Test
+  void shouldCountLostReplicasOnlyAfterTheClusterAnswersAgain(@TempDir Path journals)
+      throws Exception {
+    target(script("stop.sh") + " KILL", script("start.sh"));
+    TargetsFile file = new TargetsFile(rvi.inputs.resolve("targets.yaml"), "", note -> {});
+    ConfigSources sources = new ConfigSources(null, Map.of(), List.of("preset=smoke"));
+    AttachConfig config = new AttachConfig(file, sources, Lab.backends(), null);
+    Target target = file.targets().get(0);
+    AtomicInteger timeouts = new AtomicInteger();
+    Attachable kafka = (Attachable) Lab.backend("kafka");
+    Attachable deaf = client -> withPlacementTimeouts(kafka.attach(client), timeouts);
+
+    try (Site site = Site.connect(deaf, target, config, "run");
+        Journal journal = Journal.create(journals, "run");
+        LoadedTopic topic = LoadedTopic.create(site, journal);
+        DisturbedLoad load = new DisturbedLoad(topic)) {
+      assertThat(load.awaitControl()).isTrue();
+      timeouts.set(50); // At four requests a second, these outlast the failover.
+
+      Disturbance.Commands outcome =
+          load.inject(Objects.requireNonNull(target.commands()), journal, step -> {});
+
+      assertThat(outcome.resumed()).isTrue();
+      assertThat(outcome.absentReplicas()).isOne();
+    }
+  }
+
+  /** The real cluster, except that the next {@code timeouts} requests for a placement fail. */
+  private static ExistingCluster withPlacementTimeouts(
+      ExistingCluster real, AtomicInteger timeouts) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("placement") && timeouts.getAndDecrement() > 0) {
+            throw new StartException(StartException.Kind.SERVICE, "timed out", null);
+          }
+          try {
+            return method.invoke(real, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+          }
+        };
+    return (ExistingCluster)
+        Proxy.newProxyInstance(
+            ExistingCluster.class.getClassLoader(),
+            new Class<?>[] {ExistingCluster.class},
+            handler);
   }
 
   @Test
