@@ -185,7 +185,7 @@ final class HandOver {
       return false;
     }
 
-    /** A follower that is no voter is usually catching up, which begins a voter change. */
+    /** A non-voting follower usually means that a voter change is waiting for it to catch up. */
     private boolean mayBeRefused() {
       return !division.getInfo().isLeaderReady()
           || division.getRaftConf().getLogEntryIndex()
