@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
@@ -18,6 +19,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -150,6 +152,54 @@ final class FollowerAppendTest {
     group.send(1, entries(2, 0, 0, 0).setLeaderCommit(0)).get();
 
     assertThat(group.send(1, entries(2, 0, 0, 1)).get()).isZero();
+  }
+
+  @Test
+  void shouldKeepALaterConfigurationWhenEarlierEntriesAreResent() throws Exception {
+    RaftServer.Division follower = followerWith(5);
+    assertThat(group.send(1, endingWithVoters(entries(1, 1, 5, 6), 1, 3, 4)).get()).isEqualTo(5);
+
+    AppendEntriesReplyProto reply = group.exchange(1, entries(1, 1, 1, 3).setLeaderCommit(5)).get();
+
+    assertThat(follower.getRaftConf().getCurrentPeers())
+        .containsExactlyInAnyOrderElementsOf(group.peers(1, 3, 4));
+    assertThat(reply.getServerReply().getSuccess()).isTrue();
+    assertThat(reply.getIsHearbeat()).isFalse();
+    assertThat(reply.getMatchIndex()).isEqualTo(2);
+    assertThat(follower.getRaftLog().getLastCommittedIndex()).isEqualTo(2);
+
+    assertThat(group.send(1, entries(2, 1, 3, 4)).get()).isEqualTo(3);
+    assertThat(follower.getRaftConf().getCurrentPeers())
+        .as("the voters after a new leader has truncated the change")
+        .containsExactlyInAnyOrderElementsOf(group.peers(1, 2, 3));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepAQueuedConfigurationWhenEarlierEntriesAreResent(boolean compose) throws Exception {
+    group.set(COMPOSE, compose);
+    RaftServer.Division follower = followerWith(4);
+    disk.flush = released;
+    var unused = group.send(1, entries(1, 1, 4, 5));
+    await("the first batch", () -> follower.getRaftLog().getNextIndex() == 5);
+    unused = group.send(1, endingWithVoters(entries(1, 1, 5, 8), 1, 3, 4));
+    await("the voter change", () -> follower.getRaftConf().getLogEntryIndex() == 7);
+
+    assertThat(group.send(1, entries(1, 1, 5, 7)).get()).isEqualTo(-1);
+    released.complete(null);
+
+    await("the queued batch", () -> follower.getRaftLog().getFlushIndex() == 7);
+    assertThat(follower.getRaftConf().getCurrentPeers())
+        .containsExactlyInAnyOrderElementsOf(group.peers(1, 3, 4));
+  }
+
+  private AppendEntriesRequestProto.Builder endingWithVoters(
+      AppendEntriesRequestProto.Builder request, int... voters) {
+    request
+        .getEntriesBuilder(request.getEntriesCount() - 1)
+        .getConfigurationEntryBuilder()
+        .addAllPeers(ProtoUtils.toRaftPeerProtos(group.peers(voters)));
+    return request;
   }
 
   private RaftServer.Division followerWith(long count) throws Exception {

@@ -166,12 +166,19 @@ final class ScriptedGroup implements AutoCloseable {
 
   /** Sends a request as node 3, on a new stream. Yields the acknowledged index, or -1. */
   CompletableFuture<Long> send(int node, AppendEntriesRequestProto.Builder request) {
-    CompletableFuture<Long> acknowledged = new CompletableFuture<>();
+    return exchange(node, request)
+        .thenApply(reply -> reply.getServerReply().getSuccess() ? reply.getMatchIndex() : -1);
+  }
+
+  /** Like {@link #send}, but yields the reply. It is empty if the stream ends without one. */
+  CompletableFuture<AppendEntriesReplyProto> exchange(
+      int node, AppendEntriesRequestProto.Builder request) {
+    CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
     StreamObserver<AppendEntriesReplyProto> replies =
         new StreamObserver<>() {
           @Override
           public void onNext(AppendEntriesReplyProto reply) {
-            acknowledged.complete(reply.getServerReply().getSuccess() ? reply.getMatchIndex() : -1);
+            result.complete(reply);
           }
 
           @Override
@@ -181,13 +188,13 @@ final class ScriptedGroup implements AutoCloseable {
 
           @Override
           public void onCompleted() {
-            acknowledged.complete(-1L);
+            result.complete(AppendEntriesReplyProto.getDefaultInstance());
           }
         };
     RaftServerProtocolServiceGrpc.newStub(channels.get(node - 1))
         .appendEntries(replies)
         .onNext(request.setServerRequest(header(3, node)).build());
-    return acknowledged.orTimeout(30, TimeUnit.SECONDS);
+    return result.orTimeout(30, TimeUnit.SECONDS);
   }
 
   /** Requests a vote for term 2, for a candidate whose log holds only the first entry of term 1. */
@@ -217,14 +224,15 @@ final class ScriptedGroup implements AutoCloseable {
     return endpoints.get(node - 1);
   }
 
-  /** Transfers leadership from node 3 to a node that has the first entry of term 1. */
+  /** Transfers leadership from node 3 to a node that has all of node 3's entries. */
   void elect(int node) throws IOException {
+    TermIndex last = replica(node).getRaftLog().getLastEntryTermIndex();
     replica(node)
         .getRaftServer()
         .startLeaderElection(
             StartLeaderElectionRequestProto.newBuilder()
                 .setServerRequest(header(3, node))
-                .setLeaderLastEntry(TermIndex.valueOf(1, 0).toProto())
+                .setLeaderLastEntry(last.toProto())
                 .build());
     await("node " + node + " to lead", () -> replica(node).getInfo().isLeaderReady());
   }

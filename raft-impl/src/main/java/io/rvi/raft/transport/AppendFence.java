@@ -48,20 +48,17 @@ final class AppendFence {
 
   CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer.Division replica, AppendEntriesRequestProto request) throws IOException {
-    RaftServer server = replica.getRaftServer();
     RaftLog log = replica.getRaftLog();
     if (request.getEntriesCount() == 0) {
       return heartbeat(replica, request);
     }
     lock();
     try {
-      if (canAdvanceTerm(replica, request)
-          || request.getEntries(0).getIndex() < log.getNextIndex()) {
+      if (canAdvanceTerm(replica, request) || overlaps(replica, request)) {
         drain();
       }
       CompletableFuture<AppendEntriesReplyProto> flushed =
-          server
-              .appendEntriesAsync(withVerifiedCommit(log, request))
+          ResentEntries.deliver(replica, withVerifiedCommit(log, request))
               .thenCompose(reply -> whenFlushed(log, reply));
       inFlight = inFlight.isDone() ? flushed : CompletableFuture.allOf(inFlight, flushed);
       return flushed;
@@ -92,6 +89,13 @@ final class AppendFence {
         () -> replica.getRaftServer().appendEntriesAsync(withVerifiedCommit(log, request));
     return (canAdvanceTerm(replica, request) ? exclusively(deliver) : deliver.get())
         .thenApply(reply -> withMatchIndex(log, request, reply));
+  }
+
+  /** Ratis can apply a voter change while its entry is still queued and not yet in the log. */
+  private static boolean overlaps(RaftServer.Division replica, AppendEntriesRequestProto request) {
+    long first = request.getEntries(0).getIndex();
+    return first < replica.getRaftLog().getNextIndex()
+        || first <= replica.getRaftConf().getLogEntryIndex();
   }
 
   /** Directly, or by starting a joining replica's election timer, which ignores earlier appends. */
