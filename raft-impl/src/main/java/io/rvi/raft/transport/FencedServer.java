@@ -49,7 +49,7 @@ final class FencedServer implements InvocationHandler {
   /** By instance, because the appends of a closed replica may never complete. */
   private final Map<RaftServer.Division, Guards> guards = new WeakHashMap<>();
 
-  private record Guards(AppendFence fence, Refill refill) {}
+  private record Guards(AppendFence fence, Refill refill, DivergedTail tail) {}
 
   FencedServer(RaftServer server, ReplicaChecks checks) {
     this.server = server;
@@ -97,9 +97,11 @@ final class FencedServer implements InvocationHandler {
     try {
       RaftServer.Division replica = replica(request.getServerRequest());
       Guards own = guards(replica);
+      RaftLog log = replica.getRaftLog();
       return own.refill()
           .append(replica, own.fence(), request)
-          .thenApply(reply -> ifTermIsStored(replica, reply));
+          .thenApply(reply -> ifTermIsStored(replica, reply))
+          .thenApply(reply -> own.tail().withResumeIndex(log, request, reply));
     } catch (IOException | IllegalStateException e) { // The latter: its log is not open.
       return CompletableFuture.failedFuture(e);
     }
@@ -220,6 +222,7 @@ final class FencedServer implements InvocationHandler {
 
   private synchronized Guards guards(RaftServer.Division replica) {
     return guards.computeIfAbsent(
-        replica, opened -> new Guards(new AppendFence(timeoutNanos), new Refill()));
+        replica,
+        opened -> new Guards(new AppendFence(timeoutNanos), new Refill(), new DivergedTail()));
   }
 }

@@ -1,0 +1,101 @@
+package io.rvi.raft.transport;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a leader where to resume when the end of a follower's log conflicts with the leader's.
+ *
+ * <p>Ratis goes back one entry per refusal and sends a whole batch each time. The refusal of a
+ * heartbeat then moves it forward again, to the end of the follower's log. On a slow link, this
+ * search can take minutes, during which the follower cannot be part of a quorum.
+ *
+ * <p>Here each conflict doubles the distance from the first one, and every refusal repeats the
+ * lowest index reached so far. The search goes back too far by fewer entries than the leader has to
+ * send anyway. Going back to the start of the conflicting term or to the commit index would be
+ * unbounded: a term can span the whole log, and a restarted follower does not know its commit
+ * index. Thread-safe.
+ */
+final class DivergedTail {
+  /**
+   * The search by the leader of one term.
+   *
+   * @param startIndex the index of its first conflict
+   * @param conflict the follower's earliest entry that this leader is known not to have
+   * @param matchIndex the highest index acknowledged since the first conflict
+   */
+  private record Search(long leaderTerm, long startIndex, TermIndex conflict, long matchIndex) {
+    long resumeIndex() {
+      long distance = startIndex - conflict.getIndex();
+      return Math.max(conflict.getIndex() - distance, matchIndex + 1);
+    }
+
+    Search with(TermIndex earlierConflict) {
+      return new Search(leaderTerm, startIndex, earlierConflict, matchIndex);
+    }
+
+    Search acknowledged(long index) {
+      return new Search(leaderTerm, startIndex, conflict, Math.max(matchIndex, index));
+    }
+  }
+
+  /** Null in steady state, so that replies take no lock. Written under the lock. */
+  private volatile @Nullable Search search;
+
+  /** Returns the reply, with a lower next index if it is a refusal and a conflict is known. */
+  AppendEntriesReplyProto withResumeIndex(
+      RaftLog log, AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
+    if (reply.getResult() == AppendResult.SUCCESS && search != null) {
+      accepted(request.getLeaderTerm(), reply.getMatchIndex());
+    }
+    Search current = reply.getResult() == AppendResult.INCONSISTENCY ? refused(log, request) : null;
+    if (current == null) {
+      return reply;
+    }
+    // Ratis refuses a batch that starts with a committed entry.
+    long resumeIndex = Math.max(current.resumeIndex(), log.getLastCommittedIndex() + 1);
+    return reply.toBuilder().setNextIndex(Math.min(reply.getNextIndex(), resumeIndex)).build();
+  }
+
+  private synchronized void accepted(long leaderTerm, long matchIndex) {
+    Search known = searchBy(leaderTerm);
+    search =
+        known == null || matchIndex >= known.conflict().getIndex()
+            ? null
+            : known.acknowledged(matchIndex);
+  }
+
+  private synchronized @Nullable Search refused(RaftLog log, AppendEntriesRequestProto request) {
+    long term = request.getLeaderTerm();
+    Search known = searchBy(term);
+    TermIndex entry = conflictingEntry(log, request);
+    // The conflicting entry may have been replaced by a batch that is not acknowledged yet.
+    if (known == null || !log.contains(known.conflict())) {
+      search =
+          entry == null
+              ? null
+              : new Search(term, entry.getIndex(), entry, RaftLog.INVALID_LOG_INDEX);
+    } else if (entry != null && entry.getIndex() < known.conflict().getIndex()) {
+      search = known.with(entry);
+    }
+    return search;
+  }
+
+  private @Nullable Search searchBy(long leaderTerm) {
+    Search known = search;
+    return known != null && known.leaderTerm() == leaderTerm ? known : null;
+  }
+
+  private static @Nullable TermIndex conflictingEntry(
+      RaftLog log, AppendEntriesRequestProto request) {
+    if (!request.hasPreviousLog()) {
+      return null;
+    }
+    TermIndex own = log.getTermIndex(request.getPreviousLog().getIndex());
+    return own == null || own.getTerm() == request.getPreviousLog().getTerm() ? null : own;
+  }
+}
