@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * search can take minutes, during which the follower cannot be part of a quorum.
  *
  * <p>Here each conflict doubles the distance from the first one, and every refusal repeats the
- * lowest index reached so far. The search goes back too far by fewer entries than the leader has to
- * send anyway. Going back to the start of the conflicting term or to the commit index would be
- * unbounded: a term can span the whole log, and a restarted follower does not know its commit
- * index. Thread-safe.
+ * lowest index reached so far. The last step can overshoot, but the leader then resends fewer
+ * matching entries than it has to send anyway. Going back to the start of the conflicting term or
+ * to the commit index would be unbounded: a term can span the whole log, and a restarted follower
+ * does not know its commit index. Thread-safe.
  */
 final class DivergedTail {
   /**
