@@ -85,7 +85,9 @@ final class AttachSecuredTest {
           new: {driver: driver.yaml, protocol: raft}
         """);
 
-    String output = rvi.smoke(ExitCode.FINE, "-P producers=2");
+    // The comparison needs both clusters to hold the rate. In the preset's two seconds, a cold
+    // broker or one short stall of a shared machine is enough to miss it.
+    String output = rvi.smoke(ExitCode.FINE, "-P producers=2 -P warmup=5s -P duration=20s");
 
     assertThat(output)
         .contains("reset is ignored", "rvi does not use group.id", "peak rate 200 appends/s")
