@@ -79,8 +79,8 @@ public final class CommonSettings {
           SettingType.INT,
           "5",
           "The maximum number of append requests that a client has in flight for one partition."
-              + " While its other partitions have this many in flight to the same node, a"
-              + " partition pipelines only full batches.",
+              + " While the client has this many requests in flight to the same node for other"
+              + " partitions, it pipelines only full batches for this one.",
           value -> value < 1 || value > 1_024 ? "must be 1 to 1024" : "");
 
   /**

@@ -52,8 +52,8 @@ public final class ToleranceExperiment implements Experiment {
           AS_SET,
           "The values of min.insync.replicas that the tolerance experiment measures: numbers,"
               + " majority, or as-set for the backend's own value. The slow, rate and durability"
-              + " experiments, and outage at outageReplicas, measure these values as well as the"
-              + " backend's own.",
+              + " experiments measure these values as well as the backend's own. So does the"
+              + " outage experiment, at the replica counts in outageReplicas.",
           ToleranceExperiment::validateMinInSync);
 
   public static final Setting<Integer> LOSS_RECORDS =
