@@ -97,6 +97,8 @@
       <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-analysis</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-analysis</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>${curator.version}</version></dependency>
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-client</artifactId><version>${curator.version}</version></dependency>

@@ -16,5 +16,25 @@
     <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <!-- A Cell asks its backend for the protocol, and declares none if the backend is absent. -->
+    <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- Fixtures for the tests of later modules, which resolve it even under maven.test.skip. -->
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -7,7 +7,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
@@ -30,7 +29,7 @@ import java.util.stream.Stream;
  * Holds each module to its layers in {@code docs/internals/architecture.md}. Maven orders the
  * modules.
  */
-@AnalyzeClasses(packages = "io.rvi.bench", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.rvi.bench", importOptions = Sources.MainCode.class)
 final class LayersTest {
   private static final String ROOT = "io.rvi.bench.";
 

@@ -1,6 +1,8 @@
 package io.rvi.bench;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -24,5 +26,13 @@ final class Sources {
         module.equals("benchmarks") ? "." : module,
         "src/main/java",
         type.getName().replace('.', '/') + ".java");
+  }
+
+  /** Leaves out tests, including the test-jars that ArchUnit's own option would import. */
+  static final class MainCode implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return Predefined.DO_NOT_INCLUDE_TESTS.includes(location) && !location.contains("-tests.jar");
+    }
   }
 }

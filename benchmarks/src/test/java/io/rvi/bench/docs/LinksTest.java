@@ -42,12 +42,27 @@ final class LinksTest {
   @Test
   void shouldNameOnlyExistingPagesInMessagesAndComments() throws IOException {
     List<String> paths =
-        Page.withSuffix(".java").stream()
+        Page.sources().stream()
             .flatMap(source -> MANUAL_PATH.matcher(source.text()).results())
             .map(MatchResult::group)
             .toList();
 
     assertThat(paths).isNotEmpty().allMatch(path -> Files.exists(Page.ROOT.resolve(path)));
+  }
+
+  @Test
+  void shouldIgnorePagesThatAUserWrote(@TempDir Path checkout) throws IOException {
+    List<Path> own = Page.all().stream().map(page -> checkout.resolve(page.toString())).toList();
+    List<Path> files = new ArrayList<>(own);
+    for (String name : List.of("notes.md", "review/review.md", "benchmarks/out/report.md")) {
+      files.add(checkout.resolve(name));
+    }
+    for (Path file : files) {
+      Files.createDirectories(file.resolve("..").normalize());
+      Files.createFile(file);
+    }
+
+    assertThat(Page.ofCheckout(checkout)).map(Page::file).containsExactlyInAnyOrderElementsOf(own);
   }
 
   @Test

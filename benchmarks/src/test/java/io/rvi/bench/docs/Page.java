@@ -1,5 +1,6 @@
 package io.rvi.bench.docs;
 
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -24,25 +25,48 @@ import org.commonmark.parser.Parser;
 
 /** A Markdown file of the repository. */
 public record Page(Path file, String text) {
-  public static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  public static final Path ROOT = Checkout.ROOT;
 
-  /** All pages outside result bundles, build output and hidden directories. */
+  private static final List<String> TOP_PAGES =
+      List.of("README.md", "CONTRIBUTING.md", "results/README.md");
+  private static final List<String> MODULES =
+      List.of("common-api", "isr-impl", "raft-impl", "reference-impl", "benchmarks");
+
+  /** The project's own pages, without the reviews and notes that a user keeps in the checkout. */
   public static List<Page> all() throws IOException {
-    return withSuffix(".md");
+    return ofCheckout(ROOT);
   }
 
-  /** The files of any one kind in the same directories. */
-  static List<Page> withSuffix(String suffix) throws IOException {
+  static List<Page> ofCheckout(Path root) throws IOException {
+    List<Page> pages = below(root.resolve("docs"), ".md");
+    for (String name : TOP_PAGES) {
+      pages.add(read(root.resolve(name)));
+    }
+    for (String module : MODULES) {
+      pages.add(read(root.resolve(module).resolve("README.md")));
+    }
+    return pages;
+  }
+
+  /** The Java sources of all modules. */
+  static List<Page> sources() throws IOException {
+    List<Page> sources = new ArrayList<>();
+    for (String module : MODULES) {
+      sources.addAll(below(ROOT.resolve(module), ".java"));
+    }
+    return sources;
+  }
+
+  private static List<Page> below(Path start, String suffix) throws IOException {
     List<Page> pages = new ArrayList<>();
     Files.walkFileTree(
-        ROOT,
+        start,
         new SimpleFileVisitor<Path>() {
           @Override
           public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes unused) {
-            boolean skip =
-                ROOT.relativize(directory).toString().matches("\\..+|results/.+|(.+/)?target")
-                    || Files.exists(directory.resolve("manifest.json"));
-            return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            return directory.endsWith("target")
+                ? FileVisitResult.SKIP_SUBTREE
+                : FileVisitResult.CONTINUE;
           }
 
           @Override

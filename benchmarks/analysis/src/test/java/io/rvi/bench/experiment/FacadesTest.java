@@ -3,6 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The released entry points still work on what the release recorded. */
 @SuppressWarnings("deprecation")
 final class FacadesTest {
-  private static final Path BUNDLE = Path.of("../results/20261218T173512Z-b20d1058");
+  private static final Path BUNDLE = Checkout.RESULTS.resolve("20261218T173512Z-b20d1058");
 
   @Test
   void shouldDeriveTheTablesOfAReleasedBundle() throws IOException {

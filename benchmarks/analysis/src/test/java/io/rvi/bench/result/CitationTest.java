@@ -2,6 +2,7 @@ package io.rvi.bench.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -185,7 +186,7 @@ final class CitationTest {
   }
 
   private static Bundle stored(String name) throws IOException {
-    return Bundle.open(Path.of("../results", name));
+    return Bundle.open(Checkout.RESULTS.resolve(name));
   }
 
   private static String cite(String name, String id) throws IOException {

@@ -3,6 +3,7 @@ package io.rvi.bench.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,8 +27,7 @@ final class BundleSchemasTest {
     "manifest-1, c12b95cc8216d60b"
   })
   void shouldKeepTheReleasedSchema(String name, String sha256) throws IOException {
-    Path file =
-        Path.of("analysis/src/main/resources/io/rvi/bench/result/schema", name + ".schema.json");
+    Path file = Path.of("src/main/resources/io/rvi/bench/result/schema", name + ".schema.json");
 
     assertThat(Sha256.of(Files.readString(file).replace("\r", "").getBytes(StandardCharsets.UTF_8)))
         .startsWith(sha256);
@@ -35,7 +35,7 @@ final class BundleSchemasTest {
 
   @Test
   void shouldAllowAnUnknownTheoryFromFormatTwo() throws IOException {
-    Path released = Path.of("../results/20261220T125532Z-5922653b");
+    Path released = Checkout.RESULTS.resolve("20261220T125532Z-5922653b");
     String path = "derived/decision-table.json";
     String table =
         Bundle.open(released).read(path).replaceFirst("\"theory\" : \\d", "\"theory\" : -1");

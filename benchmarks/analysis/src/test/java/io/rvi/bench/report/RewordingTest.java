@@ -14,6 +14,7 @@ import io.rvi.bench.result.internal.legacy.LegacyQualifiers;
 import io.rvi.bench.result.internal.meaning.Problem;
 import io.rvi.bench.result.internal.meaning.Qualifiers;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -30,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Replaces every sentence of a bundle in the current format, and expects the same decisions. */
 final class RewordingTest {
   /** A preview with marked rows and judged claims. */
-  private static final Path STORED = Path.of("../results/20261220T125532Z-5922653b");
+  private static final Path STORED = Checkout.RESULTS.resolve("20261220T125532Z-5922653b");
 
   private static final Set<String> SENTENCES =
       Set.of("note", "notes", "remark", "expected", "claim", "meaning");

@@ -3,9 +3,9 @@ package io.rvi.bench.result.internal.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** The layout of a bundle's findings. */
@@ -13,7 +13,8 @@ final class RunFilesTest {
   @Test
   void shouldStoreEachFindingWholeOnOneLine() throws IOException {
     String indented =
-        Files.readString(Path.of("../results/20261226T083233Z-a03e4f2d", RunFiles.FINDINGS));
+        Files.readString(
+            Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d").resolve(RunFiles.FINDINGS));
     Findings findings = RunFiles.read(indented, Findings.class);
 
     String text = RunFiles.writeCompact(findings);

@@ -9,9 +9,9 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.stats.Interval;
 import io.rvi.bench.stats.IntervalKind;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -89,7 +89,8 @@ final class LoadFiguresTest {
   void shouldHoldTheMedianOfRecordedRepetitionsInNineOfTenDrawsOfFive() throws IOException {
     Findings recorded =
         RunFiles.read(
-            Files.readString(Path.of("../results/20261226T083233Z-a03e4f2d/raw/findings.json")),
+            Files.readString(
+                Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d/raw/findings.json")),
             Findings.class);
     Random random = new Random(49);
     List<Boolean> held = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.rvi.bench.analysis.internal.model;
 
-import static io.rvi.bench.docs.Page.ROOT;
+import static io.rvi.bench.testing.Checkout.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 

@@ -10,6 +10,7 @@ import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class StoredValuesTest {
 
   private void assertEdit(String id, String file, String from, String to, boolean passes)
       throws IOException {
-    Bundle bundle = SharedRuns.copy(Path.of("../results", id), temp);
+    Bundle bundle = SharedRuns.copy(Checkout.RESULTS.resolve(id), temp);
     String stored = bundle.read("derived/" + file);
     assertThat(stored).contains(from);
     Map<String, String> derived = new HashMap<>();
@@ -125,7 +126,7 @@ final class StoredValuesTest {
 
   @Test
   void shouldAcceptABundleThatPredatesAFigure() throws IOException {
-    Bundle bundle = SharedRuns.copy(Path.of("../results", SharedRuns.DEFAULT), temp);
+    Bundle bundle = SharedRuns.copy(Checkout.RESULTS.resolve(SharedRuns.DEFAULT), temp);
     List<CitedFigure> figures = bundle.figures(FigureFiles.CURVES_JSON_PATH);
     assertThat(bundle.has(MeaningFiles.BASIS)).isFalse();
 
@@ -134,7 +135,7 @@ final class StoredValuesTest {
 
   @Test
   void shouldRejectAStoredFigureThatIsNotDerived() throws IOException {
-    Bundle bundle = SharedRuns.copy(Path.of("../results", SharedRuns.DEFAULT), temp);
+    Bundle bundle = SharedRuns.copy(Checkout.RESULTS.resolve(SharedRuns.DEFAULT), temp);
     List<CitedFigure> figures = new ArrayList<>(bundle.figures(FigureFiles.CURVES_JSON_PATH));
     figures.add(CitedFigure.of(FigureId.parse("latency/none/invented"), 1, "ms"));
 
@@ -145,7 +146,7 @@ final class StoredValuesTest {
 
   @Test
   void shouldIgnoreTheOrderOfFiguresButNotAMissingOneThatHasABasis() throws IOException {
-    Bundle bundle = SharedRuns.copy(Path.of("../results/20261229T095548Z-5abcfcdc"), temp);
+    Bundle bundle = SharedRuns.copy(Checkout.RESULTS.resolve("20261229T095548Z-5abcfcdc"), temp);
     List<CitedFigure> figures = new ArrayList<>(bundle.figures(FigureFiles.CURVES_JSON_PATH));
     Collections.reverse(figures);
 

@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.result.Bundle;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ final class SharedRuns {
   static final String ZONES = "20261226T024127Z-608e3a81";
   static final String REFERENCE = "20261226T031446Z-fec6476f";
 
-  private static final Path RESULTS = Path.of("../results");
   private static final Map<String, Map<String, String>> REPORTS = new HashMap<>();
   private static final Map<Integer, Bundle> BY_REPETITIONS = new HashMap<>();
 
@@ -50,7 +50,7 @@ final class SharedRuns {
   }
 
   static Bundle committed(String id) throws IOException {
-    return Bundle.open(RESULTS.resolve(id));
+    return Bundle.open(Checkout.RESULTS.resolve(id));
   }
 
   /** A file of a committed bundle's report, as this version renders it. */

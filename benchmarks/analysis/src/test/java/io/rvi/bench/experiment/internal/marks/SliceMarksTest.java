@@ -13,6 +13,7 @@ import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Trends and tails, on synthetic series and on those of a published run. */
 final class SliceMarksTest {
   /** Preset standard: ten repetitions of 20 warm cells in nine rounds, on a shared host. */
-  private static final Path RECORDED = Path.of("../results/20261226T083233Z-a03e4f2d/raw");
+  private static final Path RECORDED = Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d/raw");
 
   private static final long LEAD_IN_NS = 630_000_000;
   private static final int RUNS = 400;

@@ -16,6 +16,7 @@ import io.rvi.bench.result.internal.meaning.Problem;
 import io.rvi.bench.result.internal.meaning.Sample;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Warnings follow from the stored records of a bundle, whatever their words are. */
 final class ProblemsTest {
-  private static final Path STORED = Path.of("../results/20261226T031446Z-fec6476f");
+  private static final Path STORED = Checkout.RESULTS.resolve("20261226T031446Z-fec6476f");
   private static final String WARNING = "A backend violated a safety guarantee";
 
   private static Bundle stored;

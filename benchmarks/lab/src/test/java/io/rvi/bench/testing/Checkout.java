@@ -1,0 +1,24 @@
+package io.rvi.bench.testing;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Locates the project's files from the directory of any module. */
+public final class Checkout {
+  public static final Path ROOT = findRoot();
+
+  /** The published bundles. A user's runs are stored here too, so open a bundle by its id. */
+  public static final Path RESULTS = ROOT.resolve("results");
+
+  private Checkout() {}
+
+  private static Path findRoot() {
+    Path start = Path.of("").toAbsolutePath();
+    for (Path directory = start; directory != null; directory = directory.getParent()) {
+      if (Files.isDirectory(directory.resolve(".mvn"))) {
+        return directory;
+      }
+    }
+    throw new IllegalStateException(start + " is outside the checkout; run tests from a module");
+  }
+}

@@ -1,0 +1,5 @@
+/** Fixtures that the tests of all three harness modules share. */
+@NullMarked
+package io.rvi.bench.testing;
+
+import org.jspecify.annotations.NullMarked;
