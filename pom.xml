@@ -62,11 +62,11 @@
     <!-- Checks. Newer Error Prone, google-java-format and Checkstyle need a JDK later than 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- Two thirds of a compilation. The launcher, which only wants the jar, replaces it by -g, which
-         is on anyway. -->
-    <javac.plugin>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup,org.junit.jupiter.api.BeforeEach -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:TimeUnitMismatch:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:Var:OFF</javac.plugin>
     <gjf.version>1.28.0</gjf.version>
     <checkstyle.version>12.3.1</checkstyle.version>
+    <!-- The profile lint gives these checks a phase. -->
+    <lint.sources.phase>none</lint.sources.phase>
+    <lint.dependencies.phase>none</lint.dependencies.phase>
 
     <!-- Tests tagged "slow" are fault suites and campaigns of up to a few minutes: profile slow.
          Tests tagged "clusters" run whole clusters of processes for many minutes: profile clusters.
@@ -208,6 +208,8 @@
         <version>3.6.1</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Fault tests log many expected exceptions. Each class's output is in target/surefire-reports. -->
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- A test that hangs is a failure with a name, not a build that never ends. -->
           <forkedProcessTimeoutInSeconds>${tests.seconds}</forkedProcessTimeoutInSeconds>
           <!-- Most of these tests wait for elections and timeouts, not for a core. -->
@@ -226,33 +228,12 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
-          <fork>true</fork>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial</arg>
             <arg>-Werror</arg>
-            <arg>-Xdoclint:all,-missing</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>${javac.plugin}</arg>
-            <!-- A forked javac ends before C2 pays off. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -266,7 +247,7 @@
           </java>
         </configuration>
         <executions>
-          <execution><phase>validate</phase><goals><goal>check</goal></goals></execution>
+          <execution><phase>${lint.sources.phase}</phase><goals><goal>check</goal></goals></execution>
         </executions>
       </plugin>
       <plugin>
@@ -310,7 +291,7 @@
           <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>${checkstyle.version}</version></dependency>
         </dependencies>
         <executions>
-          <execution><phase>validate</phase><goals><goal>check</goal></goals></execution>
+          <execution><phase>${lint.sources.phase}</phase><goals><goal>check</goal></goals></execution>
         </executions>
       </plugin>
       <plugin>
@@ -318,7 +299,7 @@
         <version>3.11.0</version>
         <executions>
           <execution>
-            <phase>verify</phase>
+            <phase>${lint.dependencies.phase}</phase>
             <goals><goal>analyze-only</goal></goals>
             <configuration>
               <failOnWarning>true</failOnWarning>
@@ -331,6 +312,7 @@
               </ignoredUnusedDeclaredDependencies>
               <ignoredUsedUndeclaredDependencies>
                 <d>org.junit.jupiter:*</d>
+                <d>org.junit.platform:*</d>
                 <d>com.tngtech.archunit:*</d>
               </ignoredUsedUndeclaredDependencies>
             </configuration>
@@ -341,6 +323,72 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Spotless, Checkstyle, doclint, Error Prone, NullAway and the check of declared dependencies. -->
+      <id>lint</id>
+      <activation><property><name>env.RVI_LINT</name><value>true</value></property></activation>
+      <properties>
+        <lint.sources.phase>validate</lint.sources.phase>
+        <lint.dependencies.phase>verify</lint.dependencies.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Error Prone sees only what javac compiles, and an unlinted build leaves nothing to compile. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>discard-unlinted-classes</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>generated-*/**</include>
+                        <include>maven-status/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <compilerArgs combine.children="append">
+                <arg>-Xdoclint:all,-missing</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup,org.junit.jupiter.api.BeforeEach -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:TimeUnitMismatch:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:Var:OFF</arg>
+                <!-- A forked javac ends before C2 pays off. -->
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>slow</id>
       <properties>
@@ -371,12 +419,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- Tests an earlier build, without compiling or linting it again. -->
+      <!-- Tests an earlier build, without compiling it again. -->
       <id>built</id>
       <properties>
         <maven.main.skip>true</maven.main.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>
