@@ -52,15 +52,33 @@ final class PublicNames {
     cli = new Cli(new Context(terminal, Map.of(), Lab.backends()));
   }
 
-  /** Takes the file to write. */
+  /**
+   * Takes {@code commands} or {@code bundles}, and the directory to write to. Each bundle gets a
+   * file of its own, so that a newer bundle cannot supply a name that an older release has lost.
+   */
   public static void main(String[] arguments) throws Exception {
     PublicNames list = new PublicNames();
-    list.declarations();
-    list.benchmarks();
-    list.commands();
-    list.releasedBundles();
-    list.newBundle();
-    Files.write(Path.of(arguments[0]), list.names);
+    Path directory = Files.createDirectories(Path.of(arguments[1]));
+    switch (arguments[0]) {
+      case "commands" -> {
+        list.declarations();
+        list.benchmarks();
+        list.commands();
+        list.bundleCommands();
+        list.newBundle();
+        Files.write(directory.resolve("commands"), list.names);
+      }
+      case "bundles" -> {
+        for (JsonNode listed : list.json("show")) {
+          Path bundle = Path.of(listed.required("directory").asString());
+          list.names.clear();
+          list.fields("show []", listed);
+          list.renew(bundle);
+          Files.write(directory.resolve(bundle.getFileName()), list.names);
+        }
+      }
+      default -> throw new IllegalArgumentException("not commands or bundles: " + arguments[0]);
+    }
   }
 
   private void declarations() throws ReflectiveOperationException {
@@ -119,7 +137,7 @@ final class PublicNames {
     run("config -P unknown=1", 3);
   }
 
-  private void releasedBundles() throws IOException {
+  private void bundleCommands() throws IOException {
     json("show " + FIGURE);
     json("cite " + FIGURE);
     json("compare " + BUNDLE + " " + BUNDLE);
@@ -133,19 +151,19 @@ final class PublicNames {
     for (Path file : jsonFiles(Path.of("export"))) {
       Json.parse(Files.readString(file)).propertyNames().forEach(n -> names.add("json omb ." + n));
     }
-    for (JsonNode listed : json("show")) {
-      Path bundle = Path.of(listed.required("directory").asString());
-      Set<String> ids = ids(bundle);
-      // Renewal makes this build write the fields and ids of every experiment without running it.
-      run("report --renew " + bundle, 0);
-      ids.retainAll(ids(bundle));
-      ids.forEach(id -> names.add("id " + id));
-      for (Path file : jsonFiles(bundle.resolve("derived"))) {
-        fields(file);
-      }
-      String findings = Files.readString(bundle.resolve(RunJson.FINDINGS_PATH));
-      fields("findings.json ", Json.parse(RunJson.write(RunJson.findings(findings))));
+  }
+
+  private void renew(Path bundle) throws IOException {
+    Set<String> ids = ids(bundle);
+    // Renewal makes this build write the fields and ids of every experiment without running it.
+    run("report --renew " + bundle, 0);
+    ids.retainAll(ids(bundle));
+    ids.forEach(id -> names.add("id " + id));
+    for (Path file : jsonFiles(bundle.resolve("derived"))) {
+      fields(file);
     }
+    String findings = Files.readString(bundle.resolve(RunJson.FINDINGS_PATH));
+    fields("findings.json ", Json.parse(RunJson.write(RunJson.findings(findings))));
   }
 
   private void newBundle() throws IOException {
