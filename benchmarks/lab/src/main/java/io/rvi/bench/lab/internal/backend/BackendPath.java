@@ -38,6 +38,10 @@ public final class BackendPath {
   private static List<Path> entries = List.of();
   private static @Nullable ClassLoader loader;
 
+  // Every Cell looks its backend up, and a scan opens every entry of the class path.
+  private static @Nullable ClassLoader scanned;
+  private static List<ServiceLoader.Provider<LogBackend>> providers = List.of();
+
   private BackendPath() {}
 
   /**
@@ -85,7 +89,11 @@ public final class BackendPath {
   }
 
   private static List<LogBackend> load(ClassLoader from) {
-    return ServiceLoader.load(LogBackend.class, from).stream()
+    if (scanned == null || !scanned.equals(from)) {
+      providers = ServiceLoader.load(LogBackend.class, from).stream().toList();
+      scanned = from;
+    }
+    return providers.stream()
         .map(ServiceLoader.Provider::get)
         .sorted(Comparator.comparing(LogBackend::name))
         .toList();
