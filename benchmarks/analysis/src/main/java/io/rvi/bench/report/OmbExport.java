@@ -176,7 +176,9 @@ final class OmbExport {
   private static ObjectNode statistics(Histogram us, boolean isMs) {
     ObjectNode node = Json.object().put("Avg", us.getMean() / (isMs ? US_PER_MS : 1));
     for (String percentile : List.of("50", "75", "95", "99", "99.9", "99.99", "99.999")) {
-      long value = us.getValueAtPercentile(Double.parseDouble(percentile));
+      // An empty histogram would search all of its buckets.
+      long value =
+          us.getTotalCount() == 0 ? 0 : us.getValueAtPercentile(Double.parseDouble(percentile));
       put(node, percentile.replace(".", "") + "pct", value, isMs);
     }
     put(node, "Max", us.getMaxValue(), isMs);

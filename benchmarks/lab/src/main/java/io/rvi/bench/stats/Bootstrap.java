@@ -1,6 +1,7 @@
 package io.rvi.bench.stats;
 
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
@@ -54,8 +55,7 @@ public final class Bootstrap {
     requireForks(forks);
     SplittableRandom random = new SplittableRandom(seed);
     return interval(
-        Arrays.stream(forks).average().orElseThrow(),
-        () -> Arrays.stream(resample(forks, random)).average().orElseThrow());
+        Arrays.stream(forks).average().orElseThrow(), () -> resampledMean(forks, random));
   }
 
   /**
@@ -137,7 +137,7 @@ public final class Bootstrap {
     double sum = 0;
     for (int i = 0; i < forks.length; i++) {
       double[] fork = forks[random.nextInt(forks.length)];
-      sum += Arrays.stream(resample(fork, random)).average().orElseThrow();
+      sum += resampledMean(fork, random);
     }
     return sum / forks.length;
   }
@@ -162,10 +162,14 @@ public final class Bootstrap {
     return new Interval(resampled[low], estimate, resampled[RESAMPLES - 1 - low]);
   }
 
-  private static double[] resample(double[] values, SplittableRandom random) {
-    double[] drawn = new double[values.length];
-    Arrays.setAll(drawn, i -> values[random.nextInt(values.length)]);
-    return drawn;
+  /** Stored intervals depend on this compensated sum. */
+  private static double resampledMean(double[] values, SplittableRandom random) {
+    requireForks(values);
+    DoubleSummaryStatistics drawn = new DoubleSummaryStatistics();
+    for (int i = 0; i < values.length; i++) {
+      drawn.accept(values[random.nextInt(values.length)]);
+    }
+    return drawn.getAverage();
   }
 
   private static void requireForks(double[] forks) {

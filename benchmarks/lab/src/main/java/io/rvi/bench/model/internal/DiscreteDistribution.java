@@ -27,28 +27,48 @@ final class DiscreteDistribution {
   private final double[] values;
   private final double[] cumulated;
 
-  /** From values with their shares, in any order; equal values become one. */
-  private DiscreteDistribution(double[][] points) {
-    Arrays.sort(points, (one, other) -> Double.compare(one[0], other[0]));
-    double[] found = new double[points.length];
-    double[] sums = new double[points.length];
+  /** From values in any order and their shares. It overwrites both; equal values become one. */
+  private DiscreteDistribution(double[] points, double[] shares) {
+    sort(points, shares, 0, points.length);
     int count = 0;
     double sum = 0;
-    for (double[] point : points) {
-      sum += point[1];
-      if (count == 0 || found[count - 1] < point[0]) {
+    for (int i = 0; i < points.length; i++) {
+      sum += shares[i];
+      if (count == 0 || points[count - 1] < points[i]) {
         count++;
       }
-      found[count - 1] = point[0];
-      sums[count - 1] = sum;
+      points[count - 1] = points[i];
+      shares[count - 1] = sum;
     }
-    this.values = Arrays.copyOf(found, count);
-    this.cumulated = Arrays.copyOf(sums, count);
+    this.values = Arrays.copyOf(points, count);
+    this.cumulated = Arrays.copyOf(shares, count);
+  }
+
+  /** A stable merge sort of both arrays by the first. A sum has too many points to box them. */
+  private static void sort(double[] points, double[] shares, int from, int to) {
+    int ascending = from + 1;
+    while (ascending < to && points[ascending - 1] <= points[ascending]) {
+      ascending++;
+    }
+    if (ascending >= to) {
+      return;
+    }
+    int right = (from + to) / 2;
+    sort(points, shares, from, right);
+    sort(points, shares, right, to);
+    double[] leftPoints = Arrays.copyOfRange(points, from, right);
+    double[] leftShares = Arrays.copyOfRange(shares, from, right);
+    int left = 0;
+    for (int at = from; left < leftPoints.length; at++) {
+      boolean isRight = right < to && points[right] < leftPoints[left];
+      points[at] = isRight ? points[right] : leftPoints[left];
+      shares[at] = isRight ? shares[right++] : leftShares[left++];
+    }
   }
 
   /** No delay at all. */
   static DiscreteDistribution none() {
-    return new DiscreteDistribution(new double[][] {{0, 1}});
+    return new DiscreteDistribution(new double[] {0}, new double[] {1});
   }
 
   /** Of a delay. */
@@ -57,14 +77,16 @@ final class DiscreteDistribution {
   }
 
   private static DiscreteDistribution of(Delay delay, int steps) {
-    double[][] points = new double[steps][];
+    double[] points = new double[steps];
+    double[] shares = new double[steps];
     double step = DEPTH / steps;
     for (int i = 0; i < steps; i++) {
       double from = -Math.expm1(-i * step);
       double to = i == steps - 1 ? 1 : -Math.expm1(-(i + 1) * step);
-      points[i] = new double[] {delay.quantile(-Math.expm1(-(i + 0.5) * step)), to - from};
+      points[i] = delay.quantile(-Math.expm1(-(i + 0.5) * step));
+      shares[i] = to - from;
     }
-    return new DiscreteDistribution(points);
+    return new DiscreteDistribution(points, shares);
   }
 
   /**
@@ -74,16 +96,19 @@ final class DiscreteDistribution {
    * @param rate at which things come
    */
   DiscreteDistribution behindOneUnderWay(double rate) {
-    double[][] points = new double[values.length * (RESIDUALS + 1)][];
+    double[] points = new double[values.length * (RESIDUALS + 1)];
+    double[] shares = new double[points.length];
+    int at = 0;
     for (int i = 0; i < values.length; i++) {
       double busy = Math.min(1, rate * values[i]);
-      points[i * (RESIDUALS + 1)] = new double[] {values[i], share(i) * (1 - busy)};
+      points[at] = values[i];
+      shares[at++] = share(i) * (1 - busy);
       for (int r = 0; r < RESIDUALS; r++) {
-        points[i * (RESIDUALS + 1) + 1 + r] =
-            new double[] {values[i] * (1 + (r + 0.5) / RESIDUALS), share(i) * busy / RESIDUALS};
+        points[at] = values[i] * (1 + (r + 0.5) / RESIDUALS);
+        shares[at++] = share(i) * busy / RESIDUALS;
       }
     }
-    return new DiscreteDistribution(points);
+    return new DiscreteDistribution(points, shares);
   }
 
   /** The sum of two independent delays. */
@@ -94,14 +119,16 @@ final class DiscreteDistribution {
       one = this; // A constant shifts the other as it is.
       two = other;
     }
-    double[][] points = new double[one.values.length * two.values.length][];
+    double[] points = new double[one.values.length * two.values.length];
+    double[] shares = new double[points.length];
     int at = 0;
     for (int i = 0; i < one.values.length; i++) {
       for (int j = 0; j < two.values.length; j++) {
-        points[at++] = new double[] {one.values[i] + two.values[j], one.share(i) * two.share(j)};
+        points[at] = one.values[i] + two.values[j];
+        shares[at++] = one.share(i) * two.share(j);
       }
     }
-    return thinned(STEPS, new DiscreteDistribution(points));
+    return thinned(STEPS, new DiscreteDistribution(points, shares));
   }
 
   /** With no more points than so many steps, so that sums of sums stay small. */

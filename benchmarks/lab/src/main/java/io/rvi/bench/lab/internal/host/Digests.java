@@ -10,7 +10,7 @@ import java.util.HexFormat;
 
 /** SHA-256 as lower-case hex. */
 public final class Digests {
-  private static final int BUFFER_BYTES = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 13;
 
   private Digests() {}
 
