@@ -205,7 +205,7 @@ final class ShowCommand implements Callable<Integer> {
     // The tables read raw files, and a damaged one must end the command before it prints anything.
     List<Block> tables =
         bundle.isComplete() && bundle.has(RunJson.TABLE_PATH)
-            ? blocks(StoredReport.data(bundle))
+            ? blocks(all ? StoredReport.data(bundle) : StoredReport.summary(bundle))
             : List.of();
     context.terminal().print(BundleText.summary(bundle));
     List<String> reasons = bundle.reasons();

@@ -14,6 +14,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -95,7 +96,7 @@ public final class Export {
   private static Map<String, String> repetitions(Bundle bundle, Format format)
       throws BundleException {
     Map<String, String> texts = new LinkedHashMap<>();
-    Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);
+    Plan plan = RunFiles.plan(bundle);
     if (CellFilter.cells(plan).findAny().isEmpty()) {
       // These formats describe the loads of cells, and existing clusters have none.
       return texts;

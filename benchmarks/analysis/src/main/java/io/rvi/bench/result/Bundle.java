@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** An existing bundle, complete or not, for reading. */
 public final class Bundle {
@@ -23,7 +25,11 @@ public final class Bundle {
   private final @Nullable Manifest manifest;
 
   /** What was read once; a bundle does not change while it is looked at. */
-  private final Map<String, List<CitedFigure>> figuresByPath = new ConcurrentHashMap<>();
+  private final Map<Key, Object> parsed = new ConcurrentHashMap<>();
+
+  private record Key(String path, Class<?> type) {}
+
+  private record Figures(List<CitedFigure> all) {}
 
   private final boolean checksReads;
   private final Set<String> checked = ConcurrentHashMap.newKeySet();
@@ -67,7 +73,7 @@ public final class Bundle {
 
   /** The same bundle, which refuses to read a file that differs from its manifest. */
   public Bundle checkingReads() {
-    return new Bundle(directory, manifest, true);
+    return checksReads ? this : new Bundle(directory, manifest, true);
   }
 
   /**
@@ -193,22 +199,54 @@ public final class Bundle {
    * @throws BundleException when there is no such file, or it breaks the schema of its path
    */
   public String read(String path) throws BundleException {
+    String text = text(path);
+    if (BundleSchemas.knows(path)) {
+      tree(path, text);
+    }
+    return text;
+  }
+
+  /**
+   * A JSON file as an immutable value. It is checked as by {@link #read(String)} and converted only
+   * once for each type.
+   *
+   * @throws BundleException also when the converter throws an {@link IllegalArgumentException}
+   */
+  public <T> T read(String path, Class<T> type, Function<JsonNode, T> converter)
+      throws BundleException {
+    Key key = new Key(path, type);
+    Object value = parsed.get(key);
+    if (value == null) {
+      try {
+        value = converter.apply(tree(path, text(path)));
+      } catch (IllegalArgumentException e) {
+        throw damaged(path, e);
+      }
+      parsed.put(key, value);
+    }
+    return type.cast(value);
+  }
+
+  private String text(String path) throws BundleException {
     checkBeforeReading(path);
-    byte[] bytes;
     try {
-      bytes = Files.readAllBytes(directory.resolve(path));
+      return new String(Files.readAllBytes(directory.resolve(path)), StandardCharsets.UTF_8);
     } catch (NoSuchFileException e) {
       throw BundleException.damaged("bundle " + directory + ": " + path + ": missing", e);
     } catch (IOException e) {
       throw new BundleException("bundle " + directory + ": cannot read " + path, e);
     }
+  }
+
+  private JsonNode tree(String path, String text) throws BundleException {
     try {
+      JsonNode tree = Json.parse(text);
       BundleSchemas.check(
-          path, bytes, manifest == null ? BundleLayout.SCHEMA_VERSION : manifest.version());
+          path, tree, manifest == null ? BundleLayout.SCHEMA_VERSION : manifest.version());
+      return tree;
     } catch (IllegalArgumentException e) {
       throw damaged(path, e);
     }
-    return new String(bytes, StandardCharsets.UTF_8);
   }
 
   private BundleException damaged(String path, IllegalArgumentException e) {
@@ -268,17 +306,9 @@ public final class Bundle {
    * @throws BundleException when the file is damaged
    */
   public List<CitedFigure> figures(String path) throws BundleException {
-    List<CitedFigure> known = figuresByPath.get(path);
-    if (known != null || !has(path)) {
-      return known == null ? List.of() : known;
-    }
-    try {
-      List<CitedFigure> figures = FigureFiles.parse(read(path));
-      figuresByPath.put(path, figures);
-      return figures;
-    } catch (IllegalArgumentException e) {
-      throw damaged(path, e);
-    }
+    return has(path)
+        ? read(path, Figures.class, tree -> new Figures(FigureFiles.of(tree))).all()
+        : List.of();
   }
 
   /**

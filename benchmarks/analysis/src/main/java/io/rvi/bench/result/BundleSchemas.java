@@ -64,13 +64,10 @@ final class BundleSchemas {
    * @throws IllegalArgumentException in one line that names the place in the file
    */
   static void check(String path, byte[] bytes) {
-    check(path, bytes, BundleLayout.SCHEMA_VERSION);
-  }
 
-  /** Checks a file of a bundle whose manifest has version {@code format}. */
-  static void check(String path, byte[] bytes, int format) {
     if (knows(path)) {
-      check(path, Json.parse(new String(bytes, StandardCharsets.UTF_8)), format);
+      check(
+          path, Json.parse(new String(bytes, StandardCharsets.UTF_8)), BundleLayout.SCHEMA_VERSION);
     }
   }
 

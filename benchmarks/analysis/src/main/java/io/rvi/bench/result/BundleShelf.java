@@ -96,7 +96,7 @@ public final class BundleShelf {
   private Bundle findByDigest(String hex) throws BundleException, NoSuchBundleException {
     List<Bundle> found = new ArrayList<>();
     for (Path directory : directories()) {
-      Bundle bundle = openOrSkip(directory);
+      Bundle bundle = openOrSkip(directory, hex);
       if (bundle != null && bundle.digest().filter(digest -> digest.startsWith(hex)).isPresent()) {
         found.add(bundle);
       }
@@ -112,10 +112,13 @@ public final class BundleShelf {
   }
 
   /** A damaged neighbour must not keep others from being found; it is itself found by its path. */
-  private static @Nullable Bundle openOrSkip(Path directory) {
+  private static @Nullable Bundle openOrSkip(Path directory, String hex) {
     try {
-      return Bundle.open(directory);
-    } catch (BundleException e) {
+      // Searching a manifest is much faster than parsing and validating it.
+      return Files.readString(directory.resolve(BundleLayout.MANIFEST)).contains(hex)
+          ? Bundle.open(directory)
+          : null;
+    } catch (IOException e) {
       return null;
     }
   }

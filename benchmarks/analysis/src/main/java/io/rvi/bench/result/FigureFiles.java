@@ -123,7 +123,11 @@ public final class FigureFiles {
    * @throws IllegalArgumentException when it is not that
    */
   public static List<CitedFigure> parse(String text) {
-    JsonNode nodes = Json.parse(text).path("figures");
+    return of(Json.parse(text));
+  }
+
+  static List<CitedFigure> of(JsonNode root) {
+    JsonNode nodes = root.path("figures");
     if (!nodes.isArray()) {
       throw new IllegalArgumentException("field figures is missing");
     }

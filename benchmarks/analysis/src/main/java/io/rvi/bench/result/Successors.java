@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -64,7 +65,8 @@ final class Successors {
     } catch (IOException e) {
       throw new BundleException("bundle " + directory + ": " + e.getMessage(), e);
     }
-    for (Path place : List.of(directory.toAbsolutePath().normalize(), target)) {
+    for (Path place :
+        Stream.of(directory.toAbsolutePath().normalize(), target).distinct().toList()) {
       Path root = place.getParent();
       Optional<String> successor = root == null ? Optional.empty() : read(root).of(key);
       if (successor.isPresent()) {

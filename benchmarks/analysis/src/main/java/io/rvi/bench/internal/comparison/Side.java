@@ -2,7 +2,6 @@ package io.rvi.bench.internal.comparison;
 
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
@@ -18,6 +17,7 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.result.internal.meaning.Meanings;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
+import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,8 +36,8 @@ final class Side {
     this.figures = new FigureIndex(StoredReport.figuresOrStored(bundle));
     this.meanings = MeaningFiles.of(bundle);
     if (bundle.has(RunJson.FINDINGS_PATH)) {
-      Plan plan = RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan);
-      Findings findings = RunReport.parse(bundle, RunJson.FINDINGS_PATH, RunJson::findings);
+      Plan plan = RunFiles.plan(bundle);
+      Findings findings = RunFiles.read(bundle, RunFiles.FINDINGS, Findings.class);
       try {
         repetitions.putAll(ForkLatencies.of(plan, findings));
         repetitions.putAll(ForkTimes.of(RunData.of(plan, findings, bundle)));
@@ -74,8 +74,7 @@ final class Side {
   /** The planned cells by name. */
   Map<String, Cell> cells() throws BundleException {
     Map<String, Cell> cells = new TreeMap<>();
-    CellFilter.cells(RunReport.parse(bundle, RunJson.PLAN_PATH, RunJson::plan))
-        .forEach(cell -> cells.putIfAbsent(cell.name(), cell));
+    CellFilter.cells(RunFiles.plan(bundle)).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
     return cells;
   }
 }

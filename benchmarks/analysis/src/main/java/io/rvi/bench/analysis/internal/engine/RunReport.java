@@ -72,8 +72,8 @@ public final class RunReport {
 
   /** The report of a bundle that has findings. */
   public static RunReport of(Bundle bundle) throws BundleException {
-    Plan plan = RunFiles.plan(bundle.read(RunFiles.PLAN));
-    Findings findings = RunFiles.read(bundle.read(RunFiles.FINDINGS), Findings.class);
+    Plan plan = RunFiles.plan(bundle);
+    Findings findings = RunFiles.read(bundle, RunFiles.FINDINGS, Findings.class);
     return new RunReport(RunData.of(plan, findings, bundle));
   }
 

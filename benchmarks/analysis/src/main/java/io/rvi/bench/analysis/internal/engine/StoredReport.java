@@ -1,10 +1,12 @@
 package io.rvi.bench.analysis.internal.engine;
 
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.Bundle;
@@ -33,7 +35,13 @@ public final class StoredReport {
 
   /** The data of a bundle that has a table of its cells. */
   public static ReportData data(Bundle bundle) throws BundleException {
-    DecisionTable table = RunFiles.read(bundle.read(RunFiles.TABLE), DecisionTable.class);
+    return data(bundle, report(bundle), RunReport::tables);
+  }
+
+  private static ReportData data(
+      Bundle bundle, Optional<RunReport> report, Derivation<List<Section>> sections)
+      throws BundleException {
+    DecisionTable table = RunFiles.read(bundle, RunFiles.TABLE, DecisionTable.class);
     Map<String, String> claims =
         bundle.has(CLAIMS_PATH) ? Map.of(DerivedTables.CLAIMS, bundle.read(CLAIMS_PATH)) : Map.of();
     Conditions conditions =
@@ -42,8 +50,7 @@ public final class StoredReport {
             bundle.read(Conditions.CONFIG_PATH),
             bundle.read(Conditions.ENV_PATH));
     List<CitedFigure> stored = bundle.figures();
-    // One report serves the figures and the sections, which share most of their derivation.
-    Optional<RunReport> report = report(bundle);
+
     List<CitedFigure> figures = derive(bundle, report, run -> run.shown(stored), stored);
     ReportData data =
         ReportData.of(
@@ -53,7 +60,7 @@ public final class StoredReport {
             conditions,
             bundle.read(RunFiles.PLAN),
             bundle.read(Conditions.PARITY_PATH),
-            derive(bundle, report, RunReport::tables, List.of()));
+            derive(bundle, report, sections, List.of()));
     if (bundle.has(ReportData.BACKENDS_PATH)) {
       data = RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends);
     }
@@ -62,10 +69,18 @@ public final class StoredReport {
         : data;
   }
 
+  /** The data behind a bundle's decision table and findings, which need few of its sections. */
+  public static ReportData summary(Bundle bundle) throws BundleException {
+    // The finding on injected faults quotes their section.
+    return bundle.has(FaultFiles.JSON_PATH)
+        ? data(bundle)
+        : data(bundle, forLimits(bundle), run -> List.of());
+  }
+
   /** A bundle's figures for display, with the limits that its rules may not have stored. */
   public static List<CitedFigure> figures(Bundle bundle) throws BundleException {
     List<CitedFigure> stored = bundle.figures();
-    return derive(bundle, report(bundle), run -> run.shown(stored), stored);
+    return derive(bundle, forLimits(bundle), run -> run.shown(stored), stored);
   }
 
   /**
@@ -86,7 +101,7 @@ public final class StoredReport {
 
   /** The same for one of its figures, which is faster. */
   public static CitedFigure figure(Bundle bundle, CitedFigure stored) throws BundleException {
-    return derive(bundle, report(bundle), run -> run.shown(stored), stored);
+    return derive(bundle, forLimits(bundle), run -> run.shown(stored), stored);
   }
 
   /** The same for a few of its figures. */
@@ -100,7 +115,7 @@ public final class StoredReport {
           }
           return shown;
         };
-    return derive(bundle, report(bundle), each, stored);
+    return derive(bundle, forLimits(bundle), each, stored);
   }
 
   /** Something that is derived from a run's files. */
@@ -122,6 +137,13 @@ public final class StoredReport {
 
   private static Optional<RunReport> report(Bundle bundle) throws BundleException {
     return bundle.has(RunFiles.FINDINGS) ? Optional.of(RunReport.of(bundle)) : Optional.empty();
+  }
+
+  /** Empty if the figures store their {@link SampleLimits}, so that the findings stay unread. */
+  private static Optional<RunReport> forLimits(Bundle bundle) throws BundleException {
+    return bundle.has(RunFiles.FINDINGS) && !Rules.of(RunFiles.plan(bundle)).limitsClaimsToSamples()
+        ? report(bundle)
+        : Optional.empty();
   }
 
   /** For results that come without qualifiers. */

@@ -6,10 +6,14 @@ import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.result.Sha256;
 import io.rvi.bench.result.Validity;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +46,7 @@ public final class Catalog {
   private final Path own;
   private final @Nullable Path installed;
   private final Consumer<String> notes;
+  private final Set<Path> skipped = new HashSet<>();
   private @Nullable List<Entry> entries;
 
   /**
@@ -130,17 +135,23 @@ public final class Catalog {
 
   private List<Entry> entries() throws BundleException {
     if (entries == null) {
-      List<Entry> read = new ArrayList<>();
-      for (Path directory : directories()) {
-        try {
-          read.add(describe(directory));
-        } catch (BundleException e) {
+      entries = read(directories());
+    }
+    return entries;
+  }
+
+  private List<Entry> read(List<Path> directories) {
+    List<Entry> read = new ArrayList<>();
+    for (Path directory : directories) {
+      try {
+        read.add(describe(directory));
+      } catch (BundleException e) {
+        if (skipped.add(directory)) {
           notes.accept("note: skipped " + directory.getFileName() + ": " + e.getMessage());
         }
       }
-      entries = read.stream().sorted(PREFERRED_FIRST).toList();
     }
-    return entries;
+    return read.stream().sorted(PREFERRED_FIRST).toList();
   }
 
   /**
@@ -164,10 +175,12 @@ public final class Catalog {
   }
 
   private Optional<Entry> named(String name) throws BundleException {
-    Stream<Entry> all = entries().stream();
     if (name.equals(LATEST)) {
-      return all.min(Comparator.comparing(Entry::isPublished).thenComparing(NEWEST_FIRST));
+      return entries().stream()
+          .min(Comparator.comparing(Entry::isPublished).thenComparing(NEWEST_FIRST));
     }
+    Stream<Entry> all =
+        read(directories().stream().filter(one -> mayBeNamed(one, name)).toList()).stream();
     if (name.matches("rvi:.+")) {
       String hex = name.substring("rvi:".length());
       List<Entry> matches =
@@ -176,6 +189,21 @@ public final class Catalog {
     }
     return all.filter(entry -> entry.name().equals(name) || entry.bundle().id().equals(name))
         .findFirst();
+  }
+
+  /** Rules a bundle out by intact settings, which is much faster than to {@link #describe} it. */
+  private static boolean mayBeNamed(Path directory, String name) {
+    try {
+      String manifest = Files.readString(directory.resolve("manifest.json"));
+      JsonNode settings = Json.parse(Files.readString(directory.resolve(SETTINGS)));
+      boolean mayBeIdOrDigest = manifest.contains('"' + name.replaceFirst("^rvi:", ""));
+      return mayBeIdOrDigest
+          || !settings.has("experiment")
+          || name(settings).equals(name)
+          || !manifest.contains(Sha256.of(directory.resolve(SETTINGS)));
+    } catch (IOException | IllegalArgumentException e) {
+      return true; // Describing it reports what is wrong.
+    }
   }
 
   private String knownNames() throws BundleException {

@@ -83,7 +83,7 @@ public final class MeaningFiles {
   /** The qualifiers that a bundle stores; empty in an older one. */
   public static Optional<Qualifiers> qualifiers(Bundle bundle) throws BundleException {
     return bundle.has(QUALIFIERS)
-        ? Optional.of(read(bundle, QUALIFIERS, Qualifiers.class))
+        ? Optional.of(RunFiles.read(bundle, QUALIFIERS, Qualifiers.class))
         : Optional.empty();
   }
 
@@ -91,7 +91,7 @@ public final class MeaningFiles {
   public static Map<FigureId, Basis> bases(Bundle bundle) throws BundleException {
     Map<FigureId, Basis> bases = new HashMap<>();
     if (bundle.has(BASIS)) {
-      for (Group group : read(bundle, BASIS, StoredBases.class).groups()) {
+      for (Group group : RunFiles.read(bundle, BASIS, StoredBases.class).groups()) {
         group.figures().forEach(id -> bases.put(FigureId.parse(id), group.basis()));
       }
     }
@@ -101,7 +101,7 @@ public final class MeaningFiles {
   /** A bundle's problems. The only one of an incomplete bundle is that it is incomplete. */
   public static List<Problem> problems(Bundle bundle) throws BundleException {
     return bundle.isComplete() && bundle.has(PROBLEMS)
-        ? read(bundle, PROBLEMS, StoredProblems.class).problems()
+        ? RunFiles.read(bundle, PROBLEMS, StoredProblems.class).problems()
         : LegacyProblems.of(bundle.reasons());
   }
 
@@ -157,14 +157,5 @@ public final class MeaningFiles {
       }
     }
     return new LegacyBases(path -> files.getOrDefault(path, Json.object()), bundle.figures());
-  }
-
-  private static <T> T read(Bundle bundle, String path, Class<T> type) throws BundleException {
-    try {
-      return RunFiles.read(bundle.read(path), type);
-    } catch (IllegalArgumentException e) {
-      throw BundleException.damaged(
-          "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
-    }
   }
 }

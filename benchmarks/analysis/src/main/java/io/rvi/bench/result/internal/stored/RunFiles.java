@@ -1,6 +1,8 @@
 package io.rvi.bench.result.internal.stored;
 
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -54,8 +56,18 @@ public final class RunFiles {
    * @throws IllegalArgumentException when it is not that
    */
   public static <T> T read(String text, Class<T> type) {
+    return convert(Json.parse(text), type);
+  }
+
+  /** Reads plain data from a file of a bundle, which keeps it for later calls. */
+  public static <T extends Record> T read(Bundle bundle, String path, Class<T> type)
+      throws BundleException {
+    return bundle.read(path, type, tree -> convert(tree, type));
+  }
+
+  private static <T> T convert(JsonNode tree, Class<T> type) {
     try {
-      return MAPPER.treeToValue(Json.parse(text), type);
+      return MAPPER.treeToValue(tree, type);
     } catch (JacksonException e) {
       throw new IllegalArgumentException(
           "not " + type.getSimpleName() + ": " + e.getOriginalMessage(), e);
@@ -69,7 +81,15 @@ public final class RunFiles {
    * @throws IllegalArgumentException if the text is not a plan
    */
   public static Plan plan(String text) {
-    JsonNode root = Json.parse(text);
+    return toPlan(Json.parse(text));
+  }
+
+  /** The plan of a bundle, which keeps it for later calls. */
+  public static Plan plan(Bundle bundle) throws BundleException {
+    return bundle.read(PLAN, Plan.class, RunFiles::toPlan);
+  }
+
+  private static Plan toPlan(JsonNode root) {
     if (root.path("repetitions").asInt(0) < 1 || !root.path("cells").isArray()) {
       throw new IllegalArgumentException("not a plan: it needs cells and 1 or more repetitions");
     }
