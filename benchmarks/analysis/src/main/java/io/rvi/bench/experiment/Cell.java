@@ -178,13 +178,8 @@ public record Cell(
    * where more than one replica must be in sync.
    */
   public String name() {
-    return String.format(
-        Locale.ROOT,
-        "%s-n%d%s-%s-%d",
-        backend,
-        replicas,
-        minInSync() > 1 ? "-m" + minInSync() : "",
-        flush.name().toLowerCase(Locale.ROOT),
-        recordBytes);
+    return (backend + "-n" + replicas)
+        + (minInSync() > 1 ? "-m" + minInSync() : "")
+        + ("-" + flush.name().toLowerCase(Locale.ROOT) + "-" + recordBytes);
   }
 }

@@ -1,6 +1,9 @@
 package io.rvi.bench.check;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
@@ -20,6 +23,8 @@ public record Payload(int producer, long sequence, int hash) {
 
   private static final int MARK = 0x52_56_49_31;
   private static final int HASH_AT = 16;
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /**
    * Makes the bytes of a record.
@@ -34,7 +39,15 @@ public record Payload(int producer, long sequence, int hash) {
           "a record of " + bytes + " bytes can't describe itself; use " + BYTES_MIN + " or more");
     }
     byte[] payload = new byte[bytes];
-    new SplittableRandom(sequence * 31 + producer).nextBytes(payload);
+    // The same bytes as from nextBytes alone, which stores them one by one. Reading a history makes
+    // every record again.
+    SplittableRandom random = new SplittableRandom(sequence * 31 + producer);
+    byte[] rest = new byte[bytes % Long.BYTES];
+    for (int i = 0; i < bytes - rest.length; i += Long.BYTES) {
+      WORDS.set(payload, i, random.nextLong());
+    }
+    random.nextBytes(rest);
+    System.arraycopy(rest, 0, payload, bytes - rest.length, rest.length);
     ByteBuffer header = ByteBuffer.wrap(payload);
     header.putInt(MARK).putInt(producer).putLong(sequence);
     header.putInt(HASH_AT, checksum(payload));

@@ -129,7 +129,8 @@ public final class CellFilter {
 
   /** The repetitions of a cell. */
   public static List<CellFinding> found(Findings all, Cell cell) {
-    return all.cells().stream().filter(found -> found.cell().equals(cell.name())).toList();
+    String name = cell.name();
+    return only(all.cells(), found -> found.cell().equals(name));
   }
 
   /** The cells of all trials that come after the cells, in their order; a cell may come twice. */

@@ -174,7 +174,7 @@ public final class PooledPercentile {
   private static final class Ranking {
     private final double quantile;
     private final List<SlowestTimes> forks;
-    private final List<Time> descending = new ArrayList<>();
+    private final Time[] descending;
 
     /** Whether no result so far depended on a time that was not stored. */
     private boolean isExact = true;
@@ -185,15 +185,17 @@ public final class PooledPercentile {
     Ranking(double quantile, List<SlowestTimes> forks, Function<SlowestTimes, List<Long>> which) {
       this.quantile = quantile;
       this.forks = forks;
+      List<Time> all = new ArrayList<>();
       for (int fork = 0; fork < forks.size(); fork++) {
         SlowestTimes one = forks.get(fork);
         List<Long> times = which.apply(one);
         boolean isCut = one.failed() + times.size() < one.operations();
         for (int i = 0; i < times.size(); i++) {
-          descending.add(new Time(times.get(i), fork, isCut && i == times.size() - 1));
+          all.add(new Time(times.get(i), fork, isCut && i == times.size() - 1));
         }
       }
-      descending.sort(Comparator.comparingLong(Time::ns).reversed());
+      all.sort(Comparator.comparingLong(Time::ns).reversed());
+      descending = all.toArray(Time[]::new);
     }
 
     /** The percentile when each repetition counts as often as it was drawn. */
