@@ -79,8 +79,11 @@
     <!-- When the distribution and its licence lists are built; none skips them. -->
     <archive.phase>package</archive.phase>
     <tests.forks>2</tests.forks>
-    <!-- C2 would take the cores from short tests without paying off. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
+    <!-- C2 and G1 would take the cores from short tests without paying off. This flag selects the
+         serial collector, unless the environment selects another. .mvn/jvm.config does the same.
+         The fault suites keep G1, because a long pause looks like a failed node. -->
+    <tests.collector>-XX:+NeverActAsServerClassMachine -XX:MetaspaceSize=256m</tests.collector>
+    <argLine>-XX:TieredStopAtLevel=1 ${tests.collector}</argLine>
     <tests.excludedGroups>slow,clusters,nightly</tests.excludedGroups>
   </properties>
 
@@ -367,8 +370,9 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:CustomInitializerAnnotations=org.openjdk.jmh.annotations.Setup,org.junit.jupiter.api.BeforeEach -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:TimeUnitMismatch:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:Var:OFF</arg>
-                <!-- A forked javac ends before C2 pays off. -->
+                <!-- A forked javac ends before C2 or G1 pays off. -->
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+NeverActAsServerClassMachine</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -393,6 +397,7 @@
       <id>slow</id>
       <properties>
         <tests.groups>slow</tests.groups>
+        <tests.collector/>
         <tests.timeout>6 m</tests.timeout>
         <tests.excludedGroups>clusters,nightly</tests.excludedGroups>
       </properties>
@@ -401,6 +406,7 @@
       <id>clusters</id>
       <properties>
         <tests.groups>clusters</tests.groups>
+        <tests.collector/>
         <tests.timeout>6 m</tests.timeout>
         <tests.forks>1</tests.forks>
         <tests.seconds>7200</tests.seconds>
