@@ -27,6 +27,15 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <ignoredUsedUndeclaredDependencies combine.children="append">
+            <!-- Carries a copy of the JSpecify annotations; nothing of Ratis is used here. -->
+            <d>org.apache.ratis:ratis-thirdparty-misc</d>
+          </ignoredUsedUndeclaredDependencies>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <!-- Fixtures for the tests of later modules, which resolve it even under maven.test.skip. -->
