@@ -1,5 +1,7 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.experiment.Cell;
@@ -148,9 +150,7 @@ final class MadeUpRun {
             List.of(),
             List.of(),
             List.of(),
-            List.of(),
-            true,
-            Map.of(),
+            List.of(), new Rules(Plan.RULES), Map.of(),
             List.copyOf(cells),
             List.of());
     String name = data.conditions().value("preset").orElse("made-up");

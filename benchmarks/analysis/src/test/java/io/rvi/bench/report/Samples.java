@@ -1,5 +1,7 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
@@ -79,9 +81,7 @@ final class Samples {
         List.of(),
         List.of(),
         List.of(),
-        List.of(),
-        true,
-        Map.of(),
+        List.of(), new Rules(Plan.RULES), Map.of(),
         List.of(),
         List.of());
   }
@@ -98,7 +98,7 @@ final class Samples {
         data.predictions(),
         data.claims(),
         data.tables(),
-        data.marksFigures(),
+        data.rules(),
         declarations,
         data.cells(),
         data.notes());

@@ -16,6 +16,9 @@ public final class Layouts {
   /** How the name of the file of a load's operations, timed to their receipt, ends. */
   public static final String END_TO_END_FILE = ".end-to-end.csv.gz";
 
+  /** The number of zones that a deployment spans. */
+  public static final int ZONES = 3;
+
   /** At 1,000 appends a second, this many still drain within the default request deadline. */
   private static final int IN_FLIGHT_MAX = 8_192;
 
@@ -62,6 +65,11 @@ public final class Layouts {
     long max = Math.min(IN_FLIGHT_MAX, buffer / 2 / cell.recordBytes());
     long wanted = (long) depth * layout.partitions() * layout.producers();
     return (int) Math.max(depth, Math.min(wanted, max));
+  }
+
+  /** The zone of a node, ZooKeeper server or host. All of them are numbered from 1. */
+  public static int zone(int number) {
+    return (number - 1) % ZONES + 1;
   }
 
   /** The ensemble that fits on some machines: the largest odd size, and at most five. */

@@ -13,6 +13,11 @@ public record Rules(int version) {
     return new Rules(plan.rules());
   }
 
+  /** Whether figures have their own marks. */
+  public boolean marksFigures() {
+    return version >= 2;
+  }
+
   /**
    * Whether a warm-up may adapt its length, instead of starting with a fixed time at full speed.
    */
@@ -129,6 +134,14 @@ public record Rules(int version) {
   /** Whether a deployment's failures hit clusters of their own, which run without C2. */
   public boolean separatesDeploymentFailures() {
     return version >= 11;
+  }
+
+  /**
+   * Whether a zone trial of so many replicas lost the fullest of three zones. Before version 12,
+   * every node had a zone of its own.
+   */
+  public boolean losesWholeZone(int replicas) {
+    return version >= 12 || replicas <= Layouts.ZONES;
   }
 
   /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */

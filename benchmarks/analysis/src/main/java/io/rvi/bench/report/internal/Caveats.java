@@ -33,7 +33,7 @@ record Caveats(ReportData data) {
     if (data.qualifiers().coldJvms()) {
       return Optional.of("cold JVMs");
     }
-    return data.marksFigures() ? Optional.empty() : Optional.of("unverified warm-up");
+    return data.rules().marksFigures() ? Optional.empty() : Optional.of("unverified warm-up");
   }
 
   private boolean isTimed(CitedFigure figure) {

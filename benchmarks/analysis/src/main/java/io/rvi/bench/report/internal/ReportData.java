@@ -1,5 +1,6 @@
 package io.rvi.bench.report.internal;
 
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.analysis.internal.Groups;
@@ -37,7 +38,7 @@ import tools.jackson.databind.JsonNode;
  * @param differences how the backends differ, in words; empty if they do not
  * @param claims empty for a bundle that predates claims
  * @param tables the experiments' own sections
- * @param marksFigures whether figures have their own marks, as they do from rules version 2
+ * @param rules those under which the run was measured
  * @param declarations what each backend declared of itself
  * @param cells those of all experiments, each name once
  * @param notes what the run did not honour or left out, and why
@@ -53,7 +54,7 @@ public record ReportData(
     List<Prediction> predictions,
     List<Claims.Claim> claims,
     List<Section> tables,
-    boolean marksFigures,
+    Rules rules,
     Map<String, Cell.Declaration> declarations,
     List<Cell> cells,
     List<String> notes) {
@@ -90,7 +91,7 @@ public record ReportData(
         planned.predictions(),
         claims == null ? List.of() : RunFiles.read(claims, Claims.class).claims(),
         tables,
-        planned.marksFigures(),
+        Rules.of(planned),
         Stream.concat(planned.cells().stream(), DecisionTables.tabled(planned).stream())
             .collect(Collectors.toMap(Cell::backend, Cell::declaration, (first, other) -> first)),
         Groups.by(CellFilter.cells(planned).toList(), Cell::name).stream()
@@ -122,7 +123,7 @@ public record ReportData(
         predictions,
         claims,
         tables,
-        marksFigures,
+        rules,
         declarations,
         cells,
         root.path("notes").valueStream().map(JsonNode::asString).toList());
@@ -143,7 +144,7 @@ public record ReportData(
         predictions,
         claims,
         tables,
-        marksFigures,
+        rules,
         declarations,
         cells,
         lines);

@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.engine.survey;
 
+import io.rvi.bench.analysis.internal.Layouts;
+import java.util.stream.IntStream;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.internal.kubernetes.Pod;
@@ -179,15 +181,16 @@ public record FleetRecord(
     return sorted.get(sorted.size() / 2);
   }
 
-  /** Whether two hosts are known to be in the same zone. */
+  /** Whether two hosts that stand for different zones are known to be in the same one. */
   public boolean sharesZone() {
     return sharesZone(machines.stream().map(one -> Objects.toString(one.zone(), "")).toList());
   }
 
   /** The same for the zones of some hosts, of which the unknown ones are empty. */
   public static boolean sharesZone(List<String> zones) {
-    return zones.stream()
-        .anyMatch(zone -> !zone.isEmpty() && Collections.frequency(zones, zone) > 1);
+    return IntStream.range(0, zones.size())
+        .filter(i -> !zones.get(i).isEmpty())
+        .anyMatch(i -> Layouts.zone(i + 1) != Layouts.zone(zones.indexOf(zones.get(i)) + 1));
   }
 
   /** Whether fsync costs nothing on some host. */

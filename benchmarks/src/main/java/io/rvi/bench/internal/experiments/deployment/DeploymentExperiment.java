@@ -42,7 +42,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A topic with spread leaders on one node per zone: latency, traffic, pauses and failures. */
+/** A topic with spread leaders in three zones: latency, traffic, pauses and failures. */
 public final class DeploymentExperiment implements Experiment {
   private static final Setting<Duration> PAUSE =
       new Setting<>(
@@ -83,7 +83,7 @@ public final class DeploymentExperiment implements Experiment {
 
   @Override
   public String summary() {
-    return "one node per zone, spread leaders";
+    return "three zones, spread leaders";
   }
 
   @Override

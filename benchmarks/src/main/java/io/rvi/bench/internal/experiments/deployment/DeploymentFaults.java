@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Pauses and failures of one node at a time, each starting from spread leaders and full ISRs. */
+/** Pauses and failures of one node or zone at a time, each starting from spread leaders and full ISRs. */
 record DeploymentFaults(
     ZonedCluster zoned,
     CheckedLoad load,
@@ -67,29 +67,29 @@ record DeploymentFaults(
     waitUntil(untilNs);
     load.requireRunning(REMEDY);
     return new Pauses(
-        victim(before, node), fromNs, untilNs, !epochs(describe()).equals(epochs(before)));
+        victim(before, List.of(node)), fromNs, untilNs, !epochs(describe()).equals(epochs(before)));
   }
 
   /**
    * Injects a failure, and heals it when all partitions serve again or there is evidence that they
    * will not.
    */
-  Trial failure(Event event, NodeId node, RecoveryWatch watch, boolean isStopPredicted)
+  Trial failure(Event event, List<NodeId> nodes, RecoveryWatch watch, boolean isStopPredicted)
       throws StartException, TrialException, InterruptedException {
-    Victim victim = victim(settle("before " + event.label()), node);
+    Victim victim = victim(settle("before " + event.label()), nodes);
     long fromNs = load.loop().elapsedNs();
     waitUntil(fromNs + random.nextLong(detection.toNanos()));
     load.faultBegins();
     long injectedNs = load.loop().elapsedNs();
     Injected fault =
         event == Event.ZONE_LOSS
-            ? zoned.zones().lose(node)
-            : Harm.kill(zoned.cluster(), List.of(node));
+            ? zoned.zones().lose(nodes)
+            : Harm.kill(zoned.cluster(), nodes);
     long watchedNs = injectedNs + DETECTIONS_WATCHED * detection.toNanos();
     waitUntil(watchedNs);
     Recovery recovery =
         watch.await(
-            () -> allServedSince(watchedNs), StopTheory.predicted(isStopPredicted), Set.of(node));
+            () -> allServedSince(watchedNs), StopTheory.predicted(isStopPredicted), Set.copyOf(nodes));
     long healedNs = load.loop().elapsedNs();
     String evidence = Clusters.evidence(fault);
     fault.heal();
@@ -172,16 +172,16 @@ record DeploymentFaults(
         .orElseThrow(() -> new TrialException("the topic cannot be described", null));
   }
 
-  private static Victim victim(TopicDescription topic, NodeId node) {
+  private static Victim victim(TopicDescription topic, List<NodeId> nodes) {
     Map<Boolean, List<Integer>> leads =
         topic.partitions().stream()
             .collect(
                 Collectors.partitioningBy(
-                    one -> one.leader().equals(Optional.of(node)),
+                    one -> one.leader().filter(nodes::contains).isPresent(),
                     Collectors.mapping(
                         TopicDescription.Partition::partition, Collectors.toList())));
     return new Victim(
-        node.value(), leads.getOrDefault(true, List.of()), leads.getOrDefault(false, List.of()));
+        nodes.get(0).value(), leads.getOrDefault(true, List.of()), leads.getOrDefault(false, List.of()));
   }
 
   private void waitUntil(long timeNs) throws InterruptedException {

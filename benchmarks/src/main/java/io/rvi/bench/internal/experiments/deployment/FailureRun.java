@@ -99,10 +99,13 @@ final class FailureRun {
 
   private void inject(DeploymentFaults faults, List<NodeId> victims, RecoveryWatch watch)
       throws StartException, TrialException, InterruptedException {
-    boolean stops = Predictions.tolerance(cell).writesResume() == 0;
+    int tolerated = Predictions.tolerance(cell).writesResume();
     for (Event event : plan.events()) {
+      List<List<NodeId>> targets =
+          event == Event.ZONE_LOSS ? Zones.fullest(victims) : victims.stream().map(List::of).toList();
       for (int i = 0; i < plan.trials(); i++) {
-        trials.add(faults.failure(event, victims.get(i % victims.size()), watch, stops));
+        List<NodeId> nodes = targets.get(i % targets.size());
+        trials.add(faults.failure(event, nodes, watch, nodes.size() > tolerated));
       }
     }
   }

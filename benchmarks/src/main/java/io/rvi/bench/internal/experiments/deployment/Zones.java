@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.experiments.deployment;
 
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.api.NodeId;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.lab.Cluster;
@@ -21,8 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Places the parties of a cluster in zones: zone z holds node z, ZooKeeper server z, and every n-th
- * producer and consumer. Without proxies, no traffic is delayed or counted.
+ * Places the parties of a cluster in three zones. Nodes, ZooKeeper servers, producers and consumers each take the zones in turn. Without proxies, no traffic is delayed or counted.
  */
 final class Zones {
   private final Cluster cluster;
@@ -30,9 +31,9 @@ final class Zones {
 
   Zones(Cluster cluster) {
     this.cluster = cluster;
-    cluster.nodes().forEach(node -> zones.put(Party.node(node), node.value()));
+    cluster.nodes().forEach(node -> zones.put(Party.node(node), Layouts.zone(node.value())));
     int servers = cluster.zooKeeper().map(ZooKeeperEnsemble::servers).orElse(0);
-    IntStream.rangeClosed(1, servers).forEach(id -> zones.put(Party.zooKeeper(id), id));
+    IntStream.rangeClosed(1, servers).forEach(id -> zones.put(Party.zooKeeper(id), Layouts.zone(id)));
     List<Party> clients =
         cluster.links().stream()
             .flatMap(links -> links.parties().stream())
@@ -44,7 +45,7 @@ final class Zones {
 
   private void spread(List<Party> clients) {
     for (int i = 0; i < clients.size(); i++) {
-      zones.put(clients.get(i), i % cluster.nodes().size() + 1);
+      zones.put(clients.get(i), i % Math.min(Layouts.ZONES, cluster.nodes().size()) + 1);
     }
   }
 
@@ -82,17 +83,25 @@ final class Zones {
         .filter(way -> !Objects.equals(zones.get(way.from), zones.get(way.to)));
   }
 
+  /** The nodes of each zone that has the most, in the order of the given nodes. */
+  static List<List<NodeId>> fullest(List<NodeId> nodes) {
+    List<List<NodeId>> all = Groups.by(nodes, node -> Layouts.zone(node.value()));
+    int most = all.stream().mapToInt(List::size).max().orElse(0);
+    return all.stream().filter(zone -> zone.size() == most).toList();
+  }
+
   /**
-   * Silences the servers of a node's zone. They are paused rather than cut off, because ZooKeeper's
+   * Silences the nodes of a zone and the ZooKeeper servers beside them. They are paused rather than cut off, because ZooKeeper's
    * servers reach each other without proxies.
    */
-  Injected lose(NodeId node) {
-    Injected silent = Harm.pause(cluster, List.of(node));
-    return cluster
-        .zooKeeper()
-        .filter(ensemble -> node.value() <= ensemble.servers())
-        .<Injected>map(ensemble -> new Combined(silent, pause(ensemble, node.value())))
-        .orElse(silent);
+  Injected lose(List<NodeId> zone) {
+    Injected silent = Harm.pause(cluster, zone);
+    for (NodeId node : zone) {
+      if (zones.containsKey(Party.zooKeeper(node.value()))) {
+        silent = new Combined(silent, pause(cluster.zooKeeper().orElseThrow(), node.value()));
+      }
+    }
+    return silent;
   }
 
   private static Injected pause(ZooKeeperEnsemble ensemble, int server) {

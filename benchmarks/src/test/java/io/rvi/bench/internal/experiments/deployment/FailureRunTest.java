@@ -1,5 +1,8 @@
 package io.rvi.bench.internal.experiments.deployment;
 
+import io.rvi.api.NodeId;
+import java.util.List;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
@@ -38,6 +41,14 @@ final class FailureRunTest {
     assertThat(ZonedCluster.spec(pods, shape(null)).wiring()).isEqualTo(Wiring.DIRECT);
     assertThat(ZonedCluster.spec(pods, shape("1ms")).wiring()).isEqualTo(Wiring.PROXIED);
     assertThat(ZonedCluster.spec(spec("raft"), shape(null)).wiring()).isEqualTo(Wiring.PROXIED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"2 | [[1], [2]]", "3 | [[1], [2], [3]]", "4 | [[1, 4]]", "5 | [[1, 4], [2, 5]]", "7 | [[1, 4, 7]]"})
+  void shouldLoseOnlyTheFullestOfThreeZones(int replicas, String zones) {
+    List<NodeId> nodes = IntStream.rangeClosed(1, replicas).mapToObj(NodeId::new).toList();
+
+    assertThat(Zones.fullest(nodes).stream().map(zone -> zone.stream().map(NodeId::value).toList()).toList()).hasToString(zones);
   }
 
   @Test

@@ -65,7 +65,7 @@ record Reading(Source source, Cell cell, CitedFigure figure, String setting) {
   /** Its caveats, and what else can distort a time. */
   List<String> doubts() {
     List<String> doubts = caveats();
-    if (!source.data().marksFigures()) {
+    if (!source.data().rules().marksFigures()) {
       doubts.add("unverified warm-up");
     }
     return doubts;

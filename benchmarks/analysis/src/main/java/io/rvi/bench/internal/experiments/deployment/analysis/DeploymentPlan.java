@@ -17,7 +17,7 @@ public record DeploymentPlan(
 
   /** Failures in the order of injection. Kills come last, because a restarted JVM is cold. */
   public enum Event {
-    /** A node and the ZooKeeper server beside it fall silent; no connection is reset. */
+    /** The nodes and ZooKeeper servers of a fullest zone fall silent; no connection is reset. */
     ZONE_LOSS,
     /** A node's process is killed, which resets its connections. */
     NODE_KILL;

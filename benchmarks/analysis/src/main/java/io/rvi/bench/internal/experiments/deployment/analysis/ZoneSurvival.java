@@ -15,6 +15,8 @@ public enum ZoneSurvival {
   STOPPED,
   /** A cluster failed, broke a promise or could not be read back, so no trial proves survival. */
   UNDECIDED,
+  /** The trials lost one node, although the fullest of three zones would hold several. */
+  ONE_NODE_ONLY,
   /** Every partition resumed in every trial, and every acknowledged record was read back. */
   SURVIVED;
 
@@ -32,6 +34,9 @@ public enum ZoneSurvival {
     }
     if (worst.atLeast()) {
       return STOPPED;
+    }
+    if (data.cells().stream().anyMatch(one -> one.name().equals(cell) && !data.rules().losesWholeZone(one.replicas()))) {
+      return ONE_NODE_ONLY;
     }
     return lost.isEmpty() || data.meanings().problems().stream().anyMatch(one -> fails(one, cell))
         ? UNDECIDED
