@@ -1,24 +1,30 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.report.internal.review.Need;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
 import io.rvi.bench.report.internal.review.Requirements;
-import io.rvi.bench.report.internal.review.Scenario;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The requirements of a design review. */
 final class RequirementOptions {
   private static final Pattern COUNT = Pattern.compile("(crashes|disks)=(\\d)");
+  private static final int ZONES_MAX = 9;
   private static final Duration TIME_MIN = Duration.ofNanos(1_000);
   private static final Duration TIME_MAX = Duration.ofHours(1);
 
@@ -27,9 +33,15 @@ final class RequirementOptions {
       paramLabel = "FAILURE",
       split = ",",
       description =
-          "Failures to survive, each on its own: zone, crashes=N, disks=N, power=one or power=all"
-              + " (default: a zone in three zones, and else one crash).")
+          "Failures to survive, each on its own: crashes=N, disks=N, zone, zone+1 (a zone and a crash"
+              + " at once), power=one or power=all (default: one crash or zone, and one disk).")
   private List<String> failures = List.of();
+
+  @Option(
+      names = "--zones",
+      paramLabel = "N",
+      description = "The number of zones or sites (default: 3 if one may be lost, and else 1).")
+  private @Nullable Integer zones;
 
   @Option(names = "--p99", paramLabel = "TIME", description = "The highest p99 of append latency.")
   private @Nullable String p99;
@@ -44,8 +56,7 @@ final class RequirementOptions {
       names = "--scenario",
       paramLabel = "NAME",
       description =
-          "one-site, three-zones or distant-sites (default: follows from --round-trip and"
-              + " --survive, or else from the bundles).")
+          "one-site (--zones 1), three-zones (--zones 3) or distant-sites (--round-trip 20ms).")
   private @Nullable String scenario;
 
   @Option(
@@ -60,60 +71,78 @@ final class RequirementOptions {
       description = "The median fsync time of your disks (default: as measured).")
   private @Nullable String fsync;
 
-  /** The bundles' usual requirements give the network, unless an option implies one. */
+  /** The bundles' usual requirements give the zones, unless an option describes the network. */
   Requirements read(Requirements usual) {
-    Map<Need, Double> needs = new EnumMap<>(Need.class);
-    failures.forEach(failure -> add(failure.strip(), needs));
-    boolean losesZone = needs.containsKey(Need.ZONE);
-    boolean isUsual = scenario == null && roundTrip == null && !losesZone;
-    double tripMs = isUsual ? usual.roundTripMs() : millis("--round-trip", roundTrip);
-    Scenario chosen = isUsual ? usual.scenario() : scenario(tripMs, losesZone);
-    if (failures.isEmpty()) {
-      needs.putAll(Requirements.usual(chosen, tripMs).needs());
-    }
-    needs.put(Need.P99, millis("--p99", p99));
-    needs.put(Need.STALL, millis("--stall", stall));
-    return new Requirements(chosen, tripMs, millis("--fsync", fsync), needs);
-  }
-
-  private static void add(String failure, Map<Need, Double> needs) {
-    Matcher count = COUNT.matcher(failure);
-    if (count.matches()) {
-      Need need = count.group(1).equals("crashes") ? Need.CRASHES : Need.DISKS;
-      needs.merge(need, Double.valueOf(count.group(2)), Math::max);
-      return;
-    }
-    switch (failure) {
-      case "zone" -> needs.put(Need.ZONE, 1.0);
-      case "power=one" -> needs.merge(Need.POWER, Need.ONE_NODE, Math::max);
-      case "power=all" -> needs.put(Need.POWER, Need.ALL_NODES);
-      default ->
-          throw usage(
-              "--survive takes zone, crashes=N, disks=N (N from 0 to 9), power=one or power=all",
-              failure);
-    }
-  }
-
-  private Scenario scenario(double tripMs, boolean losesZone) {
-    String name = scenario;
-    if (name == null) {
-      if (tripMs >= Scenario.DISTANT_MS) {
-        return Scenario.DISTANT_SITES;
+    Map<String, Integer> counts = new HashMap<>();
+    Set<ZoneLoss> zoneLosses = EnumSet.of(ZoneLoss.NONE);
+    Set<PowerLoss> powerLosses = EnumSet.of(PowerLoss.NONE);
+    for (String failure : failures) {
+      switch (failure.strip()) {
+        case "zone" -> zoneLosses.add(ZoneLoss.ZONE);
+        case "zone+1" -> zoneLosses.add(ZoneLoss.ZONE_AND_CRASH);
+        case "power=one" -> powerLosses.add(PowerLoss.ONE);
+        case "power=all" -> powerLosses.add(PowerLoss.ALL);
+        default -> addCount(failure.strip(), counts);
       }
-      return losesZone ? Scenario.THREE_ZONES : Scenario.ONE_SITE;
     }
-    Scenario named =
-        Stream.of(Scenario.values())
-            .filter(one -> one.label().equals(name))
-            .findFirst()
-            .orElseThrow(
-                () -> usage("--scenario must be one-site, three-zones or distant-sites", name));
-    if (losesZone && named == Scenario.ONE_SITE) {
+    ZoneLoss asked = Collections.max(zoneLosses);
+    int sites =
+        zones(
+            asked != ZoneLoss.NONE,
+            scenario == null && roundTrip == null ? usual.survival().zones() : 1);
+    ZoneLoss zoneLoss = failures.isEmpty() && sites > 1 ? ZoneLoss.ZONE : asked;
+    // A lost zone includes the crash of any one machine.
+    int crashes = counts.getOrDefault("crashes", zoneLoss == ZoneLoss.NONE ? 1 : 0);
+    return new Requirements(
+        new Survival(
+            crashes,
+            counts.getOrDefault("disks", 1),
+            sites,
+            zoneLoss,
+            Collections.max(powerLosses)),
+        roundTrip == null && "distant-sites".equals(scenario)
+            ? Requirements.DISTANT_SITES_MS
+            : millis("--round-trip", roundTrip),
+        millis("--fsync", fsync),
+        millis("--p99", p99),
+        millis("--stall", stall));
+  }
+
+  private static void addCount(String failure, Map<String, Integer> counts) {
+    Matcher count = COUNT.matcher(failure);
+    if (!count.matches()) {
+      throw usage(
+          "--survive takes zone, zone+1, crashes=N, disks=N (N from 0 to 9), power=one or power=all",
+          failure);
+    }
+    counts.merge(count.group(1), Integer.valueOf(count.group(2)), Math::max);
+  }
+
+  private int zones(boolean losesZone, int usual) {
+    Optional<Integer> implied = Optional.ofNullable(scenario).flatMap(RequirementOptions::zonesOf);
+    int count = zones != null ? zones : implied.orElse(losesZone ? Layouts.ZONES : usual);
+    if (count < 1 || count > ZONES_MAX) {
+      throw usage("--zones must be from 1 to " + ZONES_MAX, Integer.toString(count));
+    }
+    if (implied.orElse(count) != count) {
       throw new CliException(
           ExitCode.USAGE,
-          "one site has no zone to lose; use --scenario three-zones with --survive zone");
+          "--zones " + count + " contradicts --scenario " + scenario + "; give only one");
     }
-    return named;
+    if (losesZone && count == 1) {
+      throw new CliException(
+          ExitCode.USAGE, "one site has no zone to lose; use --zones 3 with --survive zone");
+    }
+    return count;
+  }
+
+  private static Optional<Integer> zonesOf(String scenario) {
+    return switch (scenario) {
+      case "one-site" -> Optional.of(1);
+      case "three-zones" -> Optional.of(Layouts.ZONES);
+      case "distant-sites" -> Optional.empty();
+      default -> throw usage("--scenario must be one-site, three-zones or distant-sites", scenario);
+    };
   }
 
   /** 0 if the option is absent. */

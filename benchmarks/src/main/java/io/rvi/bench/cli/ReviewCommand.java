@@ -5,29 +5,44 @@ import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.report.internal.review.Answer;
 import io.rvi.bench.report.internal.review.Requirements;
 import io.rvi.bench.report.internal.review.Review;
-import io.rvi.bench.report.internal.review.Scenario;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.result.internal.stored.Catalog;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** Checks designs against requirements. */
+/** Sizes a cluster of each protocol for some requirements. */
 @Command(
     description = {
-      "Say which designs meet your requirements, and write a page for a design review.",
+      "Size Raft and ISR for your requirements, and write a page for a design review.",
       "It reads bundles and starts no cluster."
     })
 final class ReviewCommand implements Callable<Integer> {
@@ -48,17 +63,24 @@ final class ReviewCommand implements Callable<Integer> {
       description = "Write review.html, and review.md with its charts, to this directory.")
   private @Nullable Path to;
 
+  @Option(names = "--json", description = "Print JSON.")
+  private boolean json;
+
+  @Spec private @Nullable CommandSpec spec;
+
+  private final Context context;
   private final Terminal terminal;
 
   ReviewCommand(Context context) {
+    this.context = context;
     this.terminal = context.terminal();
     this.options = new BundleOptions(context);
   }
 
   @Override
-  public Integer call() throws BundleException, NoSuchBundleException {
+  public Integer call() throws IOException, NoSuchBundleException {
     // Bad options are refused before the bundles are read, which takes seconds.
-    requirements.read(Requirements.usual(Scenario.ONE_SITE, 0));
+    requirements.read(Requirements.USUAL);
     Review review = StoredReview.of(names.isEmpty() ? current() : named());
     if (review.isEmpty()) {
       throw new CliException(
@@ -66,21 +88,53 @@ final class ReviewCommand implements Callable<Integer> {
           "no bundle has a design to review; create one with \"rvi run\" or choose a directory with -o DIR");
     }
     Requirements wanted = requirements.read(review.usual());
-    TextRenderer.render(review.verdict(wanted), RunProgress.width(terminal))
-        .forEach(terminal::print);
-    terminal.say("");
+    Answer answer = review.answer(wanted);
+    if (json) {
+      terminal.out().print(Json.text(answer.json()));
+    } else {
+      TextRenderer.render(answer.forTerminal(this::duration), RunProgress.width(terminal))
+          .forEach(terminal::print);
+    }
     if (to == null) {
-      terminal.say("For the figures, their limits and citations, add --to DIR.");
+      terminal.say(
+          "For figures and citations, add --to DIR. Throughput needs a run on your hosts, with -P experiment=rate.");
       return ExitCode.FINE;
     }
     Path directory = options.expand(to);
-    List<String> replaced = OutputFiles.write(directory, review.files(wanted));
+    List<String> replaced = OutputFiles.write(directory, review.files(wanted, origin()));
     if (!replaced.isEmpty()) {
       terminal.say("note: replaced in " + directory + ": " + String.join(", ", replaced));
     }
     terminal.say("Page: " + directory.resolve(Review.HTML));
     terminal.say("For a design document: " + directory.resolve(Review.MARKDOWN));
     return ExitCode.FINE;
+  }
+
+  /** The advice stands even if this installation cannot run it, for example without Kafka. */
+  private String duration(List<String> settings) {
+    try {
+      RunConfig config =
+          new RunConfigReader(context.backends())
+              .read(new ConfigSources(null, Map.of(), settings), null, note -> {});
+      return "about "
+          + PlannedRun.total(PlanDraft.plan(config).times()).plusSeconds(59).toMinutes()
+          + " min";
+    } catch (ConfigException e) {
+      return "not possible here: " + e.problems().get(0);
+    }
+  }
+
+  private Sentence origin() throws IOException {
+    List<String> arguments =
+        Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs();
+    return Sentence.of(
+            "Written on "
+                + LocalDate.now(ZoneOffset.UTC)
+                + " by rvi "
+                + VersionProvider.version()
+                + " with ")
+        .code(ShellCommand.of(arguments))
+        .say(".");
   }
 
   /**

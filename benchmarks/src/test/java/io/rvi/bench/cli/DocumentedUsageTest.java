@@ -14,11 +14,8 @@ import io.rvi.bench.lab.Lab;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,24 +77,6 @@ final class DocumentedUsageTest {
     } else {
       assertThatCode(() -> parse(example)).as("%s", example).doesNotThrowAnyException();
     }
-  }
-
-  /** The runs that the results page suggests for any of its requirements. */
-  static Stream<DocumentedCommand> suggestions() throws IOException {
-    Path page = Page.ROOT.resolve("results/index.html");
-    return Pattern.compile("\\./rvi run [^<\\\\]+")
-        .matcher(Files.readString(page))
-        .results()
-        // Other round trips plan the same experiments.
-        .map(found -> found.group().replaceAll("roundTrips=\\S+", "roundTrips=5ms"))
-        .distinct()
-        .flatMap(line -> DocumentedCommand.on(new Page(page, "`" + line + "`")).stream());
-  }
-
-  @ParameterizedTest
-  @MethodSource("suggestions")
-  void shouldAcceptARunThatAReviewSuggests(DocumentedCommand command) {
-    assertThatCode(() -> parse(command)).as("%s", command).doesNotThrowAnyException();
   }
 
   private void parse(DocumentedCommand command) {

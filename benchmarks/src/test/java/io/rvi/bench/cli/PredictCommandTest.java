@@ -4,17 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.model.Design;
-import io.rvi.bench.analysis.internal.model.Downtime;
 import io.rvi.bench.analysis.internal.model.Estimate;
 import io.rvi.bench.analysis.internal.model.LatencyModel;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.model.Protocol;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
 import java.io.ByteArrayOutputStream;
@@ -265,7 +262,7 @@ final class PredictCommandTest {
   }
 
   @Test
-  void shouldAgreeWithTheModelOfAReviewAndLeaveTheoryAsItIs() throws Exception {
+  void shouldAgreeWithTheFittedModelAndLeaveTheoryAsItIs() throws Exception {
     String keys =
         "replicas: 3, ratePerSecond: 100, clientRtt: 29us, linkRtt: {median: 20ms, sigma: 0.21}";
     JsonNode theory = Json.parse(predict(keys, "--json"));
@@ -308,27 +305,6 @@ final class PredictCommandTest {
     assertThat(Json.parse(predict(keys, "--json")).path("designs").values())
         .extracting(design -> design.required("powerLossesTolerated").asInt())
         .containsExactly(isr, isr, raft);
-  }
-
-  @Test
-  void shouldGiveAReviewItsDefaultDowntimeWithoutTheSharedPart() throws Exception {
-    JsonNode designs = Json.parse(predict("replicas: 3, minInSync: 2", "--json")).path("designs");
-    Downtime.Assumptions assumed = Downtime.Assumptions.DEFAULTS;
-    List<Downtime> downtimes =
-        List.of(
-            Downtime.of(Protocol.IN_SYNC_SET, 3, 2, false, assumed),
-            Downtime.of(Protocol.IN_SYNC_SET, 3, 2, true, assumed),
-            Downtime.of(Protocol.MAJORITY, 3, 1, false, assumed));
-
-    // One failure in a hundred hits all machines, for an hour in every 1,000.
-    double shared = 0.01 / 1_000 * 525_960;
-    for (int i = 0; i < downtimes.size(); i++) {
-      assertThat(downtimes.get(i).minutesPerYear() + shared)
-          .isCloseTo(designs.get(i).at("/availability/minutesPerYear").asDouble(), within(0.001));
-    }
-    assertThat(Downtime.of(Protocol.MAJORITY, 3, 1, false, assumed.withDetectionMs(9_000)))
-        .extracting(Downtime::failoverMinutes, DOUBLE)
-        .isCloseTo(365.25 * 24 / 720 * 9.1 / 60, within(0.001));
   }
 
   private String predict(String keys, String... options) throws Exception {

@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.result.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The command, on released bundles, which never change. */
 final class ReviewCommandTest {
@@ -30,15 +32,18 @@ final class ReviewCommandTest {
         rvi.run(0, "review", ZONES, KAFKA, "--survive", "zone", "--p99", "10ms", "--to", out);
 
     assertThat(verdict.replaceAll("\\s+", " "))
-        .contains("ISR with fsync and ISR without fsync qualify. Two designs are not decided.")
-        .contains("p99 of 8.48 ms (7.20 to 8.79) at 100 appends/s is within the limit")
-        .contains("11.7 ms", "but it is pooled and does not come from your machines")
-        .contains("Each design has 3 replicas", "for a round trip of 0.86 ms")
-        .contains("on one host with 2 CPUs, not on your machines")
-        .contains("./rvi run --preset three-zones -P backend=kafka");
+        .contains(
+            "measured: a zone",
+            "11.7 ms at 100 appends/s",
+            "round trip 0.86 ms",
+            "one host with 2 CPUs")
+        .containsPattern("\\(about \\d+ min\\): ./rvi run .*backend=kafka");
     assertThat(out.resolve("review.md"))
         .content()
-        .contains("\"rvi:79a82609004f#deployment/raft-n3-group-1024/append.p99\"");
+        .contains(
+            "`rvi:79a82609004f#deployment/raft-n3-group-1024/append.p99`",
+            "--survive zone --p99 10ms")
+        .containsPattern("Written on \\d{4}-\\d\\d-\\d\\d by rvi ");
     assertThat(out.resolve("review.html")).content().contains("8.48 ms").doesNotContain("src=\"");
     assertThat(out.resolve("figures/append-latency.svg")).content().contains("rvi:79a82609004f");
   }
@@ -46,14 +51,17 @@ final class ReviewCommandTest {
   @Test
   void shouldKeepTheScenarioOfABundleWhenALimitIsGiven() {
     assertThat(rvi.run(0, "review", ZONES, "--p99", "10ms"))
-        .contains("The log runs in three zones. It must survive the loss of a zone", "8.48 ms");
+        .contains("one of 3 zones is down", "11.7 ms");
   }
 
   @Test
-  void shouldOfferToMeasureKafkasDiskLosses() {
-    assertThat(rvi.run(0, "review", KAFKA, "--survive", "disks=1").replaceAll("\\s+", " "))
-        .contains("Kafka without fsync, run: ./rvi run --preset designs")
-        .doesNotContain("cannot measure");
+  void shouldPrintOnlyJson() {
+    JsonNode answer =
+        Json.parse(rvi.run(0, "review", KAFKA, "--json", "--fsync", "5ms", "--p99", "3ms"));
+
+    assertThat(answer.path("recommendations").findValuesAsString("protocol"))
+        .containsExactly("isr");
+    assertThat(answer.at("/ruledOut/0/reason").asString()).contains("at least 5 ms");
   }
 
   @Test
@@ -71,7 +79,7 @@ final class ReviewCommandTest {
     copy(KAFKA);
     Path incomplete = Files.createDirectory(temp.resolve("20270101T000000Z-00000000"));
 
-    assertThat(rvi.run(0, "review", "-o", temp)).contains("Kafka without fsync qualifies.");
+    assertThat(rvi.run(0, "review", "-o", temp)).contains("Your runs: kafka-timeouts");
     assertThat(rvi.errors()).contains("left out " + incomplete.getFileName());
     rvi.run(ExitCode.RUN_INVALID, "review", incomplete);
   }
@@ -92,12 +100,14 @@ final class ReviewCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--survive fire | --survive takes zone, crashes=N",
+        "--survive fire | --survive takes zone, zone+1, crashes=N",
         "--survive crashes=-1 | not \"crashes=-1\"",
         "--p99 10 | --p99 must be a time",
         "--stall 0ms | --stall must be a time",
         "--scenario moon | --scenario must be one-site",
-        "--scenario one-site --survive zone | use --scenario three-zones",
+        "--scenario one-site --survive zone | use --zones 3",
+        "--zones 0 | --zones must be from 1 to 9",
+        "--zones 2 --scenario three-zones | contradicts",
         "--fsync 1ms | no bundle has a design to review"
       })
   void shouldExplainBadInput(String options, String message) {

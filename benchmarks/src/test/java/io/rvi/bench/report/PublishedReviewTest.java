@@ -2,10 +2,10 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.report.internal.review.Need;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.review.Requirements;
 import io.rvi.bench.report.internal.review.Review;
-import io.rvi.bench.report.internal.review.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +15,6 @@ import java.util.Objects;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The review of the published bundles, whichever they are. */
 final class PublishedReviewTest {
@@ -32,23 +30,34 @@ final class PublishedReviewTest {
 
   @Test
   void shouldKeepTheReadmesChartCurrent() throws IOException {
-    Requirements usual = Requirements.usual(Scenario.ONE_SITE, 0);
 
     assertThat(Files.readString(Path.of("../docs/stalls.svg")))
         .as("copy it from the directory of ./rvi review --to")
-        .isEqualTo(PublishedReview.get().files(usual).get("figures/stalls.svg"))
+        .isEqualTo(
+            PublishedReview.get()
+                .files(Requirements.USUAL, new Sentence())
+                .get("figures/stalls.svg"))
         .contains("prefers-color-scheme: dark", "{ fill: #17171b }");
   }
 
   @Test
-  void shouldQualifyKafkasStallsWithItsDefaultTimeout() throws IOException {
-    assertThat(PublishedReview.get().index())
-        .containsPattern("failure detection 600ms; Kafka.{1,8}s default is 9 s");
+  void shouldLeadWithTheFindingAndColourTheLosses() throws IOException {
+    Element page = Jsoup.parse(PublishedReview.PAGE);
+
+    assertThat(page.expectFirst("header + .finding").text())
+        .contains("A follower crash stalls", "Raft without fsync lost");
+    assertThat(page.select("h2").eachText())
+        .startsWith("Recommendation", "By replica count", "Figures");
+    assertThat(page.select("td:matches(lost \\d)"))
+        .isNotEmpty()
+        .allMatch(cell -> cell.is(":has(.fails)"));
+    assertThat(page.select(".table th").text())
+        .contains("Machines", "Cross-zone traffic", "slow follower");
   }
 
   @Test
   void shouldLinkEveryReportFromTheResultsPage() throws IOException {
-    assertThat(Jsoup.parse(PublishedReview.PAGE).select("#reports + ul a").eachAttr("href"))
+    assertThat(Jsoup.parse(PublishedReview.PAGE).select(".runs a").eachAttr("href"))
         .isNotEmpty()
         .allSatisfy(link -> assertThat(PublishedReview.RESULTS.resolve(link)).isRegularFile());
   }
@@ -56,7 +65,7 @@ final class PublishedReviewTest {
   @Test
   void shouldDistributeTheBundlesOfTheResultsPage() throws IOException {
     List<String> current =
-        Jsoup.parse(PublishedReview.PAGE).select("#reports + ul a").eachAttr("href").stream()
+        Jsoup.parse(PublishedReview.PAGE).select(".runs a").eachAttr("href").stream()
             .map(link -> link.replace("/report/report.html", "/**"))
             .toList();
 
@@ -65,28 +74,18 @@ final class PublishedReviewTest {
         .containsExactlyInAnyOrderElementsOf(current);
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void shouldLabelEveryNumberAndStayShort(Scenario scenario) throws IOException {
-    Requirements wanted =
-        new Requirements(scenario, 0, 0, Map.of(Need.CRASHES, 1.0, Need.P99, 40.0));
+  @Test
+  void shouldWriteShortMarkdownForOtherReaders() throws IOException {
+    Map<String, String> files =
+        PublishedReview.get()
+            .files(new Requirements(Survival.USUAL, 20, 0, 100, 2_000), new Sentence());
 
-    Map<String, String> files = PublishedReview.get().files(wanted);
-
-    Element page = Jsoup.parse(Objects.requireNonNull(files.get(Review.HTML)));
-    assertThat(page.select(".matrix thead th").eachText())
-        .anyMatch(name -> name.startsWith("Kafka"));
-    assertThat(page.select(".matrix td").eachText())
-        .isNotEmpty()
-        .allMatch(text -> text.matches("not measured|.* (measured in [A-Z]|modelled|theory).*"));
-    assertThat(page.select(".matrix td:contains(modelled from)").eachText())
-        .allMatch(text -> text.contains("error"));
-    assertThat(page.select(".charts h3").eachText())
-        .hasSize(2)
-        .allMatch(title -> title.length() < 80);
     String markdown = Objects.requireNonNull(files.get(Review.MARKDOWN));
-    String prose = markdown.replaceAll("(?m)^\\|.*|\\(#runs [^)]*\\)|`[^`]*`|^[-#]+ ", "");
-    assertThat(prose.split("\\s+", -1).length).as("words beside the table").isLessThan(WORDS_MAX);
+    String prose = markdown.replaceAll("(?m)^(\\||\\d+\\. ).*|`[^`]*`|^[-#]+ ", "");
+    assertThat(prose.split("\\s+", -1).length).as("words beside the tables").isLessThan(WORDS_MAX);
+    assertThat(markdown)
+        .doesNotContainPattern("(?i)\\byour?\\b|--[a-z]|click|#runs")
+        .contains("\\[1\\]", "\n1. `rvi:", "a p99 limit of 100 ms");
     assertThat(markdown).contains("(figures/append-latency.svg)", "(figures/stalls.svg)");
     assertThat(files).containsKeys("figures/append-latency.svg", "figures/stalls.svg");
   }

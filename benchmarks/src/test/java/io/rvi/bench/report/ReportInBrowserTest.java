@@ -244,9 +244,7 @@ final class ReportInBrowserTest {
           .hasSize(DRAWINGS)
           .allMatch(WebElement::isDisplayed);
       assertThat(browser.driver().findElements(By.cssSelector("svg .m title"))).isNotEmpty();
-      assertThat(browser.driver().findElement(By.id("review")).getText())
-          .contains("ISR without fsync qualifies.");
-      assertThat(browser.driver().findElement(By.name("p99")).isEnabled()).isFalse();
+
       WebElement details = browser.driver().findElement(By.cssSelector("details:has(#ids)"));
       details.findElement(By.tagName("summary")).click();
       assertThat(details.findElement(By.tagName("table")).isDisplayed()).isTrue();

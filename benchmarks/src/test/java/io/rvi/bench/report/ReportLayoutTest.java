@@ -28,7 +28,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.print.PrintOptions;
 
-/** The first screen, the review and the downloads in a browser, mostly on measured data. */
+/** The first screen and the downloads in a browser, mostly on measured data. */
 @Tag("slow")
 final class ReportLayoutTest {
   private static final int SCREEN_HEIGHT = 900;
@@ -129,22 +129,6 @@ final class ReportLayoutTest {
     }
   }
 
-  @Test
-  void shouldReviewTheRunAgainstRequirements() throws IOException {
-    open(SharedRuns.rendered(SharedRuns.WARM, ReportFiles.HTML), 1440);
-    assertThat(judged("meets")).containsExactly("ISR without fsync", "Raft without fsync");
-
-    require("stall", "100");
-    assertThat(judged("meets")).isEmpty();
-    assertThat(judged("fails")).as("a report's reader may have other machines").isEmpty();
-    assertThat(judged("undecided")).contains("ISR without fsync", "Raft without fsync");
-
-    require("stall", "");
-    find("[name=power]").sendKeys("All");
-    assertThat(judged("meets")).as("this run cut no power").isEmpty();
-    assertThat(judged("undecided")).containsExactly("ISR with fsync", "Raft with fsync");
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {390, 1280})
   void shouldClipNoColumnOrLabel(int width) throws IOException {
@@ -159,16 +143,6 @@ final class ReportLayoutTest {
       assertThat(strings(CLIPPED_TABLES)).isEmpty();
       assertThat(strings(CLIPPED_OR_COVERED_LABELS)).isEmpty();
     }
-  }
-
-  @Test
-  void shouldConfirmNothingFromTheoryOrColdJvms() throws IOException {
-    open(SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.HTML), 1440);
-
-    require("p99", "1000");
-
-    assertThat(judged("meets")).isEmpty();
-    assertThat(find(".designs").getText()).contains("not measured", "cold JVMs");
   }
 
   @Test
@@ -255,16 +229,6 @@ final class ReportLayoutTest {
         width,
         "screen",
         "light");
-  }
-
-  private static void require(String name, String value) {
-    WebElement input = find("input[name=" + name + "]");
-    input.clear();
-    input.sendKeys(value);
-  }
-
-  private static List<String> judged(String verdict) {
-    return texts(".designs li:has(." + verdict + ") strong");
   }
 
   private static WebElement find(String selector) {

@@ -3,24 +3,22 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.report.internal.document.TextRenderer;
-import io.rvi.bench.report.internal.review.Need;
 import io.rvi.bench.report.internal.review.Requirements;
-import io.rvi.bench.report.internal.review.Review;
-import io.rvi.bench.report.internal.review.Scenario;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
@@ -47,7 +45,7 @@ final class ReviewInBrowserTest {
       return arguments[0].map(values => {
         Object.entries(values).forEach(([name, value]) => { form.elements[name].value = value; });
         form.elements.p99.dispatchEvent(new Event('input', { bubbles: true }));
-        return document.querySelector('.answer-box').textContent;
+        return ['.sizes', '.choice', '.times'].map(part => document.querySelector(part).textContent).join('');
       });
       """;
 
@@ -84,9 +82,12 @@ final class ReviewInBrowserTest {
     for (int i = 0; i < CASES; i++) {
       Requirements wanted = requirements(random);
       controls.add(controls(wanted));
-      // The first paragraph restates the requirements, which the page has in its controls.
-      List<String> lines = TextRenderer.render(PublishedReview.get().verdict(wanted), 10_000);
-      expected.add(letters(String.join("\n", lines.subList(1, lines.size()))));
+      // The last block has the advice, which only a terminal shows.
+      List<Block> blocks = PublishedReview.get().answer(wanted).forTerminal(settings -> "");
+      expected.add(
+          letters(
+              String.join(
+                  "\n", TextRenderer.render(blocks.subList(0, blocks.size() - 1), 10_000))));
     }
     open("");
 
@@ -101,15 +102,20 @@ final class ReviewInBrowserTest {
   }
 
   private static Requirements requirements(Random random) {
-    Scenario scenario = List.of(Scenario.values()).get(random.nextInt(Scenario.values().length));
-    Map<Need, Double> needs = new EnumMap<>(Need.class);
-    needs.put(Need.ZONE, scenario == Scenario.ONE_SITE ? 0 : pick(random, 0, 1));
-    needs.put(Need.CRASHES, pick(random, 0, 1, 1, 2));
-    needs.put(Need.DISKS, pick(random, 0, 0, 1, 2));
-    needs.put(Need.POWER, pick(random, 0, 0, 1, 2));
-    needs.put(Need.STALL, pick(random, 0, 0, 500, 900, 2_000, 3_000));
-    needs.put(Need.P99, pick(random, 0, 2, 4, 7.5, 10, 20, 32, 100));
-    return new Requirements(scenario, pick(random, 0, 0, 2, 20), pick(random, 0, 0, 5), needs);
+    int zones = (int) pick(random, 1, 1, 2, 3, 3);
+    Survival survival =
+        new Survival(
+            random.nextInt(3),
+            random.nextInt(3),
+            zones,
+            List.of(ZoneLoss.values()).get(zones == 1 ? 0 : random.nextInt(3)),
+            List.of(PowerLoss.values()).get(random.nextInt(3)));
+    return new Requirements(
+        survival,
+        pick(random, 0, 0, 2, 20),
+        pick(random, 0, 0, 5),
+        pick(random, 0, 2, 4, 7.5, 20, 100),
+        pick(random, 0, 0, 100, 500, 2_000, 60_000));
   }
 
   private static double pick(Random random, double... values) {
@@ -118,38 +124,43 @@ final class ReviewInBrowserTest {
 
   private static Map<String, String> controls(Requirements wanted) {
     Map<String, String> values = new HashMap<>();
-    values.put("scenario", wanted.scenario().label());
+    Survival survival = wanted.survival();
+    Map.of(
+            "zones",
+            survival.zones(),
+            "crashes",
+            survival.crashes(),
+            "disks",
+            survival.disks(),
+            "zone",
+            List.of(ZoneLoss.values()).indexOf(survival.zoneLoss()),
+            "power",
+            List.of(PowerLoss.values()).indexOf(survival.powerLoss()))
+        .forEach((name, count) -> values.put(name, count.toString()));
     values.put("round-trip", Long.toString(Math.round(wanted.roundTripMs())));
     values.put("fsync", Long.toString(Math.round(wanted.fsyncMs())));
-    wanted
-        .needs()
-        .forEach(
-            (need, value) -> {
-              boolean isLimit = need == Need.P99 || need == Need.STALL;
-              String text =
-                  isLimit ? (value == 0 ? "" : value.toString()) : Long.toString(Math.round(value));
-              values.put(need.name().toLowerCase(Locale.ROOT), text);
-            });
+    Map.of("p99", wanted.p99Ms(), "stall", wanted.stallMs())
+        .forEach((name, ms) -> values.put(name, ms == 0 ? "" : ms.toString()));
     return values;
   }
 
-  /** Without what only a terminal adds: bullets, indentation and the heading's colon. */
+  /** Without what only a terminal adds: bullets and indentation. */
   private static String letters(String text) {
-    return text.replaceAll("(?m)^- |(?<=answer|next):|\\s", "");
+    return text.replaceAll("(?m)^- |\\s", "");
   }
 
   @Test
   void shouldKeepTheControlsInTheAddress() {
     open("");
-    String before = find(".table").getText();
+    String before = find(".sizes").getText();
 
     find("[name=zone] [value='1']").click();
     find("[name=p99]").sendKeys("10");
 
     String answer = find("#review").getText();
     String address = Objects.requireNonNull(browser.driver().getCurrentUrl());
-    assertThat(address).contains("scenario=three-zones", "zone=1", "p99=10");
-    assertThat(find(".table").getText()).isNotEqualTo(before).contains("12 partitions");
+    assertThat(address).contains("zones=3", "zone=1", "p99=10");
+    assertThat(find(".sizes").getText()).isNotEqualTo(before).contains("1 + 1 + 1");
     open("");
     assertThat(find("#review").getText()).isNotEqualTo(answer);
     browser.driver().get(address);
@@ -162,7 +173,6 @@ final class ReviewInBrowserTest {
     open("?round-trip=33&p99=%3Cb%3Eten&scenario=distant-sites");
 
     assertThat(find(".refused").getText()).contains("round-trip=33 and p99=<b>ten");
-    assertThat(find("[name=scenario]").getDomProperty("value")).isEqualTo("distant-sites");
 
     find("[name=stall]").sendKeys("-1");
 
@@ -178,7 +188,7 @@ final class ReviewInBrowserTest {
         .executeCdpCommand(
             "Browser.grantPermissions",
             Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
-    WebElement number = find(".matrix [data-cite]");
+    WebElement number = find(".table [data-cite]");
     ResultId id = ResultId.parse(Objects.requireNonNull(number.getDomAttribute("data-cite")));
     Bundle bundle = new BundleShelf(PublishedReview.RESULTS).find("rvi:" + id.bundle());
     CitedFigure figure = StoredReport.data(bundle).book().find(id.figure()).orElseThrow();
@@ -197,30 +207,17 @@ final class ReviewInBrowserTest {
   }
 
   @Test
-  void shouldKeepUserTextAsText() throws IOException {
-    String text = "</script><!--\"><img src=x><b>bold";
-    MadeUpRun run =
-        new MadeUpRun('a')
-            .setting("preset", text)
-            .setting("placement", text)
-            .setting("failureDetection", text)
-            .latency(MadeUpRun.RAFT, 4)
-            .stalls(MadeUpRun.RAFT, 20, 600);
-    Map<String, String> files =
-        new Review(List.of(run.own())).files(Requirements.usual(Scenario.ONE_SITE, 0));
-    browser.open(
-        Files.writeString(temp.resolve(Review.HTML), files.get(Review.HTML)),
-        1_280,
-        "screen",
-        "light");
+  void shouldAnswerTheAddressOfAnEarlierPage() {
+    open(
+        "?scenario=three-zones&round-trip=20&fsync=5&zone=1&crashes=0&disks=0&power=0&p99=22&stall=2000");
 
-    find("[name=stall]").sendKeys("5");
-
-    assertThat(browser.driver().findElements(By.cssSelector("img, b"))).isEmpty();
-    for (String part : List.of(".summary", ".designs", ".table", ".runs")) {
-      assertThat(find(part).getText()).as(part).contains(text);
-    }
-    assertThat(files.get(Review.MARKDOWN)).doesNotContain("<img", "<b>");
+    assertThat(browser.driver().findElements(By.className("refused"))).isEmpty();
+    assertThat(find(".answer-box").getText())
+        .contains(
+            "one of 3 zones",
+            "min.insync.replicas=2",
+            "Choose ISR, because",
+            "broker.session.timeout.ms=600");
   }
 
   @ParameterizedTest

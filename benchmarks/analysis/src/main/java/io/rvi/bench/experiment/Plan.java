@@ -56,7 +56,8 @@ public record Plan(
    * load in the same JVMs, and crashes each of them; version 9 sweeps rates in those JVMs too, and
    * times high rates in groups; version 10 lets a preview in one JVM share its warm-ups and crash
    * clusters; version 11 claims less from small samples, and injects a deployment's failures into
-   * clusters of their own; version 12 places a deployment in three zones at any replica count. A bundle is always derived under the rules it was recorded with.
+   * clusters of their own; version 12 places a deployment in three zones at any replica count. A
+   * bundle is always derived under the rules it was recorded with.
    */
   public static final int RULES = 12;
 

@@ -111,7 +111,6 @@ public final class ReportFiles {
   }
 
   static Map<String, String> of(ReportData data) {
-    ReportDocument document = new ReportDocument(RunReport.reports(), data);
-    return document.files(RunReport.review(document.name(), data));
+    return new ReportDocument(RunReport.reports(), data).files();
   }
 }

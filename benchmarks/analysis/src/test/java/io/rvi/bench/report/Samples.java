@@ -1,7 +1,6 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.analysis.internal.Rules;
-import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
@@ -10,6 +9,7 @@ import io.rvi.bench.experiment.DecisionTable.Load;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.CitedFigure;
@@ -81,7 +81,9 @@ final class Samples {
         List.of(),
         List.of(),
         List.of(),
-        List.of(), new Rules(Plan.RULES), Map.of(),
+        List.of(),
+        new Rules(Plan.RULES),
+        Map.of(),
         List.of(),
         List.of());
   }

@@ -55,8 +55,7 @@ final class StoredReportsTest {
     String markdown = SharedRuns.rendered(id, ReportFiles.MARKDOWN);
 
     assertThat(markdown.split("\\s+", -1).length).isLessThan(3_100);
-    assertThat(markdown)
-        .contains("(../derived/figures.csv)", "(figures/tolerance.csv)", "./rvi review " + id);
+    assertThat(markdown).contains("(../derived/figures.csv)", "(figures/tolerance.csv)");
   }
 
   @Test

@@ -132,7 +132,8 @@ final class AttachFaultsTest {
     assertThat(rvi.value("mine/records.lost")).isZero();
     assertThat(Attach.textOf(rvi.bundle().directory())).doesNotContain("stop.sh");
     assertThat(rvi.run(0, "verify " + rvi.bundle().id())).doesNotContain("error");
-    assertThat(rvi.run(0, "review attach --stall 100ms")).contains("No design qualifies");
+    assertThat(rvi.run(0, "review attach --stall 100ms"))
+        .containsIgnoringWhitespaces("Existing cluster mine:", "Ruled out: a stall of");
   }
 
   @Test

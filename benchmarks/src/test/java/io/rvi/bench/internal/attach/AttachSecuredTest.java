@@ -111,7 +111,8 @@ final class AttachSecuredTest {
     assertThat(rvi.run(0, "compare attach#attach/old/append.p50 attach#attach/new/append.p50"))
         .contains("append.p50");
     assertThat(rvi.run(0, "review attach --p99 10ms --to review"))
-        .contains("old (your cluster) is not decided");
+        .containsIgnoringWhitespaces(
+            "Existing cluster old:", "This run does not decide the p99 limit.");
   }
 
   @Test

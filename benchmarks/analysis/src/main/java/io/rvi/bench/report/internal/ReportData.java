@@ -1,9 +1,9 @@
 package io.rvi.bench.report.internal;
 
-import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable;

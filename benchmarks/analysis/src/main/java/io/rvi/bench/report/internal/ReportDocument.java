@@ -9,7 +9,6 @@ import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Block.Style;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.Document;
-import io.rvi.bench.report.internal.document.Form;
 import io.rvi.bench.report.internal.document.HtmlRenderer;
 import io.rvi.bench.report.internal.document.MarkdownRenderer;
 import io.rvi.bench.report.internal.document.Section;
@@ -31,8 +30,6 @@ public final class ReportDocument {
   public static final String MARKDOWN = "report.md";
   public static final String DECISION_RECORD = "decision-record.md";
 
-  private static final String PICK = "Which should I pick?";
-
   /** The Markdown has only as much of the reference part as fits into this. */
   private static final int WORDS_MAX = 3_000;
 
@@ -52,23 +49,16 @@ public final class ReportDocument {
     reports.forEach(report -> report.describe(data, outline));
   }
 
-  /**
-   * The texts of all its files, by their paths under {@code report/}.
-   *
-   * @param review the design review of this run; empty if it has no figures for one
-   */
-  public Map<String, String> files(Optional<Form> review) {
+  /** The texts of all its files, by their paths under {@code report/}. */
+  public Map<String, String> files() {
     List<Block> head = firstScreen();
     Appendix appendix = new Appendix(reports, data, outline);
 
     List<Block> page = new ArrayList<>(List.of(contents()));
-    review.ifPresent(form -> page.add(new Section("pick", PICK, form)));
     page.addAll(answers());
     page.add(appendix.section());
 
-    List<Block> text = new ArrayList<>();
-    review.ifPresent(unused -> text.add(new Section("pick", PICK, reviewHint())));
-    text.addAll(answers());
+    List<Block> text = new ArrayList<>(answers());
     int left = WORDS_MAX - words(head) - words(text);
     text.add(appendix.excerpt(left, block -> words(List.of(block))));
 
@@ -84,18 +74,8 @@ public final class ReportDocument {
     return files;
   }
 
-  private Block reviewHint() {
-    return new Paragraph(
-        Style.PLAIN,
-        Sentence.of("To check the designs against your requirements, open ")
-            .file(HTML, HTML)
-            .say(" or run ")
-            .code("./rvi review " + data.conditions().standing().id())
-            .say("."));
-  }
-
   /** The run's preset, or its experiments if it chose others; may be empty. */
-  public String name() {
+  private String name() {
     Conditions conditions = data.conditions();
     boolean isOwnChoice =
         conditions.facts().stream()

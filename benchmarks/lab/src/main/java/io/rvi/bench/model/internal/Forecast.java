@@ -140,9 +140,11 @@ public record Forecast(
     int servers = failures.zooKeeperServers();
     int spareServers = (servers - 1) / 2;
     boolean isColocated = design == Design.ISR_COLOCATED;
-    int machines = isColocated ? Math.max(replicas, servers) : replicas + servers;
+    Sizing shared = new Sizing(Protocol.IN_SYNC_SET, replicas, minInSync, syncs(scenario), servers);
+    int machines = isColocated ? shared.machines() : replicas + servers;
     // Writes stop once ZooKeeper's quorum and a replica are gone. One co-located machine is both.
-    int tolerated = Math.min(replicas - minInSync, isColocated ? spareServers : spareServers + 1);
+    int tolerated =
+        isColocated ? shared.machineFailures() : Math.min(replicas - minInSync, spareServers + 1);
     FailureChain exact = FailureChain.ofIsr(machines, replicas, minInSync, servers);
     FailureChain forLoss = exact;
     if (!isColocated) {

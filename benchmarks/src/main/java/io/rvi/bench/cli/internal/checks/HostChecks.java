@@ -61,7 +61,8 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
   /** What keeps hosts in these zones from standing for three zones. */
   static Optional<String> zones(List<String> zones) {
     if (FleetRecord.sharesZone(zones)) {
-      return Optional.of("some hosts share a zone, which degrades the run; list hosts from three zones in turn");
+      return Optional.of(
+          "some hosts share a zone, which degrades the run; list hosts from three zones in turn");
     }
     return Optional.of(
             "the zone of some hosts is unknown, and citations will say so; set rvi_zone in an"

@@ -29,7 +29,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Pauses and failures of one node or zone at a time, each starting from spread leaders and full ISRs. */
+/**
+ * Pauses and failures of one node or zone at a time, each starting from spread leaders and full
+ * ISRs.
+ */
 record DeploymentFaults(
     ZonedCluster zoned,
     CheckedLoad load,
@@ -82,14 +85,14 @@ record DeploymentFaults(
     load.faultBegins();
     long injectedNs = load.loop().elapsedNs();
     Injected fault =
-        event == Event.ZONE_LOSS
-            ? zoned.zones().lose(nodes)
-            : Harm.kill(zoned.cluster(), nodes);
+        event == Event.ZONE_LOSS ? zoned.zones().lose(nodes) : Harm.kill(zoned.cluster(), nodes);
     long watchedNs = injectedNs + DETECTIONS_WATCHED * detection.toNanos();
     waitUntil(watchedNs);
     Recovery recovery =
         watch.await(
-            () -> allServedSince(watchedNs), StopTheory.predicted(isStopPredicted), Set.copyOf(nodes));
+            () -> allServedSince(watchedNs),
+            StopTheory.predicted(isStopPredicted),
+            Set.copyOf(nodes));
     long healedNs = load.loop().elapsedNs();
     String evidence = Clusters.evidence(fault);
     fault.heal();
@@ -181,7 +184,9 @@ record DeploymentFaults(
                     Collectors.mapping(
                         TopicDescription.Partition::partition, Collectors.toList())));
     return new Victim(
-        nodes.get(0).value(), leads.getOrDefault(true, List.of()), leads.getOrDefault(false, List.of()));
+        nodes.get(0).value(),
+        leads.getOrDefault(true, List.of()),
+        leads.getOrDefault(false, List.of()));
   }
 
   private void waitUntil(long timeNs) throws InterruptedException {

@@ -102,7 +102,9 @@ final class FailureRun {
     int tolerated = Predictions.tolerance(cell).writesResume();
     for (Event event : plan.events()) {
       List<List<NodeId>> targets =
-          event == Event.ZONE_LOSS ? Zones.fullest(victims) : victims.stream().map(List::of).toList();
+          event == Event.ZONE_LOSS
+              ? Zones.fullest(victims)
+              : victims.stream().map(List::of).toList();
       for (int i = 0; i < plan.trials(); i++) {
         List<NodeId> nodes = targets.get(i % targets.size());
         trials.add(faults.failure(event, nodes, watch, nodes.size() > tolerated));

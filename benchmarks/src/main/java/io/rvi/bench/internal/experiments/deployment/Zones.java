@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.deployment;
 
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.api.NodeId;
+import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Links;
@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Places the parties of a cluster in three zones. Nodes, ZooKeeper servers, producers and consumers each take the zones in turn. Without proxies, no traffic is delayed or counted.
+ * Places the parties of a cluster in three zones. Nodes, ZooKeeper servers, producers and consumers
+ * each take the zones in turn. Without proxies, no traffic is delayed or counted.
  */
 final class Zones {
   private final Cluster cluster;
@@ -33,7 +34,8 @@ final class Zones {
     this.cluster = cluster;
     cluster.nodes().forEach(node -> zones.put(Party.node(node), Layouts.zone(node.value())));
     int servers = cluster.zooKeeper().map(ZooKeeperEnsemble::servers).orElse(0);
-    IntStream.rangeClosed(1, servers).forEach(id -> zones.put(Party.zooKeeper(id), Layouts.zone(id)));
+    IntStream.rangeClosed(1, servers)
+        .forEach(id -> zones.put(Party.zooKeeper(id), Layouts.zone(id)));
     List<Party> clients =
         cluster.links().stream()
             .flatMap(links -> links.parties().stream())
@@ -91,8 +93,8 @@ final class Zones {
   }
 
   /**
-   * Silences the nodes of a zone and the ZooKeeper servers beside them. They are paused rather than cut off, because ZooKeeper's
-   * servers reach each other without proxies.
+   * Silences the nodes of a zone and the ZooKeeper servers beside them. They are paused rather than
+   * cut off, because ZooKeeper's servers reach each other without proxies.
    */
   Injected lose(List<NodeId> zone) {
     Injected silent = Harm.pause(cluster, zone);

@@ -108,7 +108,8 @@ final class PreflightChecksTest {
   void shouldWantOneKnownZoneForEachHost() {
     assertThat(HostChecks.zones(List.of("a", "b", "c"))).isEmpty();
     assertThat(HostChecks.zones(List.of("a", "b", "c", "a", "b"))).isEmpty();
-    assertThat(HostChecks.zones(List.of("a", "a", "b", "b", "c")).orElseThrow()).contains("in turn");
+    assertThat(HostChecks.zones(List.of("a", "a", "b", "b", "c")).orElseThrow())
+        .contains("in turn");
     assertThat(HostChecks.zones(List.of("a", "", "a")).orElseThrow()).contains("share a zone");
     assertThat(HostChecks.zones(List.of("a", "", "")).orElseThrow()).contains("unknown");
   }

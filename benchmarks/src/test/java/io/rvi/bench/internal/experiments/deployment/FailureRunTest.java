@@ -1,11 +1,9 @@
 package io.rvi.bench.internal.experiments.deployment;
 
-import io.rvi.api.NodeId;
-import java.util.List;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.api.NodeId;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.trial.Topics;
@@ -15,7 +13,9 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Wiring;
 import io.rvi.spi.CommonSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,11 +44,23 @@ final class FailureRunTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {"2 | [[1], [2]]", "3 | [[1], [2], [3]]", "4 | [[1, 4]]", "5 | [[1, 4], [2, 5]]", "7 | [[1, 4, 7]]"})
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "2 | [[1], [2]]",
+        "3 | [[1], [2], [3]]",
+        "4 | [[1, 4]]",
+        "5 | [[1, 4], [2, 5]]",
+        "7 | [[1, 4, 7]]"
+      })
   void shouldLoseOnlyTheFullestOfThreeZones(int replicas, String zones) {
     List<NodeId> nodes = IntStream.rangeClosed(1, replicas).mapToObj(NodeId::new).toList();
 
-    assertThat(Zones.fullest(nodes).stream().map(zone -> zone.stream().map(NodeId::value).toList()).toList()).hasToString(zones);
+    assertThat(
+            Zones.fullest(nodes).stream()
+                .map(zone -> zone.stream().map(NodeId::value).toList())
+                .toList())
+        .hasToString(zones);
   }
 
   @Test

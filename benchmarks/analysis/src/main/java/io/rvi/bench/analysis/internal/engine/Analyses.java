@@ -48,6 +48,8 @@ public final class Analyses {
   /** The name of the experiment that measures each subject of a design review. */
   public static Map<Subject, String> bySubject() {
     Map<Subject, String> names = new EnumMap<>(Subject.class);
+    // The ids of scores start with the name of their command, not with that of an experiment.
+    names.put(Subject.JMH, "jmh");
     ALL.forEach(one -> one.subject().ifPresent(subject -> names.putIfAbsent(subject, one.name())));
     return names;
   }

@@ -21,11 +21,8 @@ import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.ReportDocument;
 import io.rvi.bench.report.internal.document.Block;
-import io.rvi.bench.report.internal.document.Form;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.TextRenderer;
-import io.rvi.bench.report.internal.review.Review;
-import io.rvi.bench.report.internal.review.Source;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -245,23 +242,7 @@ public final class RunReport {
       data = data.withDeviations(read(Deviations.PATH));
     }
     document = new ReportDocument(reports, data);
-    return document.files(review(document.name(), data));
-  }
-
-  /**
-   * The review of one run. Its bundle is not closed yet, so a click copies an id, not a citation.
-   */
-  public static Optional<Form> review(String name, ReportData data) {
-    String key = data.conditions().standing().citation();
-    Source source =
-        new Source(
-            name,
-            data,
-            Analyses.bySubject(),
-            Source.Origin.REPORTED,
-            Optional.empty(),
-            figure -> key + "#" + figure.id());
-    return new Review(List.of(source)).inReport();
+    return document.files();
   }
 
   private String read(String path) throws IOException {

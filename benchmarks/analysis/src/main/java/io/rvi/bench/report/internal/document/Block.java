@@ -56,7 +56,7 @@ public sealed interface Block
   record Matrix(String caption, List<Sentence> head, List<List<Sentence>> rows) implements Block {}
 
   /**
-   * A chart under its finding, for a document that draws on several bundles.
+   * A chart in a document that draws on several bundles.
    *
    * @param bundle the key of the bundle that all its figures come from, {@code rvi:<hex>}
    */

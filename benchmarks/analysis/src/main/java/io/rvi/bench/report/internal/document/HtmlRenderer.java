@@ -10,8 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.function.Consumer;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.DataNode;
 import org.jsoup.nodes.Element;
@@ -44,21 +42,11 @@ public final class HtmlRenderer extends Renderer {
     return page.outerHtml() + "\n";
   }
 
-  /** A block as a page would have it, for a {@link Form}'s data. */
-  public static String fragment(Block block) {
-    Document empty = new Document("", List.of(), List.of(), List.of(), Set.of());
-    return fragment(to -> new HtmlRenderer(empty, to).add(List.of(block)));
-  }
-
-  /** The same for inline text. */
+  /** Inline text as a page would have it, for a {@link Form}'s data. */
   public static String fragment(Sentence sentence) {
-    return fragment(to -> inline(to, sentence));
-  }
-
-  private static String fragment(Consumer<Element> content) {
     org.jsoup.nodes.Document page = org.jsoup.nodes.Document.createShell("");
     page.outputSettings().prettyPrint(false);
-    content.accept(page.body());
+    inline(page.body(), sentence);
     return page.body().html();
   }
 
@@ -175,7 +163,7 @@ public final class HtmlRenderer extends Renderer {
   @Override
   void conclusion(Conclusion conclusion) {
     Element section = line(parent, "section").attr("data-bundle", conclusion.bundle());
-    element(section, "h3", conclusion.chart().finding().text());
+
     addTo(section, List.of(conclusion.chart()));
   }
 

@@ -30,6 +30,8 @@ public final class MarkdownRenderer extends Renderer {
   private final Document document;
   private final StringJoiner text = new StringJoiner("\n\n", "", "\n");
 
+  private final List<String> citations = new ArrayList<>();
+
   private MarkdownRenderer(Document document) {
     this.document = document;
   }
@@ -40,6 +42,13 @@ public final class MarkdownRenderer extends Renderer {
     renderer.text.add("# " + escape(document.title()));
     renderer.add(document.header());
     renderer.add(document.sections());
+    if (!renderer.citations.isEmpty()) {
+      renderer
+          .text
+          .add("## Citations")
+          .add("`rvi cite` prints the sample and conditions of each result.")
+          .add(String.join("\n", renderer.citations));
+    }
     return renderer.text.toString();
   }
 
@@ -52,13 +61,13 @@ public final class MarkdownRenderer extends Renderer {
   void paragraph(Paragraph paragraph) {
     String strong = STRONG.contains(paragraph.style()) ? "**" : "";
     if (!paragraph.text().text().isBlank()) {
-      text.add(strong + inline(paragraph.text()) + strong);
+      text.add(strong + inline(paragraph.text()) + strong + reference(List.of(paragraph.text())));
     }
   }
 
   @Override
   void items(List<Sentence> items) {
-    list(items.stream().map(MarkdownRenderer::inline).toList());
+    list(items.stream().map(one -> inline(one) + reference(List.of(one))).toList());
   }
 
   @Override
@@ -78,8 +87,30 @@ public final class MarkdownRenderer extends Renderer {
     StringJoiner lines = new StringJoiner("\n");
     lines.add(row(matrix.head(), MarkdownRenderer::inline));
     lines.add(row(matrix.head(), one -> ":--"));
-    matrix.rows().forEach(cells -> lines.add(row(cells, MarkdownRenderer::inline)));
+    for (List<Sentence> cells : matrix.rows()) {
+      lines.add(
+          "| "
+              + inline(cells.get(0))
+              + reference(cells)
+              + " "
+              + row(cells.subList(1, cells.size()), MarkdownRenderer::inline));
+    }
     text.add(lines.toString());
+  }
+
+  /** Lists the ids of a row or paragraph under a number, which survives pasting and printing. */
+  private String reference(List<Sentence> sentences) {
+    List<String> ids =
+        sentences.stream()
+            .flatMap(Sentence::resultIds)
+            .distinct()
+            .map(MarkdownRenderer::code)
+            .toList();
+    if (ids.isEmpty()) {
+      return "";
+    }
+    citations.add((citations.size() + 1) + ". " + String.join(", ", ids));
+    return " \\[" + citations.size() + "\\]";
   }
 
   @Override
@@ -160,8 +191,6 @@ public final class MarkdownRenderer extends Renderer {
             case CODE -> literal(piece.text());
             case COMMAND -> " " + literal(piece.text());
             case STRONG -> "**" + escape(piece.text()) + "**";
-            // The id is the link's title, so it stays with a number that is pasted elsewhere.
-            case CITED -> "[" + escape(piece.text()) + "](#runs \"" + piece.target() + "\")";
             case FILE -> "[" + escape(piece.text()) + "](" + piece.target() + ")";
             default -> escape(piece.plain());
           });

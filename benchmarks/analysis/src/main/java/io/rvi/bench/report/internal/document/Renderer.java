@@ -74,16 +74,7 @@ abstract class Renderer {
     add(List.of(Section.of(answer.question(), finding, chart)));
   }
 
-  void matrix(Matrix matrix) {
-    table(
-        new Table(
-            matrix.caption(),
-            matrix.head().stream().map(one -> new Table.Heading(one.text(), false, 0)).toList(),
-            matrix.rows().stream()
-                .map(row -> row.stream().map(one -> Table.Cell.of(one.text())).toList())
-                .map(cells -> new Table.Row("", "", cells))
-                .toList()));
-  }
+  abstract void matrix(Matrix matrix);
 
   void conclusion(Conclusion conclusion) {
     chart(conclusion.chart());

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Inline text in which each number knows its figure. */
 public final class Sentence {
@@ -153,6 +154,21 @@ public final class Sentence {
   /** The ids of the bundle's figures that it shows. */
   public Stream<String> figureIds() {
     return pieces.stream().filter(piece -> piece.kind() == Kind.FIGURE).map(Piece::target);
+  }
+
+  /** The result ids of the figures that it cites. */
+  public Stream<String> resultIds() {
+    return pieces.stream().filter(piece -> piece.kind() == Kind.CITED).map(Piece::target);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Sentence sentence && pieces.equals(sentence.pieces);
+  }
+
+  @Override
+  public int hashCode() {
+    return pieces.hashCode();
   }
 
   List<Piece> pieces() {

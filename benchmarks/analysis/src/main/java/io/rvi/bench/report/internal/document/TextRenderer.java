@@ -83,6 +83,36 @@ public final class TextRenderer extends Renderer {
     }
   }
 
+  /** Narrows the widest column until the table fits, and wraps the cells. */
+  @Override
+  void matrix(Block.Matrix matrix) {
+    List<List<Sentence>> rows = new ArrayList<>(List.of(matrix.head()));
+    rows.addAll(matrix.rows());
+    int[] widths = new int[matrix.head().size()];
+    rows.forEach(
+        row -> Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).text().length())));
+    List<Integer> columns = IntStream.range(0, widths.length).boxed().toList();
+    for (int over = IntStream.of(widths).sum() + 2 * (widths.length - 1) - width;
+        over > 0;
+        over--) {
+      widths[Collections.max(columns, Comparator.comparingInt(i -> widths[i]))]--;
+    }
+    List<List<String>> wrapped = new ArrayList<>();
+    for (List<Sentence> row : rows) {
+      List<List<String>> cells =
+          columns.stream().map(i -> wrap(row.get(i).text(), widths[i])).toList();
+      IntStream.range(0, cells.stream().mapToInt(List::size).max().orElse(0))
+          .forEach(
+              line ->
+                  wrapped.add(
+                      cells.stream()
+                          .map(cell -> line < cell.size() ? cell.get(line) : "")
+                          .toList()));
+    }
+    print("");
+    lines.addAll(align(wrapped, Collections.nCopies(widths.length, false)));
+  }
+
   private boolean fits(List<String> layout) {
     return layout.stream().allMatch(line -> line.length() <= width);
   }

@@ -1,105 +1,129 @@
 package io.rvi.bench.report.internal.review;
 
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Form.Control;
 import io.rvi.bench.report.internal.document.Form.Fieldset;
 import io.rvi.bench.report.internal.document.Form.Option;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * The controls of a page, and the setups that they can select. A page holds a view for each, so it
- * offers a few round trips and fsync times, among them those that it was made for.
+ * The controls of a page. It holds an answer for each choice, so it offers a few values, among them
+ * those that it was made for.
  */
-record Controls(Library library, Requirements wanted) {
-  private static final List<Double> MODELLED_TRIPS_MS = List.of(1.0, 2.0, 5.0, 10.0, 20.0, 50.0);
-  private static final List<Double> MODELLED_FSYNCS_MS = List.of(1.0, 5.0);
-
-  List<Setup> setups() {
-    List<Setup> setups = new ArrayList<>();
-    for (Scenario scenario : Scenario.values()) {
-      for (int failures : counts().tailSet(1)) {
-        for (double trip : roundTrips()) {
-          fsyncs().forEach(fsync -> setups.add(new Setup(scenario, failures, trip, fsync)));
+@SuppressWarnings("EnumOrdinal") // The released addresses number the zone and power losses.
+record Controls(Requirements wanted) {
+  /** Every choice of failures, by its key in {@code review.js}. */
+  Map<String, Survival> failures() {
+    Map<String, Survival> all = new LinkedHashMap<>();
+    for (int zones : zones()) {
+      for (ZoneLoss zone : zones == 1 ? List.of(ZoneLoss.NONE) : List.of(ZoneLoss.values())) {
+        for (int crashes : counts(wanted.survival().crashes())) {
+          for (int disks : counts(wanted.survival().disks())) {
+            for (PowerLoss power : PowerLoss.values()) {
+              all.put(
+                  zones
+                      + "/"
+                      + zone.ordinal()
+                      + "/"
+                      + crashes
+                      + "/"
+                      + disks
+                      + "/"
+                      + power.ordinal(),
+                  new Survival(crashes, disks, zones, zone, power));
+            }
+          }
         }
       }
     }
-    return setups;
+    return all;
   }
 
-  List<Fieldset> fieldsets() {
-    List<Option> scenarios =
-        Stream.of(Scenario.values()).map(one -> new Option(one.label(), one.title())).toList();
-    List<Option> counts =
-        counts().stream()
-            .map(one -> new Option(one.toString(), one == 0 ? "No" : one.toString()))
-            .toList();
-    return List.of(
-        new Fieldset(
-            "Deployment",
-            List.of(
-                new Control("scenario", "Scenario", wanted.scenario().label(), scenarios),
-                times("round-trip", "Round trip", wanted.roundTripMs(), roundTrips()),
-                times("fsync", "Fsync time", wanted.fsyncMs(), fsyncs()))),
-        new Fieldset(
-            "Must survive",
-            List.of(
-                need(Need.ZONE, "Zone loss", numbered("No", "Yes")),
-                need(Need.CRASHES, "Crashes", counts),
-                need(Need.DISKS, "Disk losses", counts),
-                need(Need.POWER, "Power loss", numbered("No", "One node", "All nodes")))),
-        new Fieldset(
-            "At most",
-            List.of(
-                need(Need.P99, "p99 (ms)", List.of()), need(Need.STALL, "Stall (ms)", List.of()))));
-  }
-
-  private Control need(Need need, String label, List<Option> options) {
-    boolean isEmpty = options.isEmpty() && wanted.of(need) == 0;
-    return new Control(need.key(), label, isEmpty ? "" : Words.plain(wanted.of(need)), options);
-  }
-
-  private static List<Option> numbered(String... labels) {
-    return IntStream.range(0, labels.length)
-        .mapToObj(i -> new Option(Integer.toString(i), labels[i]))
+  /** Every choice of round trip and fsync time, in the order of the controls' options. */
+  List<Requirements> hardware(Survival survival) {
+    return roundTrips().stream()
+        .flatMap(
+            trip -> fsyncs().stream().map(fsync -> new Requirements(survival, trip, fsync, 0, 0)))
         .toList();
   }
 
-  private static Control times(String name, String label, double value, NavigableSet<Double> all) {
+  List<Fieldset> fieldsets() {
+    Survival survival = wanted.survival();
+    return List.of(
+        new Fieldset(
+            "Must survive",
+            List.of(
+                count("crashes", "Crashes", survival.crashes(), counts(survival.crashes())),
+                count("disks", "Disk losses", survival.disks(), counts(survival.disks())),
+                choice("zone", "Zone loss", survival.zoneLoss(), "No", "Yes", "Zone + 1"),
+                choice(
+                    "power", "Power loss", survival.powerLoss(), "No", "One node", "All nodes"))),
+        new Fieldset(
+            "Deployment",
+            List.of(
+                count("zones", "Zones", survival.zones(), zones()),
+                time("round-trip", "Round trip", wanted.roundTripMs(), roundTrips()),
+                time("fsync", "Fsync time", wanted.fsyncMs(), fsyncs()))),
+        new Fieldset(
+            "At most",
+            List.of(
+                limit("p99", "p99 (ms)", wanted.p99Ms()),
+                limit("stall", "Stall (ms)", wanted.stallMs()))));
+  }
+
+  private static Control count(String name, String label, int value, Set<Integer> all) {
     return new Control(
         name,
         label,
-        Words.plain(value),
-        all.stream()
-            .map(ms -> new Option(Words.plain(ms), ms == 0 ? "As measured" : Words.ms(ms)))
+        Integer.toString(value),
+        all.stream().map(one -> new Option(one.toString(), one.toString())).toList());
+  }
+
+  private static Control choice(String name, String label, Enum<?> value, String... labels) {
+    return new Control(
+        name,
+        label,
+        Integer.toString(value.ordinal()),
+        IntStream.range(0, labels.length)
+            .mapToObj(i -> new Option(Integer.toString(i), labels[i]))
             .toList());
   }
 
-  private NavigableSet<Integer> counts() {
-    NavigableSet<Integer> counts = new TreeSet<>();
-    IntStream.rangeClosed(0, Math.max(2, library.shortlist.failuresMax())).forEach(counts::add);
-    Stream.of(Need.CRASHES, Need.DISKS).forEach(need -> counts.add((int) wanted.of(need)));
-    return counts;
+  private static Control time(String name, String label, double value, Set<Double> all) {
+    return new Control(
+        name,
+        label,
+        Figures.plain(value),
+        all.stream()
+            .map(ms -> new Option(Figures.plain(ms), ms == 0 ? "As measured" : Words.ms(ms)))
+            .toList());
   }
 
-  private NavigableSet<Double> roundTrips() {
-    NavigableSet<Double> trips = options(wanted.roundTripMs(), MODELLED_TRIPS_MS);
-    library.networks.stream()
-        .filter(one -> one.kind() != Network.Kind.ZONES && !one.fits(Scenario.ONE_SITE, 0))
-        .forEach(one -> trips.add(one.nominalMs()));
-    return trips;
+  private static Control limit(String name, String label, double ms) {
+    return new Control(name, label, ms == 0 ? "" : Figures.plain(ms), List.of());
   }
 
-  private NavigableSet<Double> fsyncs() {
-    return options(wanted.fsyncMs(), MODELLED_FSYNCS_MS);
+  private static Set<Integer> counts(int asked) {
+    return new TreeSet<>(List.of(0, 1, 2, asked));
   }
 
-  private NavigableSet<Double> options(double asked, List<Double> modelled) {
-    NavigableSet<Double> all = new TreeSet<>(List.of(0.0, asked));
-    all.addAll(library.estimates.isAvailable() ? modelled : List.of());
-    return all;
+  private Set<Integer> zones() {
+    return new TreeSet<>(List.of(1, 2, 3, wanted.survival().zones()));
+  }
+
+  private Set<Double> roundTrips() {
+    return new TreeSet<>(List.of(0.0, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0, wanted.roundTripMs()));
+  }
+
+  private Set<Double> fsyncs() {
+    return new TreeSet<>(List.of(0.0, 1.0, 5.0, wanted.fsyncMs()));
   }
 }

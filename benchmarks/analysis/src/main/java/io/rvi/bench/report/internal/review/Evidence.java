@@ -1,167 +1,229 @@
 package io.rvi.bench.report.internal.review;
 
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
-import io.rvi.bench.report.internal.review.Estimates.Modelled;
-import io.rvi.bench.report.internal.review.Stalls.Lost;
-import java.util.EnumMap;
+import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.document.Sentence;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The designs of one setup, and the figures that the sources have for them. */
+/** What trials say of a sizing. They can confirm or veto it, on any hardware, but not change it. */
 final class Evidence {
-  final Library library;
-  final Setup setup;
-  final Stalls stalls;
-  final List<Candidate> designs;
-  final Readings crashes;
-  final Readings diskLosses;
+  private final Library library;
+  private final Sizing sizing;
+  private final Map<String, List<Sentence>> confirmed = new LinkedHashMap<>();
+  private final List<String> byTheory = new ArrayList<>();
+  private final Set<Subject> missing = EnumSet.noneOf(Subject.class);
+  private final List<Sentence> vetoes = new ArrayList<>();
+  private final Set<Source> used = new HashSet<>();
 
-  /** The longest stall in any loss of a zone; a lower bound if writes did not resume. */
-  final Readings zoneLosses;
-
-  /** The reader's, or else the measured one of distant sites; 0 for that of nearby nodes. */
-  final double roundTripMs;
-
-  private final List<Network> networks;
-  private final Map<DurabilityEvent, Readings> powerLosses = new EnumMap<>(DurabilityEvent.class);
-  private final Map<Lost, Readings> medianStalls = new EnumMap<>(Lost.class);
-  private final Map<Percentile, Readings> latencies = new EnumMap<>(Percentile.class);
-
-  Evidence(Library library, Setup setup) {
+  Evidence(Library library, Sizing sizing, Survival wanted) {
     this.library = library;
-    this.setup = setup;
-
-    roundTripMs =
-        setup.roundTripMs() == 0 && setup.scenario() == Scenario.DISTANT_SITES
-            ? library.distantMs()
-            : setup.roundTripMs();
-    stalls = new Stalls(setup.scenario(), roundTripMs);
-    networks =
-        library.networks.stream().filter(one -> one.fits(setup.scenario(), roundTripMs)).toList();
-    designs =
-        library.shortlist.of(
-            setup.failures(),
-            design ->
-                networks.stream().anyMatch(one -> one.read(design, Percentile.P50).isPresent()));
-    crashes = failures(Subject.FAILURE_COUNTS, "writes-resume.measured");
-    diskLosses = failures(Subject.FAILURE_COUNTS, "permanent-loss.measured");
-    zoneLosses = failures(Subject.ZONES, Stalls.ZONE_WORST);
+    this.sizing = sizing;
+    checkSafety();
+    if (wanted.losesZone()) {
+      checkZone(wanted);
+    }
+    if (wanted.crashes() > 0) {
+      checkCrashes(wanted.crashes());
+    }
+    if (wanted.disks() > 0) {
+      IntFunction<String> words = count -> Figures.count(count, "disk loss", "disk losses");
+      confirm(
+          "disk losses",
+          Subject.FAILURE_COUNTS,
+          reaching(library.diskLosses(), wanted.disks(), words),
+          one -> words.apply(one.count()));
+    }
+    if (wanted.powerLoss() != PowerLoss.NONE) {
+      DurabilityEvent event = event(sizing, wanted);
+      List<Reading> kept =
+          ofSize(library.read(Subject.POWER_LOSSES, event.label() + ".lost")).stream()
+              .filter(
+                  one -> Family.syncs(one.cell()) && one.count() == 0 && one.flaw(event).isEmpty())
+              .toList();
+      confirm("power loss", Subject.POWER_LOSSES, kept, one -> "power loss");
+    }
   }
 
-  private Readings best(BiFunction<Source, Candidate, Optional<Reading>> read) {
-    return Readings.best(library.sources, designs, read);
+  /** The trial of a required power loss. That of one machine needs three replicas. */
+  static DurabilityEvent event(Sizing sizing, Survival wanted) {
+    return wanted.powerLoss() == PowerLoss.ONE && sizing.replicas() >= 3
+        ? DurabilityEvent.ACKER_WITH_LAGGARDS
+        : DurabilityEvent.ALL;
   }
 
-  private Readings failures(Subject subject, String metric) {
-    return best((source, design) -> source.read(design::failsLike, subject, metric));
+  private void checkSafety() {
+    Predicate<Cell> isAsSafe =
+        cell -> Family.hasSize(cell, sizing) && (Family.syncs(cell) || !sizing.fsync());
+    library.losses.stream()
+        .filter(loss -> !loss.isExcused() && isAsSafe.test(loss.reading().cell()))
+        .forEach(loss -> veto(loss.reading().source(), loss.sentence()));
+    for (Source source : library.sources) {
+      source
+          .unsafe()
+          .filter(isAsSafe)
+          .forEach(
+              cell ->
+                  veto(
+                      source,
+                      Sentence.of(
+                          Words.design(cell)
+                              + " violated a safety guarantee in "
+                              + source.key()
+                              + ".")));
+    }
   }
 
-  /** The records that the trials of an event lost. */
-  Readings powerLosses(DurabilityEvent event) {
-    return powerLosses.computeIfAbsent(
-        event, absent -> losses(Subject.POWER_LOSSES, event.label() + ".lost"));
+  private void checkCrashes(int crashes) {
+    IntFunction<String> words = count -> Figures.count(count, "crash", "crashes");
+    // A trial with fewer coordinators than the sizing has would stop too early.
+    List<Reading> machines =
+        Layouts.zooKeeperServers(sizing.replicas()) >= sizing.coordinators()
+            ? reaching(library.machineCrashes(), crashes, words)
+            : List.of();
+    List<Reading> all = new ArrayList<>(machines);
+    all.addAll(reaching(library.crashes(), crashes, words));
+    confirm(
+        "crashes",
+        Subject.FAILURE_COUNTS,
+        all,
+        one -> words.apply(one.count()) + spared(!machines.contains(one)));
   }
 
-  /** A run that lost nothing does not cancel one that lost records, whichever is preferred. */
-  private Readings losses(Subject subject, String metric) {
-    Map<Candidate, Reading> worst = new LinkedHashMap<>(failures(subject, metric).byDesign());
-    worst.putAll(
-        best((source, design) ->
-                source.read(design::failsLike, subject, metric).filter(one -> one.count() > 0))
-            .byDesign());
-    return new Readings(worst);
+  private void checkZone(Survival wanted) {
+    // Trials lose one of three zones and nothing else.
+    if (wanted.zoneLoss() == ZoneLoss.ZONE_AND_CRASH
+        || !Sizing.placement(sizing.machines(), wanted.zones())
+            .equals(Sizing.placement(sizing.machines(), Layouts.ZONES))) {
+      byTheory.add("zone loss");
+      return;
+    }
+    List<Reading> survived = new ArrayList<>();
+    for (Reading worst :
+        ofSize(library.read(Subject.ZONES, "zone-loss.worst").filter(Reading::lostWholeZone))) {
+      if (!worst.figure().atLeast()) {
+        worst.sibling("records.lost").filter(one -> one.count() == 0).ifPresent(survived::add);
+      } else if (worst.figure().marks().isEmpty()) {
+        veto(
+            worst.source(),
+            worst
+                .cite("stopped writing")
+                .between(
+                    Words.design(worst.cell()) + " ",
+                    " when a zone was lost in " + worst.source().key() + "."));
+      }
+    }
+    confirm(
+        "zone loss",
+        Subject.ZONES,
+        survived,
+        one ->
+            "a zone"
+                + spared(
+                    one.cell().has(Cell.Trait.CONTROLLERS)
+                        || !one.source()
+                            .data()
+                            .conditions()
+                            .value("zookeeper")
+                            .orElse("own")
+                            .equals("own")));
   }
 
-  Readings stalls(Lost lost) {
-    return medianStalls.computeIfAbsent(
-        lost, absent -> best((source, design) -> stalls.median(source, design, lost)));
+  private String spared(boolean wereSpared) {
+    return wereSpared && sizing.coordinators() > 0 ? " (coordinators spared)" : "";
   }
 
-  /** Empty unless the losses of both a follower and the leader were measured. */
-  Optional<Reading> longestStall(Candidate design) {
-    List<Reading> medians =
-        Stream.of(Lost.values()).flatMap(lost -> stalls(lost).of(design).stream()).toList();
-    return medians.size() < Lost.values().length ? Optional.empty() : Stalls.longest(medians);
+  /** The counts that are high enough. A lower one vetoes, unless it is a bound or in doubt. */
+  private List<Reading> reaching(Stream<Reading> counts, int needed, IntFunction<String> words) {
+    List<Reading> all = ofSize(counts);
+    for (Reading one : all) {
+      if (one.count() < needed && !one.figure().atLeast() && one.doubts().isEmpty()) {
+        veto(
+            one.source(),
+            one.cite(words.apply(one.count()))
+                .between(
+                    Words.design(one.cell()) + " survived only ",
+                    " in " + one.source().key() + "."));
+      }
+    }
+    return all.stream().filter(one -> one.count() >= needed).toList();
   }
 
-  Readings latencies(Percentile percentile) {
-    return latencies.computeIfAbsent(
-        percentile,
-        absent ->
-            best(
-                (source, design) ->
-                    networks(source, design)
-                        .flatMap(one -> one.read(design, percentile).stream())
-                        .findFirst()));
+  /** Only power losses depend on fsync, so other trials count with either flush class. */
+  private List<Reading> ofSize(Stream<Reading> readings) {
+    return readings
+        .filter(one -> one.hasValue() && Family.hasSize(one.cell(), sizing))
+        .sorted(
+            Comparator.comparing((Reading one) -> Family.syncs(one.cell()) != sizing.fsync())
+                .thenComparing(one -> !Family.of(sizing).isProduct(one.cell())))
+        .toList();
   }
 
-  /** The latencies under one experiment's second load. */
-  Readings secondLatencies(Network.Kind kind, Percentile percentile) {
-    return best(
-        (source, design) ->
-            networks(source, design)
-                .filter(one -> one.kind() == kind)
-                .flatMap(one -> one.second().read(design, percentile).stream())
-                .findFirst());
+  private void confirm(
+      String failure, Subject subject, List<Reading> trials, Function<Reading, String> words) {
+    if (trials.isEmpty()) {
+      byTheory.add(failure);
+      missing.add(subject);
+      return;
+    }
+    trials.forEach(one -> used.add(one.source()));
+    Reading first = trials.get(0);
+    String where = Family.of(sizing) == Family.RAFT ? "" : " on " + Words.backend(first.cell());
+    confirmed
+        .computeIfAbsent(where, absent -> new ArrayList<>())
+        .add(first.cite(words.apply(first)));
   }
 
-  /** A source's measurements that stand for the reader's network and disks. */
-  private Stream<Network> networks(Source source, Candidate design) {
-    boolean hasDisks =
-        setup.fsyncMs() == 0
-            || !design.syncs()
-            || Network.isNear(source.fsyncMs(), setup.fsyncMs());
-    return networks.stream().filter(one -> hasDisks && one.source().equals(source));
+  private void veto(Source source, Sentence reason) {
+    used.add(source);
+    vetoes.add(reason);
   }
 
-  /**
-   * The model stands in only where the reader's hardware differs from the measured one. A design
-   * that is merely missing from a run gets no estimate, which would look comparable and is not.
-   */
-  Optional<Modelled> modelled(Candidate design) {
-    boolean differs = roundTripMs > 0 || (setup.fsyncMs() > 0 && design.syncs());
-    return differs && latencies(Percentile.P50).of(design).isEmpty()
-        ? library.estimates.latency(design, setup.scenario(), shownTripMs(), setup.fsyncMs())
-        : Optional.empty();
+  Optional<Sentence> veto() {
+    return vetoes.stream().findFirst();
   }
 
-  /** Whether all designs have the same number of replicas, so that their names leave it out. */
-  boolean hasOneSize() {
-    return designs.stream().map(one -> one.cell().replicas()).distinct().count() == 1;
+  /** The experiments that could confirm more. */
+  Set<Subject> missing() {
+    return missing;
   }
 
-  /** The round trip that latencies stand for; 0 if there is none. */
-  double shownTripMs() {
-    return roundTripMs > 0
-        ? roundTripMs
-        : latencies(Percentile.P50).source().stream()
-            .flatMap(source -> networks.stream().filter(one -> one.source().equals(source)))
-            .findFirst()
-            .or(() -> networks.stream().findFirst())
-            .map(Network::nominalMs)
-            .orElse(0.0);
+  boolean uses(Source source) {
+    return used.contains(source);
   }
 
-  /** Whether nothing was measured that a requirement could concern. */
-  boolean isEmpty() {
-    return times().findAny().isEmpty()
-        && Stream.of(
-                crashes,
-                zoneLosses,
-                powerLosses(DurabilityEvent.ACKER_WITH_LAGGARDS),
-                powerLosses(DurabilityEvent.ALL))
-            .allMatch(one -> one.byDesign().isEmpty());
-  }
-
-  /** The readings of times that the table shows. */
-  Stream<Reading> times() {
-    return Stream.concat(
-            Stream.of(Percentile.values()).map(this::latencies),
-            Stream.of(Lost.values()).map(this::stalls))
-        .flatMap(one -> one.byDesign().values().stream());
+  Sentence summary() {
+    if (!vetoes.isEmpty()) {
+      return new Sentence().tag("Ruled out:", "fails").say(" ").append(vetoes.get(0));
+    }
+    if (confirmed.isEmpty()) {
+      return Sentence.of("by theory");
+    }
+    Sentence all = new Sentence();
+    confirmed.forEach(
+        (where, failures) -> {
+          Sentence list = new Sentence();
+          failures.forEach(one -> list.separate(", ").append(one));
+          all.separate(";").append(list.between(where + ": ", ""));
+        });
+    return all.between(
+        "measured", byTheory.isEmpty() ? "" : "; by theory: " + String.join(", ", byTheory));
   }
 }

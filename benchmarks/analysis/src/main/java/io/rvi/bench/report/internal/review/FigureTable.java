@@ -1,265 +1,309 @@
 package io.rvi.bench.report.internal.review;
 
+import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.model.Design;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Deployments;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.document.BarPlot;
+import io.rvi.bench.report.internal.document.Block.Conclusion;
 import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Sentence;
-import io.rvi.bench.report.internal.review.Estimates.Modelled;
-import io.rvi.bench.report.internal.review.Stalls.Lost;
+import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The table of a review: a column for each design and a row for each measure. Every cell says
- * whether it is measured, modelled or theory, and a row's heading has the load of each run in it.
+ * The measurements of each backend and flush class, at the size nearest to the usual one. A row or
+ * chart of times comes from a single run, because the times of different runs must not be compared.
  */
 final class FigureTable {
-  private final Evidence evidence;
-  private final Runs runs;
+  private final Library library;
+  private final List<Cell> designs;
   private final List<List<Sentence>> rows = new ArrayList<>();
+  private final List<Conclusion> charts = new ArrayList<>();
 
-  /** The letters of the runs in the row that is being built, by their load. */
-  private final Map<String, Set<String>> settings = new LinkedHashMap<>();
-
-  /** The conditions of the row above, which Markdown does not repeat. */
-  private String previous = "";
-
-  private FigureTable(Evidence evidence, Runs runs) {
-    this.evidence = evidence;
-    this.runs = runs;
+  FigureTable(Library library, Requirements wanted) {
+    this.library = library;
+    List<Cell> cells =
+        library.sources.stream()
+            .flatMap(
+                source ->
+                    source.data().cells().stream()
+                        .filter(
+                            cell ->
+                                Library.isCompared(cell)
+                                    || !source.isPublished()
+                                    || library.sources.size() == 1))
+            .toList();
+    designs =
+        Groups.by(cells, Words::design).stream()
+            .map(same -> Collections.min(same, Comparator.comparingInt(Library::oddity)))
+            .sorted(
+                Comparator.comparing((Cell cell) -> !Family.RAFT.includes(cell))
+                    .thenComparing(Cell::backend)
+                    .thenComparing(cell -> !Family.syncs(cell)))
+            .toList();
+    addFailures();
+    addStalls();
+    library.nearest(wanted).stream()
+        .filter(one -> !shown(one.read("p50").stream()).isEmpty())
+        .findFirst()
+        .ifPresent(this::addLatencies);
+    times(
+        "Median with a slow follower",
+        "40 ms to one follower",
+        run(library.read(Subject.ROUND_TRIPS, "follower-40ms.p50")));
+    times(
+        "Cross-zone traffic",
+        "bytes between servers per byte written",
+        run(library.read(Subject.ZONES, "cross-zone.servers").filter(Reading::lostWholeZone)));
   }
 
-  static Matrix of(Evidence evidence, Runs runs) {
-    FigureTable table = new FigureTable(evidence, runs);
-    table.addTimes();
-    table.addFailures();
+  List<Conclusion> charts() {
+    return charts;
+  }
+
+  List<Cell> designs() {
+    return designs;
+  }
+
+  Matrix table() {
     List<Sentence> head = new ArrayList<>(List.of(new Sentence()));
-    for (Candidate design : evidence.designs) {
-      String size = evidence.hasOneSize() ? design.size() : "";
-      String service = Deployments.service(design.cell().declaration());
-      String details =
-          ConditionsText.join(
-              size, design.distinction(), service.isEmpty() ? "" : "plus " + service);
-      head.add(Sentence.of(design.title()).label(details, design.distinction()));
-    }
-    return new Matrix("Figures by design", head, table.rows);
-  }
-
-  private void addTimes() {
-    for (Percentile percentile : Percentile.values()) {
-      Readings measured = evidence.latencies(percentile);
-      row(
-          percentile.title() + " latency",
-          design ->
-              measured
-                  .of(design)
-                  .map(one -> latency(one, design))
-                  .or(() -> evidence.modelled(design).map(one -> modelled(one, percentile))));
-    }
-    for (Network.Kind kind : Network.Kind.values()) {
-      Readings measured = evidence.secondLatencies(kind, Percentile.P99);
-      if (measured.source().isPresent()) {
-        row("p99 " + kind.second, design -> measured.of(design).map(one -> latency(one, design)));
-      }
-    }
-    for (Lost lost : Lost.values()) {
-      row(
-          "Stall after losing " + lost.role,
-          design -> evidence.stalls(lost).of(design).map(this::stall));
-    }
+    designs.forEach(
+        one -> head.add(Sentence.of(Words.design(one)).label(Words.size(one), Words.size(one))));
+    return new Matrix("Figures by design", head, rows);
   }
 
   private void addFailures() {
-    if (evidence.setup.scenario() != Scenario.ONE_SITE) {
-      row("Loss of one of three zones", this::zone);
+    for (DurabilityEvent event : DurabilityEvent.values()) {
+      // A run that lost nothing does not cancel one that lost records, whichever is preferred.
+      Stream<Reading> trials =
+          library
+              .read(Subject.POWER_LOSSES, event.label() + ".lost")
+              .sorted(Comparator.comparing(one -> one.count() == 0));
+      row(
+          "When " + Words.event(event),
+          "",
+          shown(trials),
+          one ->
+              note(
+                  powerLoss(one, event),
+                  one.sibling(event.label() + ".trials")
+                      .map(all -> Figures.count(all.count(), "trial", "trials"))
+                      .orElse("")));
     }
-    row("Crashes survived", this::crashes);
-    row("Copies at acknowledgement", "while healthy", this::copies);
-    row("Disk losses survived", "worst case", this::diskLosses);
+    row("Crashes survived", "coordinators spared", shown(library.crashes()), FigureTable::count);
     row(
-        "Power loss on one node",
-        "one follower lags, the other loses power and the leader crashes",
-        design -> power(design, DurabilityEvent.ACKER_WITH_LAGGARDS));
-    row("Power loss on all nodes", design -> power(design, DurabilityEvent.ALL));
-    row(
-        "Minutes a year without writes",
-        design ->
-            evidence
-                .library
-                .estimates
-                .downtime(design)
-                .map(
-                    one ->
-                        Sentence.of(Words.plain(Words.rough(one))).label("modelled", "modelled")));
-  }
-
-  private void row(String title, Function<Candidate, Optional<Sentence>> cell) {
-    row(title, "", cell);
-  }
-
-  private void row(String title, String note, Function<Candidate, Optional<Sentence>> cell) {
-    settings.clear();
-    List<Sentence> cells = new ArrayList<>();
-    for (Candidate design : evidence.designs) {
-      cells.add(cell.apply(design).orElseGet(() -> new Sentence().tag("not measured", "missing")));
+        "Disk losses survived",
+        "worst case",
+        shown(library.diskLosses()),
+        one ->
+            note(
+                count(one),
+                one.sibling("permanent-loss.served")
+                        .filter(served -> served.count() == 0)
+                        .isPresent()
+                    ? "service did not return"
+                    : ""));
+    List<Sentence> machines = new ArrayList<>(List.of(Sentence.of("Machines")));
+    for (Cell cell : designs) {
+      String service = Deployments.service(cell.declaration());
+      machines.add(
+          note(
+              Sentence.of(Integer.toString(cell.replicas())),
+              service.isEmpty()
+                  ? ""
+                  : (cell.replicas() + Layouts.zooKeeperServers(cell.replicas()))
+                      + " with separate "
+                      + service));
     }
-    String loads =
-        settings.entrySet().stream()
-            .map(
-                one ->
-                    (settings.size() > 1 ? String.join(", ", one.getValue()) + ": " : "")
-                        + one.getKey())
-            .collect(Collectors.joining("; "));
-    String conditions = note + loads;
-    boolean isRepeated = !conditions.isEmpty() && conditions.equals(previous);
-    previous = conditions;
-    cells.add(0, Sentence.of(title).label(conditions, isRepeated ? "likewise" : conditions));
-    rows.add(cells);
+    rows.add(machines);
   }
 
-  private void noteSetting(String setting, String who) {
-    if (!setting.isEmpty()) {
-      settings.computeIfAbsent(setting, absent -> new LinkedHashSet<>()).add(who);
-    }
-  }
-
-  /** Only a page has room for the detail. */
-  private Sentence measured(Reading reading, String text, String detail, String... remarks) {
-    String letter = runs.letter(reading.source());
-    noteSetting(reading.setting(), letter);
-    String notes =
-        ConditionsText.join(
-            Stream.concat(Stream.of(remarks), reading.doubts().stream()).toArray(String[]::new));
-    return evidence
-        .library
-        .cite(reading, text)
-        .label(detail, "")
-        .label(
-            ConditionsText.join("measured in " + letter, notes),
-            ConditionsText.join(letter, notes));
-  }
-
-  private Sentence latency(Reading reading, Candidate design) {
-    boolean hasInterval = Figures.hasInterval(reading.figure());
-    return measured(
-        reading,
-        reading.text(),
-        hasInterval ? reading.figure().shortInterval() : "",
-        reading.isPooled() ? "pooled" : "",
-        design.is(reading.cell()) ? "" : "at min ISR " + reading.cell().minInSync(),
-        hasInterval || !reading.hasValue() ? "" : "no interval");
-  }
-
-  private Sentence modelled(Modelled model, Percentile percentile) {
-    noteSetting(model.setting(), "model");
-    String label = "modelled from " + runs.letter(model.source()) + ", " + model.error(percentile);
-    return new Sentence().tag(model.text(percentile), "modelled").label(label, label);
-  }
-
-  private Sentence stall(Reading median) {
-    String trials = Words.trials(median.figure().forks());
-    return median.isThin()
-        ? measured(median, median.text(), "", "only " + trials)
-        : measured(median, median.text(), "median of " + trials);
-  }
-
-  private static Sentence theory(String text) {
-    return new Sentence().tag(text, "theory").label("theory", "theory");
-  }
-
-  private Optional<Sentence> crashes(Candidate design) {
-    return evidence
-        .crashes
-        .of(design)
-        .map(one -> measured(one, Integer.toString(one.count()), ""))
-        .or(
-            () ->
-                new FailureRules(evidence, design)
-                    .theory()
-                    .map(one -> theory(Integer.toString(one.writesResume()))));
-  }
-
-  private Optional<Sentence> copies(Candidate design) {
-    return new FailureRules(evidence, design)
-        .theory()
-        .map(one -> design.usesInSyncSet() ? design.cell().replicas() : one.permanentLoss() + 1)
-        .map(count -> theory(count.toString()));
-  }
-
-  private Optional<Sentence> diskLosses(Candidate design) {
-    Optional<Reading> measured = evidence.diskLosses.of(design);
-    if (measured.isEmpty()) {
-      return new FailureRules(evidence, design)
-          .theory()
-          .map(one -> theory(Integer.toString(one.permanentLoss())));
-    }
-    Reading count = measured.get();
-    boolean staysOffline = FailureRules.staysOffline(count);
-    return Optional.of(
-        measured(
-            count,
-            Integer.toString(count.count()),
-            "",
-            staysOffline ? "service did not return" : "",
-            FailureRules.lostAtRestart(count)
-                .map(one -> lostText(one) + " at restart")
-                .orElse("")));
-  }
-
-  private Optional<Sentence> zone(Candidate design) {
-    Optional<Reading> worst = evidence.zoneLosses.of(design);
-    Optional<Reading> lost = worst.flatMap(FailureRules::lostRecords);
-    if (lost.isEmpty()) {
-      return new FailureRules(evidence, design)
-          .survivesZoneInTheory()
-          .map(survives -> theory(survives ? "survives" : "writes stop"));
-    }
-    Reading longest = worst.orElseThrow();
-    String trials = Words.trials(longest.figure().forks());
-    if (lost.get().count() > 0) {
-      return Optional.of(measured(lost.get(), lostText(lost.get()), trials));
-    }
-    return Optional.of(
-        longest.figure().atLeast()
-            ? measured(longest, "writes stopped", trials)
-            : measured(lost.get(), "survived", trials));
-  }
-
-  private Optional<Sentence> power(Candidate design, DurabilityEvent wanted) {
-    FailureRules rules = new FailureRules(evidence, design);
-    DurabilityEvent event = rules.event(wanted);
-    Optional<Reading> found = evidence.powerLosses(event).of(design);
-    if (found.isEmpty()) {
-      return Optional.of(theory(rules.mayLose(event) ? "can lose records" : "loses nothing"))
-          .filter(unused -> rules.hasTheory(event));
-    }
-    Reading lost = found.get();
-    String trials = FailureRules.trials(lost, event).orElse("");
+  private static Sentence powerLoss(Reading lost, DurabilityEvent event) {
+    Predicate<String> happened =
+        name -> lost.sibling(event.label() + name).filter(one -> one.count() > 0).isPresent();
     if (lost.count() > 0) {
-      return Optional.of(measured(lost, lostText(lost), trials));
+      return note(Loss.count(lost), happened.test(".unavailable") ? "stayed offline" : "");
     }
-    return Optional.of(
-        measured(
-            lost,
-            "lost nothing",
-            trials,
-            FailureRules.waited(lost, event) ? "waited for the leader" : "",
-            FailureRules.isUnread(lost, event) ? "not all read back" : "",
-            rules.erasedNothing(lost, event) ? "nothing was erased" : "",
-            rules.mayLose(event) ? "can lose in theory" : ""));
+    return note(
+        lost.cite("lost nothing"),
+        lost.flaw(event)
+            .orElse(happened.test(".resumed.with-intact") ? "waited for the leader" : ""));
   }
 
-  private static String lostText(Reading lost) {
-    return "lost " + Figures.count(lost.count(), "record", "records");
+  private void addStalls() {
+    List<Reading> crashes = run(library.read(Subject.STALLS, "leader-kill.p50"));
+    List<Reading> zones =
+        run(library.read(Subject.ZONES, "zone-loss.led").filter(Reading::lostWholeZone));
+    Map<String, List<Reading>> ofCrashes = stalls(" crashes", crashes, "follower-kill.p50");
+    Map<String, List<Reading>> ofZones = stalls("'s zone is lost", zones, "zone-loss.followed");
+    chart(
+        "stalls",
+        "Write stall after a failure",
+        "trial",
+        crashes.isEmpty() ? ofZones : ofCrashes,
+        detection(crashes.isEmpty() ? zones : crashes));
+    // A reader would otherwise expect such stalls from a cluster with default timers.
+    List<Reading> longest =
+        run(
+            library
+                .read(Subject.STALLS, "leader-kill.max")
+                .filter(Reading::hasValue)
+                .sorted(Comparator.comparingDouble(one -> -Figures.value(one.figure()))));
+    times("Longest stall of any run if the leader crashes", detection(longest), longest);
+  }
+
+  private Map<String, List<Reading>> stalls(
+      String failure, List<Reading> leaders, String followerMetric) {
+    Map<String, List<Reading>> groups = new LinkedHashMap<>();
+    groups.put(
+        "Follower" + failure,
+        leaders.stream().flatMap(one -> one.sibling(followerMetric).stream()).toList());
+    groups.put("Leader" + failure, leaders);
+    groups.forEach(
+        (title, readings) ->
+            times(
+                "Median stall if a " + title.toLowerCase(Locale.ROOT),
+                detection(leaders),
+                readings));
+    return groups;
+  }
+
+  private static String detection(List<Reading> stalls) {
+    return Sentence.names(stalls.stream().map(Reading::detection));
+  }
+
+  private void addLatencies(Network network) {
+    Map<String, List<Reading>> groups = new LinkedHashMap<>();
+    groups.put("Median latency", shown(network.read("p50").stream()));
+    groups.put("p99 latency", shown(network.read("p99").stream()));
+    groups.put("p99 at the higher rate", shown(network.atHighRate().stream()));
+    groups.forEach((title, readings) -> times(title, network.words(), readings));
+    chart("append-latency", "Append latency", "cluster", groups, network.words());
+  }
+
+  private static boolean isOf(Reading reading, Cell design) {
+    Cell cell = reading.cell();
+    return Design.of(cell).equals(Design.of(design)) && cell.recordBytes() == design.recordBytes();
+  }
+
+  /** The first reading of each design that has one. */
+  private List<Reading> shown(Stream<Reading> readings) {
+    List<Reading> all = readings.toList();
+    return designs.stream()
+        .flatMap(design -> all.stream().filter(one -> isOf(one, design)).limit(1))
+        .toList();
+  }
+
+  /** The same from the first run that has any. */
+  private List<Reading> run(Stream<Reading> readings) {
+    return Groups.by(readings.toList(), Reading::source).stream()
+        .map(same -> shown(same.stream()))
+        .filter(same -> !same.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private void times(String title, String conditions, List<Reading> readings) {
+    readings.stream()
+        .findFirst()
+        .ifPresent(
+            first ->
+                row(
+                    title,
+                    ConditionsText.join(conditions, first.load(), "run " + first.source().name()),
+                    readings,
+                    FigureTable::time));
+  }
+
+  private void row(
+      String title, String conditions, List<Reading> readings, Function<Reading, Sentence> text) {
+    if (!readings.isEmpty()) {
+      List<Sentence> cells = new ArrayList<>(List.of(note(Sentence.of(title), conditions)));
+      for (Cell design : designs) {
+        cells.add(
+            readings.stream()
+                .filter(one -> isOf(one, design))
+                .findFirst()
+                .map(text)
+                .orElseGet(FigureTable::missing));
+      }
+      rows.add(cells);
+    }
+  }
+
+  private void chart(
+      String id,
+      String title,
+      String sample,
+      Map<String, List<Reading>> groups,
+      String conditions) {
+    Optional<Reading> first =
+        groups.values().stream().flatMap(List::stream).filter(Reading::hasValue).findFirst();
+    if (first.isEmpty()) {
+      return;
+    }
+    Source source = first.get().source();
+    BarPlot plot = new BarPlot(source.data().backends(), "ms");
+    groups.forEach(
+        (group, bars) ->
+            bars.stream()
+                .filter(Reading::hasValue)
+                .forEach(
+                    bar ->
+                        plot.add(
+                            group,
+                            bar.cell().backend(),
+                            Words.design(bar.cell()),
+                            source.details().shown(bar.figure()))));
+    String footer = ConditionsText.join(first.get().load(), conditions);
+    charts.add(
+        new Conclusion(
+            source.key(),
+            new ConditionsText(source.data())
+                .chart(id, Sentence.of(title), title + ", measured", plot, sample, footer)));
+  }
+
+  /** Only a page has room for the interval. */
+  static Sentence time(Reading reading) {
+    CitedFigure figure = reading.source().details().shown(reading.figure());
+    List<String> notes = reading.doubts();
+    if (reading.source().isPooled(figure)) {
+      notes.add("pooled");
+    }
+    if (reading.hasValue() && figure.forks() < Source.SAMPLE_MIN) {
+      notes.add("sample of " + figure.forks());
+    }
+    return note(
+        reading.cite().label(Figures.hasInterval(figure) ? figure.shortInterval() : "", ""),
+        String.join(", ", notes));
+  }
+
+  static Sentence count(Reading reading) {
+    return note(
+        reading.cite((reading.figure().atLeast() ? "≥" : "") + reading.count()),
+        String.join(", ", reading.doubts()));
+  }
+
+  static Sentence missing() {
+    return new Sentence().tag("not measured", "missing");
+  }
+
+  private static Sentence note(Sentence text, String note) {
+    return text.label(note, note);
   }
 }

@@ -1,43 +1,99 @@
 package io.rvi.bench.report.internal.review;
 
-import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.ResultId;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/** The sources of a review, and what all its setups share. */
+/** The sources of a review, with the preferred ones first. */
 final class Library {
-  /** The round trip of distant sites if no source measured one. */
-  private static final double DISTANT_DEFAULT_MS = 20;
+  /** Within a rank, a run that measured more backends side by side is preferred. */
+  private static final Comparator<Source> PREFERRED =
+      Comparator.comparingInt(Source::rank)
+          .thenComparingLong(
+              source ->
+                  -source.data().cells().stream()
+                      .filter(Library::isCompared)
+                      .map(Cell::backend)
+                      .distinct()
+                      .count());
 
   final List<Source> sources;
   final List<Network> networks;
-  final Shortlist shortlist;
-  final Estimates estimates;
+  final List<Loss> losses;
+  final List<ExistingCluster> existing;
+  private final Map<List<Object>, List<Network>> byDistance = new HashMap<>();
 
-  /** By result id. Only a page needs the texts, so they are made on demand. */
-  private final SortedMap<String, Supplier<String>> citations = new TreeMap<>();
-
-  /** Sources of equal rank keep their order, which should be the newest first. */
+  /** Equally good sources keep their order, which should be the newest first. */
   Library(List<Source> given) {
-    sources = given.stream().sorted(Comparator.comparingInt(Source::rank)).toList();
+    sources = given.stream().sorted(PREFERRED).toList();
     networks = sources.stream().flatMap(source -> Network.of(source).stream()).toList();
-    shortlist = new Shortlist(sources);
-    estimates = new Estimates(sources, networks);
+    existing = ExistingCluster.of(sources);
+    losses = sources.stream().flatMap(source -> Loss.of(source).stream()).toList();
   }
 
-  /** The longest round trip that the preferred source of distant sites measured. */
-  double distantMs() {
-    return networks.stream()
-        .filter(one -> one.kind() != Network.Kind.ZONES && one.roundTripMs() >= Scenario.DISTANT_MS)
-        .min(
-            Comparator.comparingInt((Network one) -> sources.indexOf(one.source()))
-                .thenComparingDouble(one -> -one.roundTripMs()))
-        .map(Network::nominalMs)
-        .orElse(DISTANT_DEFAULT_MS);
+  /** Whether a cell is evidence for one of the two protocols. */
+  static boolean isCompared(Cell cell) {
+    return Family.RAFT.includes(cell) || Family.ISR.includes(cell);
+  }
+
+  /** Orders cells by how far they are from three replicas of which a majority acknowledges. */
+  static int oddity(Cell cell) {
+    boolean isMajority =
+        Replication.of(cell) == Replication.MAJORITY || cell.minInSync() == cell.replicas() / 2 + 1;
+    return 2 * Math.abs(cell.replicas() - 3) + (isMajority ? 0 : 1);
+  }
+
+  Stream<Reading> read(Subject subject, String metric) {
+    return sources.stream().flatMap(source -> source.read(subject, metric).stream());
+  }
+
+  /** The crashes of replicas after which writes resumed. */
+  Stream<Reading> crashes() {
+    return counts("writes-resume.measured", "FailuresTolerated.writesResumeAfter");
+  }
+
+  /** The same where the coordinators crashed with the replicas. */
+  Stream<Reading> machineCrashes() {
+    return read(Subject.FAILURE_COUNTS, "colocated.writes-resume.measured");
+  }
+
+  Stream<Reading> diskLosses() {
+    return counts("permanent-loss.measured", "FailuresTolerated.permanentLoss");
+  }
+
+  private Stream<Reading> counts(String metric, String score) {
+    return sources.stream()
+        .flatMap(
+            source ->
+                Stream.concat(
+                    source.read(Subject.FAILURE_COUNTS, metric).stream(),
+                    source.read(Subject.JMH, score).stream()));
+  }
+
+  /**
+   * The networks, with those most like the reader's first. Published runs without fsync come last,
+   * because they lack the Raft that is recommended, and both protocols should come from one run.
+   */
+  List<Network> nearest(Requirements wanted) {
+    return byDistance.computeIfAbsent(
+        List.of(wanted.roundTripMs(), wanted.isZoned()),
+        absent ->
+            networks.stream()
+                .sorted(
+                    Comparator.comparing(Library::isOneSided)
+                        .thenComparingDouble(one -> one.distance(wanted)))
+                .toList());
+  }
+
+  private static boolean isOneSided(Network network) {
+    return network.source().isPublished()
+        && network.read("p50").stream().map(Reading::cell).noneMatch(Family::syncs);
   }
 
   /** The experiment to run for a subject, on which all sources agree. */
@@ -45,30 +101,14 @@ final class Library {
     return sources.get(0).experiment(subject);
   }
 
-  /** A text that copies a reading's citation when it is clicked. */
-  Sentence cite(Reading reading, String text) {
-    return cite(reading.source(), reading.figure(), text);
-  }
-
-  /** The same for any figure of a source. */
-  Sentence cite(Source source, CitedFigure figure, String text) {
-    note(source, figure);
-    return new Sentence().cite(text, source.id(figure));
-  }
-
-  /** Notes that a reading is shown, so that the page has its citation. */
-  void note(Reading reading) {
-    note(reading.source(), reading.figure());
-  }
-
-  private void note(Source source, CitedFigure figure) {
-    citations.putIfAbsent(source.id(figure).toString(), () -> source.citation(figure));
-  }
-
-  /** Those of all readings shown so far. */
-  SortedMap<String, String> citations() {
-    SortedMap<String, String> texts = new TreeMap<>();
-    citations.forEach((id, text) -> texts.put(id, text.get()));
-    return texts;
+  /** The text that {@code rvi cite} prints for a figure of one of the sources. */
+  String citation(ResultId id) {
+    Source source =
+        sources.stream()
+            .filter(one -> one.key().equals("rvi:" + id.bundle()))
+            .findFirst()
+            .orElseThrow();
+    CitedFigure stored = source.data().book().find(id.figure()).orElseThrow();
+    return source.details().citation(source.details().shown(stored));
   }
 }

@@ -1,130 +1,114 @@
 package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.internal.ConditionsText;
+import io.rvi.bench.report.internal.Figures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * The links over which one experiment of a bundle measured latency.
+ * The links over which one experiment of a bundle measured times.
  *
- * @param prefix of its metrics, before the percentile
- * @param addedMs the round trip that the harness added
+ * @param prefix of its latency metrics, before the percentile
+ * @param roundTripMs including what the harness added
  */
-record Network(Source source, Kind kind, String prefix, double addedMs) {
+record Network(Source source, Subject subject, String prefix, double roundTripMs) {
+  /** From this round trip on, replicas count as distant. Zones of one region are closer. */
+  static final double DISTANT_MS = 5;
+
   /** A measurement stands for hardware whose times differ from its own by at most this factor. */
   private static final double TOLERANCE = 1.25;
 
-  /** Within one site, a round trip is shorter than this. */
-  private static final double ONE_SITE_MS = 1;
+  /** A round trip is usually shorter than this on one site, and about this between zones. */
+  private static final double ZONES_MS = 1;
 
-  /** The experiments that measure latency. */
-  enum Kind {
-    LATENCY(Subject.LATENCY, "at the higher rate"),
-    DISTANCE(Subject.ROUND_TRIPS, "with matched windows"),
-    ZONES(Subject.ZONES, "");
-
-    final Subject subject;
-
-    /** What sets its {@linkplain Network#second second load} apart. */
-    final String second;
-
-    Kind(Subject subject, String second) {
-      this.subject = subject;
-      this.second = second;
-    }
-  }
-
-  /** Those over which a bundle has a median. */
+  /** Those over which a bundle measured latency. */
   static List<Network> of(Source source) {
+    double ownMs = source.millis(Conditions.ROUND_TRIP);
     List<Network> all = new ArrayList<>();
     delayMs(source)
         .ifPresent(
             added -> {
-              all.add(new Network(source, Kind.LATENCY, "append.response.", added));
-              all.add(new Network(source, Kind.ZONES, "append.", added));
+              all.add(new Network(source, Subject.LATENCY, "append.response.", ownMs + added));
+              all.add(new Network(source, Subject.ZONES, "append.", ownMs + added));
+              all.add(new Network(source, Subject.JMH, "LatencyByReplicas.", ownMs + added));
             });
     source.data().conditions().value("roundTrips").stream()
         .flatMap(list -> Stream.of(list.split(",", -1)))
         .map(Source::parseMs)
-        .forEach(ms -> all.add(new Network(source, Kind.DISTANCE, Words.plain(ms) + "ms.", ms)));
-    return all.stream()
-        .filter(one -> source.read(cell -> true, one.kind.subject, one.prefix + "p50").isPresent())
-        .toList();
+        .forEach(
+            ms ->
+                all.add(
+                    new Network(
+                        source, Subject.ROUND_TRIPS, Figures.plain(ms) + "ms.", ownMs + ms)));
+    return all.stream().filter(one -> !one.read("p50").isEmpty()).toList();
+  }
+
+  /** The links of a bundle's crash trials, to which the harness adds no delay. */
+  static Network ofCrashes(Source source) {
+    return new Network(source, Subject.STALLS, "", source.millis(Conditions.ROUND_TRIP));
   }
 
   /** Empty for a recorded delay whose file is gone, which leaves the round trip unknown. */
   private static Optional<Double> delayMs(Source source) {
     try {
-      return Optional.of(
-          source
-                  .data()
-                  .conditions()
-                  .value("linkDelay")
-                  .map(Delay::parse)
-                  .orElse(Delay.NONE)
-                  .meanNs()
-              * 2e-6);
+      Delay oneWay =
+          source.data().conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE);
+      return Optional.of(oneWay.meanNs() * 2e-6);
     } catch (IllegalArgumentException unreadable) {
       return Optional.empty();
     }
   }
 
-  static boolean isNear(double measured, double wanted) {
-    return measured <= wanted * TOLERANCE && wanted <= measured * TOLERANCE;
+  List<Reading> read(String percentile) {
+    return source.read(subject, prefix + percentile);
   }
 
-  double roundTripMs() {
-    return Words.rough(source.roundTripMs() + addedMs);
+  List<Reading> atHighRate() {
+    return source.read(subject, "high-rate." + prefix + "p99");
   }
 
-  /** The round trip as its experiment names it. */
-  double nominalMs() {
-    return kind == Kind.DISTANCE && !source.isOnHosts() ? addedMs : roundTripMs();
-  }
-
-  /**
-   * Whether it can stand for a scenario. Real hosts may be in different zones, so their plain
-   * latency can stand for zones too.
-   *
-   * @param wantedMs the reader's round trip; 0 for any that is usual on one site or between zones
-   */
-  boolean fits(Scenario scenario, double wantedMs) {
-    boolean isZoned = scenario == Scenario.THREE_ZONES;
-    boolean isReal = source.isOnHosts() && addedMs == 0;
-    if (isZoned ? kind != Kind.ZONES && !isReal : kind == Kind.ZONES) {
-      return false;
+  /** How unlike the reader's links these are; 0 if they can stand for them. */
+  double distance(Requirements wanted) {
+    if (wanted.roundTripMs() > 0) {
+      double ratio = Words.rough(roundTripMs) / wanted.roundTripMs();
+      return Math.max(0, Math.abs(Math.log(ratio)) - Math.log(TOLERANCE));
     }
-    if (wantedMs > 0) {
-      return isNear(roundTripMs(), wantedMs);
-    }
-    return isZoned
-        ? roundTripMs() < Scenario.DISTANT_MS
-        : addedMs == 0 && roundTripMs() < ONE_SITE_MS;
+    boolean isReal =
+        source.isOnHosts() && subject != Subject.ROUND_TRIPS && roundTripMs < DISTANT_MS;
+    boolean isSimulated =
+        wanted.isZoned()
+            ? subject == Subject.ZONES && roundTripMs < DISTANT_MS
+            : subject != Subject.ZONES && subject != Subject.ROUND_TRIPS && roundTripMs < ZONES_MS;
+    return isReal || isSimulated ? 0 : Math.max(ZONES_MS, roundTripMs);
   }
 
-  /** The same links under the second load that the experiment can add. */
-  Network second() {
-    String other =
-        kind == Kind.DISTANCE ? Words.plain(addedMs) + "ms-matched." : "high-rate." + prefix;
-    return new Network(source, kind, other, addedMs);
+  /** Whether the reader's hardware is no slower, so that a limit met here is met there. */
+  boolean canAdmit(Requirements wanted, boolean syncs) {
+    return compare(wanted, syncs, (measured, given) -> given <= measured * TOLERANCE);
   }
 
-  /** A percentile of a design, or else of its twin with another min ISR. */
-  Optional<Reading> read(Candidate design, Percentile percentile) {
-    String metric = prefix + percentile.metric();
-    return source
-        .read(design::is, kind.subject, metric)
-        .or(() -> source.read(design::writesLike, kind.subject, metric))
-        .map(one -> one.under(setting(one)));
+  /** Whether the reader's hardware is no faster, so that a limit missed here is missed there. */
+  boolean canReject(Requirements wanted, boolean syncs) {
+    return compare(wanted, syncs, (measured, given) -> measured <= given * TOLERANCE);
   }
 
-  private String setting(Reading reading) {
+  private boolean compare(Requirements wanted, boolean syncs, BiPredicate<Double, Double> holds) {
+    return (wanted.roundTripMs() == 0
+            ? distance(wanted) == 0
+            : holds.test(roundTripMs, wanted.roundTripMs()))
+        && (!syncs
+            || wanted.fsyncMs() == 0
+            || holds.test(source.millis(Conditions.FSYNC), wanted.fsyncMs()));
+  }
+
+  String words() {
     return ConditionsText.join(
-        reading.load(),
-        kind == Kind.DISTANCE ? "" : new ConditionsText(source.data()).workload(),
-        addedMs == 0 && !source.isOnHosts() ? "loopback" : "round trip " + Words.ms(nominalMs()));
+        subject == Subject.ZONES && !source.isOnHosts() ? "simulated zones" : "",
+        "round trip " + Words.ms(Words.rough(roundTripMs)));
   }
 }

@@ -1,114 +1,126 @@
 package io.rvi.bench.report.internal.review;
 
-import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.HtmlRenderer;
 import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.review.Limit.Status;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.result.ResultId;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON that {@code review.js} reads. Views have most of their content in common, so each
- * distinct value is stored once in {@code pool}, and the others refer to it by its index. All
- * markup comes from the renderer, which has escaped its text.
+ * The JSON from which {@code review.js} looks up the answer to any choice of the controls. Answers
+ * have most of their content in common, so each distinct value is stored once in {@code pool}, and
+ * others refer to it by its index. All markup comes from the renderer, which has escaped its text.
  */
 final class PageData {
-  /** Tables differ in few rows. */
-  private static final Pattern ROW = Pattern.compile("(?=<tr>)");
-
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-  private final StringJoiner pool = new StringJoiner(",\n", "[\n", "]");
-  private final Map<JsonNode, Integer> indexes = new HashMap<>();
-  private final IdentityHashMap<Block, Integer> rendered = new IdentityHashMap<>();
-  private final ObjectNode views = Json.object();
+  private final Library library;
+  private final Controls controls;
+  private final Map<JsonNode, Integer> pool = new LinkedHashMap<>();
+  private final Map<Sentence, Integer> sentences = new HashMap<>();
+  private final Map<List<Object>, Integer> timings = new HashMap<>();
 
-  /** Adds {@code {parts: {name: [block]}, designs: [[name, standing, {need: steps}]]}}. */
-  void add(Setup setup, View view) {
-    ObjectNode node = Json.object();
-    ObjectNode parts = node.putObject("parts");
-    view.parts()
-        .forEach(
-            (name, blocks) -> {
-              ArrayNode indices = parts.putArray(name);
-              blocks.forEach(block -> indices.add(block(block)));
-            });
-    ArrayNode designs = node.putArray("designs");
-    view.designs().forEach(one -> designs.add(design(one)));
-    views.put(setup.key(), share(node));
+  PageData(Library library, Controls controls) {
+    this.library = library;
+    this.controls = controls;
   }
 
-  /** The text, with the citations of all figures that the views show. */
-  String text(Map<String, String> citations) {
-    ObjectNode texts = Json.object();
-    citations.forEach(texts::put);
-    ArrayNode predicates = NODES.arrayNode();
-    for (Judgement.Status status : Judgement.Status.values()) {
-      predicates.add(HtmlRenderer.fragment(status.predicate()));
-    }
-    return ("{\"predicates\":" + predicates + ",\n\"views\":" + views)
-        + (",\n\"citations\":" + texts + ",\n\"pool\":" + pool + "}");
+  /** The text, with citations for its own figures and for those of the rest of the page. */
+  String text(Stream<Sentence> others) {
+    ObjectNode root = Json.object();
+    ObjectNode answers = root.putObject("answers");
+    controls.failures().forEach((key, survival) -> answers.set(key, answer(survival)));
+    root.set("existing", array(library.existing.stream().map(one -> times(one.times()))));
+    ObjectNode citations = root.putObject("citations");
+    Stream.concat(others, sentences.keySet().stream())
+        .flatMap(Sentence::resultIds)
+        .distinct()
+        .sorted()
+        .forEach(id -> citations.put(id, library.citation(ResultId.parse(id))));
+    root.putArray("pool").addAll(pool.keySet());
+    return root.toString();
+  }
+
+  /** {@code [question, rows, times by protocol, choices by the set that misses a limit]}. */
+  private JsonNode answer(Survival survival) {
+    List<Recommendation> all = Recommendation.of(library, survival);
+    Matrix table = Recommendation.table(all, survival);
+    return NODES
+        .arrayNode()
+        .add(markup(Sentence.of(controls.wanted().with(survival).failures())))
+        .add(
+            array(
+                Stream.concat(Stream.of(table.head()), table.rows().stream())
+                    .map(row -> share(array(row.stream().map(this::markup))))))
+        .add(array(all.stream().map(one -> timing(one.sizing(), survival))))
+        .add(array(IntStream.range(0, 1 << all.size()).mapToObj(missed -> choice(all, missed))));
+  }
+
+  private int choice(List<Recommendation> all, int missed) {
+    List<Recommendation> left =
+        all.stream()
+            .filter(
+                one -> (missed & (1 << all.indexOf(one))) == 0 && one.evidence().veto().isEmpty())
+            .toList();
+    return markup(Sentence.of(Recommendation.choice(all, left)));
+  }
+
+  /** The times on each choice of hardware. Of the failures, only those of zones affect them. */
+  private int timing(Sizing sizing, Survival survival) {
+    return timings.computeIfAbsent(
+        List.of(sizing, survival.zones() > 1, survival.zoneLoss()),
+        absent ->
+            share(
+                array(
+                    controls.hardware(survival).stream()
+                        .map(one -> times(new Timing(library, sizing, one).times())))));
+  }
+
+  private int times(Times times) {
+    return share(
+        array(Stream.of(markup(times.opening()), steps(times.p99()), steps(times.stall()))));
+  }
+
+  /** {@code [[lowest limit, is missed, reason]]}. */
+  private int steps(Limit limit) {
+    ArrayNode steps = NODES.arrayNode();
+    limit
+        .steps()
+        .forEach(
+            (from, one) ->
+                steps
+                    .addArray()
+                    .add(from)
+                    .add(one.status() == Status.MISSED)
+                    .add(markup(one.reason())));
+    return share(steps);
+  }
+
+  private int markup(Sentence sentence) {
+    return sentences.computeIfAbsent(
+        sentence, absent -> share(NODES.stringNode(HtmlRenderer.fragment(sentence))));
   }
 
   private int share(JsonNode value) {
-    Integer known = indexes.putIfAbsent(value, indexes.size());
-    if (known != null) {
-      return known;
-    }
-    pool.add(value.toString());
-    return indexes.size() - 1;
+    return pool.computeIfAbsent(value, absent -> pool.size());
   }
 
-  /** A list of pieces of markup. */
-  private int block(Block block) {
-    Integer known = rendered.get(block);
-    if (known != null) {
-      return known;
-    }
-    ArrayNode pieces = NODES.arrayNode();
-    ROW.splitAsStream(HtmlRenderer.fragment(block))
-        .forEach(one -> pieces.add(share(NODES.stringNode(one))));
-    int index = share(pieces);
-    rendered.put(block, index);
-    return index;
-  }
-
-  private int design(DesignRules design) {
-    ArrayNode node = NODES.arrayNode().add(HtmlRenderer.fragment(Sentence.of(design.name())));
-    ObjectNode rules = node.add(judgement(design.standing())).addObject();
-    design
-        .rules()
-        .forEach(
-            (need, rule) -> {
-              ArrayNode steps = NODES.arrayNode();
-              rule.steps().forEach((from, one) -> steps.addArray().add(from).add(judgement(one)));
-              rules.put(need.key(), share(steps));
-            });
-    return share(node);
-  }
-
-  /** {@code [status, reason, [[head, tail, kind]]]}. */
-  @SuppressWarnings("EnumOrdinal") // The script sorts by the order of both enums.
-  private int judgement(Judgement judgement) {
-    ArrayNode node =
-        NODES
-            .arrayNode()
-            .add(judgement.status().ordinal())
-            .add(HtmlRenderer.fragment(judgement.reason()));
-    ArrayNode changes = node.addArray();
-    for (Judgement.Change change : judgement.changes()) {
-      ArrayNode words = NODES.arrayNode();
-      List.of(change.head(), change.tail()).forEach(one -> words.add(HtmlRenderer.fragment(one)));
-      changes.add(share(words.add(change.kind().ordinal())));
-    }
-    return share(node);
+  private static ArrayNode array(Stream<Integer> indexes) {
+    ArrayNode array = NODES.arrayNode();
+    indexes.forEach(array::add);
+    return array;
   }
 }

@@ -1,44 +1,30 @@
 package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/**
- * A measured figure. It lacks a value only if its load missed the offered rate.
- *
- * @param cell where it was measured, which can be a twin of the design that it stands for
- * @param setting the load or the fault, in words; may be empty
- */
-record Reading(Source source, Cell cell, CitedFigure figure, String setting) {
-  /** Fewer trials or clusters say nothing about the spread of a time. */
-  private static final int SAMPLE_MIN = 3;
-
-  Reading under(String words) {
-    return new Reading(source, cell, figure, words);
-  }
-
-  double value() {
-    return Figures.value(figure);
+/** A measured figure of one cell. It lacks a value only if its load missed the offered rate. */
+record Reading(Source source, Cell cell, CitedFigure figure) {
+  int count() {
+    return (int) Figures.value(figure);
   }
 
   boolean hasValue() {
     return figure.value() != null;
   }
 
-  int count() {
-    return (int) value();
-  }
-
   /** Another metric of the same cell and experiment. */
   Optional<Reading> sibling(String metric) {
-    return source
-        .read(cell::equals, figure.id().experiment(), metric)
-        .map(one -> one.under(setting));
+    return source.read(figure.id().experiment(), metric).stream()
+        .filter(one -> one.cell.equals(cell))
+        .findFirst();
   }
 
   /** Such as {@code 100 appends/s}; empty if no load applies. */
@@ -46,35 +32,54 @@ record Reading(Source source, Cell cell, CitedFigure figure, String setting) {
     return source.data().meanings().basis(figure).load();
   }
 
-  boolean isPooled() {
-    return source.data().book().pooling(List.of(figure)).isPresent();
-  }
-
-  /** Whether it is a time with too small a sample to decide anything. */
-  boolean isThin() {
-    return hasValue() && figure.unit().equals("ms") && figure.forks() < SAMPLE_MIN;
-  }
-
-  /** Its marks, and the problems of its run that concern it. */
-  List<String> caveats() {
-    List<String> doubts = new ArrayList<>(figure.marks().stream().map(Mark::label).toList());
-    doubts.addAll(source.data().meanings().caveats(figure));
-    return doubts;
-  }
-
-  /** Its caveats, and what else can distort a time. */
   List<String> doubts() {
-    List<String> doubts = caveats();
-    if (!source.data().rules().marksFigures()) {
-      doubts.add("unverified warm-up");
-    }
-    return doubts;
+    return source.doubts(figure);
   }
 
   /** The value and its unit, without marks. */
-  String text() {
-    return hasValue()
-        ? figure.shortText().replace(Mark.suffix(figure.marks()), "").replace(">=", "≥")
-        : "missed the rate";
+  Sentence cite() {
+    return cite(
+        hasValue()
+            ? figure.shortText().replace(Mark.suffix(figure.marks()), "")
+            : "missed the rate");
+  }
+
+  Sentence cite(String text) {
+    return source.cite(figure, text);
+  }
+
+  /** Such as {@code failure detection 600ms}; empty if the run does not say. */
+  String detection() {
+    return source.detection(cell.backend()).map(time -> "failure detection " + time).orElse("");
+  }
+
+  /** The same as a number; 0 if it is unknown. */
+  double detectionMs() {
+    try {
+      return source.detection(cell.backend()).map(Source::parseMs).orElse(0.0);
+    } catch (IllegalArgumentException notATime) {
+      return 0;
+    }
+  }
+
+  /** Whether a zone trial lost the fullest of three zones. */
+  boolean lostWholeZone() {
+    return source.data().rules().losesWholeZone(cell.replicas());
+  }
+
+  /** Why a power-loss trial without a loss does not show survival; empty if it does. */
+  Optional<String> flaw(DurabilityEvent event) {
+    Function<String, Optional<Integer>> count =
+        name -> sibling(event.label() + "." + name).map(Reading::count);
+    int trials = count.apply("trials").orElse(0);
+    if (count.apply("unavailable").orElse(0) > 0 || count.apply("served").orElse(trials) < trials) {
+      return Optional.of("not all read back");
+    }
+    if (!Family.syncs(cell) && count.apply("erasing").equals(Optional.of(0))) {
+      return Optional.of("nothing was erased");
+    }
+    return event.promise(cell) == DurabilityEvent.Promise.KEPT
+        ? Optional.empty()
+        : Optional.of("can lose in theory");
   }
 }

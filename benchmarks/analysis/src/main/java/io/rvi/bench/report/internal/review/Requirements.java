@@ -1,73 +1,80 @@
 package io.rvi.bench.report.internal.review;
 
-import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Sentence;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What a reader asks.
+ * What a reader asks. Each time is in milliseconds, and 0 if the reader gave none.
  *
- * @param roundTripMs between the reader's nodes; 0 for the one that was measured
- * @param fsyncMs of the reader's disks; 0 for the one that was measured
+ * @param roundTripMs the median between the reader's nodes
+ * @param fsyncMs the median of the reader's disks
  */
 public record Requirements(
-    Scenario scenario, double roundTripMs, double fsyncMs, Map<Need, Double> needs) {
-  public Requirements {
-    needs = Map.copyOf(needs);
+    Survival survival, double roundTripMs, double fsyncMs, double p99Ms, double stallMs) {
+  public static final Requirements USUAL = new Requirements(Survival.USUAL, 0, 0, 0, 0);
+
+  /** The round trip of distant sites, unless the reader gives one. */
+  public static final double DISTANT_SITES_MS = 20;
+
+  Requirements with(Survival other) {
+    return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs);
   }
 
-  /** To survive what a scenario is for: a lost zone, or else one crash. */
-  public static Requirements usual(Scenario scenario, double roundTripMs) {
-    Need need = scenario == Scenario.THREE_ZONES ? Need.ZONE : Need.CRASHES;
-    return new Requirements(scenario, roundTripMs, 0, Map.of(need, 1.0));
+  boolean isZoned() {
+    return survival.zones() > 1;
   }
 
-  double of(Need need) {
-    return needs.getOrDefault(need, 0.0);
-  }
-
-  Setup setup() {
-    int failures = (int) Math.max(1, Math.max(of(Need.CRASHES), of(Need.DISKS)));
-    return new Setup(scenario, failures, roundTripMs, fsyncMs);
-  }
-
-  /** In sentences, for formats that have no controls. */
-  String words() {
-    List<String> hardware = new ArrayList<>();
-    addIf(hardware, roundTripMs, "a round trip of " + Words.ms(roundTripMs));
-    addIf(hardware, fsyncMs, "an fsync time of " + Words.ms(fsyncMs));
-    List<String> failures = new ArrayList<>();
-    addIf(failures, of(Need.ZONE), "the loss of a zone");
-    addIf(failures, of(Need.CRASHES), Words.crashes((int) of(Need.CRASHES)));
-    addIf(failures, of(Need.DISKS), Words.diskLosses((int) of(Need.DISKS)));
-    addIf(
-        failures,
-        of(Need.POWER),
-        Words.powerLoss(
-            of(Need.POWER) == Need.ALL_NODES
-                ? DurabilityEvent.ALL
-                : DurabilityEvent.ACKER_WITH_LAGGARDS));
-    List<String> duties = new ArrayList<>();
-    addIf(duties, failures.size(), "survive " + Sentence.names(failures.stream()));
-    addIf(duties, of(Need.STALL), "stall for at most " + Figures.plain(of(Need.STALL)) + " ms");
-    addIf(duties, of(Need.P99), "keep its p99 within " + Figures.plain(of(Need.P99)) + " ms");
-    String place =
-        switch (scenario) {
-          case ONE_SITE -> "on one site";
-          case THREE_ZONES -> "in three zones";
-          case DISTANT_SITES -> "on distant sites";
-        };
-    return ("The log runs " + place)
-        + (hardware.isEmpty() ? "." : ", with " + Sentence.names(hardware.stream()) + ".")
-        + (duties.isEmpty() ? "" : " It must " + Sentence.names(duties.stream()) + ".");
-  }
-
-  private static void addIf(List<String> phrases, double value, String phrase) {
-    if (value > 0) {
-      phrases.add(phrase);
+  /** The failures, joined by "or" because each is judged on its own. */
+  String failures() {
+    List<String> down = new ArrayList<>();
+    List<String> lost = new ArrayList<>();
+    if (survival.losesZone()) {
+      boolean hasCrash = survival.zoneLoss() == ZoneLoss.ZONE_AND_CRASH;
+      down.add(
+          "one of "
+              + survival.zones()
+              + " zones"
+              + (hasCrash ? " together with one more machine" : ""));
+      lost.add("a zone is lost");
     }
+    if (survival.crashes() > 0) {
+      down.add("any " + Figures.count(survival.crashes(), "machine", "machines"));
+    }
+    if (survival.disks() > 0) {
+      lost.add(Figures.count(survival.disks(), "disk fails", "disks fail"));
+    }
+    if (survival.powerLoss() != PowerLoss.NONE) {
+      lost.add(
+          survival.powerLoss() == PowerLoss.ALL
+              ? "all machines lose power"
+              : "one machine loses power while the others are down");
+    }
+    String writes = down.isEmpty() ? "no machine" : String.join(" or ", down);
+    return ("To keep writing while " + writes + (survival.crashes() > 1 ? " are down" : " is down"))
+        + (lost.isEmpty() ? ":" : ", and lose no record if " + String.join(" or ", lost) + ":");
+  }
+
+  /** The times that the reader gave, as a sentence; empty if there are none. */
+  Sentence times() {
+    return Sentence.list(
+            Stream.of(
+                    time("a p99 limit", p99Ms),
+                    time("a stall limit", stallMs),
+                    time("a round trip", roundTripMs),
+                    time("an fsync time", fsyncMs))
+                .flatMap(Optional::stream)
+                .toList())
+        .between("This review assumes ", ".");
+  }
+
+  private static Optional<Sentence> time(String name, double ms) {
+    return ms == 0 ? Optional.empty() : Optional.of(Sentence.of(name + " of " + Words.ms(ms)));
   }
 }

@@ -1,9 +1,15 @@
 package io.rvi.bench.report.internal.review;
 
+import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.document.Block;
-import io.rvi.bench.report.internal.document.Block.Details;
 import io.rvi.bench.report.internal.document.Block.Group;
 import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Block.Style;
 import io.rvi.bench.report.internal.document.Document;
@@ -12,68 +18,78 @@ import io.rvi.bench.report.internal.document.HtmlRenderer;
 import io.rvi.bench.report.internal.document.MarkdownRenderer;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.result.internal.meaning.Implementations;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Answers requirements from some bundles: as a page, as Markdown or for a terminal. */
+/** Answers requirements with the evidence of some bundles, and writes the answer as documents. */
 public final class Review {
   public static final String HTML = "review.html";
   public static final String MARKDOWN = "review.md";
 
   private static final String TITLE = "Design review: log replication";
-  private static final String CHANGES = "What would change the answer";
-  private static final String GAPS = "What to measure next";
 
-  private static final String INTRODUCTION =
-      "Should your log wait for a majority (Raft) or for every in-sync replica (ISR, as in Kafka)?"
-          + " Set your requirements to see which designs fit.";
+  /** This follows from the protocols. The measured losses come after it. */
+  private static final String FINDING =
+      "A follower crash stalls a partition under ISR, as in Kafka, but not under Raft. In return, Raft needs fsync. Both need five machines to survive two crashes.";
+
+  private static final List<String> LIMITS =
+      List.of(
+          "Sizes follow from quorum arithmetic and hold on any hardware. Each failure is judged on its own: writes from a healthy cluster, and records in the worst case.",
+          "ISR assumes acks=all and no unclean leader election. Kafka's documentation advises separate machines for the controllers of a critical cluster.",
+          "Times hold only for the implementation, load and hardware of their run. This review does not size for throughput.",
+          "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.",
+          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. With spread leaders, every crash stalls some partitions under Raft too.");
 
   private final Library library;
-  private final Charts charts;
-  private final Map<Setup, View> views = new HashMap<>();
 
   /** A review of these sources. Among equally good ones, it prefers the earlier. */
   public Review(List<Source> sources) {
     library = new Library(sources);
-    charts = new Charts(library);
   }
 
   /** Whether the sources ran no design at all. */
   public boolean isEmpty() {
-    return library.sources.stream().allMatch(source -> source.cells().isEmpty())
-        && ExistingCluster.of(library).isEmpty();
+    return library.sources.stream().allMatch(source -> source.data().cells().isEmpty())
+        && library.existing.isEmpty();
   }
 
-  /** The usual requirements of the first scenario for which the sources have a latency. */
+  /** One site, unless the sources measured latency only in zones. */
   public Requirements usual() {
-    return Stream.concat(
-            Stream.of(Scenario.values()).map(scenario -> Requirements.usual(scenario, 0)),
-            library.networks.stream()
-                .map(one -> Requirements.usual(Scenario.ONE_SITE, one.nominalMs())))
-        .filter(
-            one ->
-                new Evidence(library, one.setup()).latencies(Percentile.P50).source().isPresent())
-        .findFirst()
-        .orElse(Requirements.usual(Scenario.ONE_SITE, 0));
+    boolean isZoned =
+        !library.networks.isEmpty()
+            && library.networks.stream().allMatch(one -> one.subject() == Subject.ZONES);
+    return isZoned
+        ? Requirements.USUAL.with(new Survival(0, 1, Layouts.ZONES, ZoneLoss.ZONE, PowerLoss.NONE))
+        : Requirements.USUAL;
   }
 
-  /** The page, the Markdown and its charts, by their paths. */
-  public Map<String, String> files(Requirements wanted) {
+  /** The smallest clusters that meet some requirements. */
+  public Answer answer(Requirements wanted) {
+    return new Answer(library, wanted);
+  }
+
+  /**
+   * The page, the Markdown and its charts, by their paths.
+   *
+   * @param origin says when and with which command they were written
+   */
+  public Map<String, String> files(Requirements wanted, Sentence origin) {
+    FigureTable figures = new FigureTable(library, wanted);
+    List<Block> blocks =
+        new ArrayList<>(blocks(wanted, figures, source -> Sentence.of(source.name())));
+    blocks.add(0, new Paragraph(Style.SOFT, origin));
     Map<String, String> files = new LinkedHashMap<>();
-    files.put(HTML, HtmlRenderer.render(document(TITLE, List.of(page(wanted)))));
-    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(wanted.words())));
-    blocks.addAll(blocks(wanted));
+    files.put(HTML, HtmlRenderer.render(document(TITLE, blocks)));
     files.put(MARKDOWN, MarkdownRenderer.render(document(TITLE, blocks)));
-    view(wanted.setup())
+    figures
         .charts()
         .forEach(one -> files.put(one.chart().path() + ".svg", one.chart().adaptiveSvg()));
     return files;
@@ -81,102 +97,116 @@ public final class Review {
 
   /** The page of a directory of published bundles, which links to their reports. */
   public String index() {
-    List<Sentence> reports = new ArrayList<>();
-    for (Source source : library.sources) {
-      String directory = URLEncoder.encode(source.standing().id(), StandardCharsets.UTF_8);
-      reports.add(
-          new Sentence()
-              .file(source.name(), directory + "/report/report.html")
-              .say(", ")
-              .code(source.standing().citation())
-              .say(": " + source.data().conditions().value("experiment").orElse("")));
-    }
     return HtmlRenderer.render(
         document(
             "Raft versus ISR: results",
-            List.of(
-                new Paragraph(INTRODUCTION),
-                page(usual()),
-                new Section("reports", "Reports with all figures", new Items(reports)))));
+            blocks(usual(), new FigureTable(library, usual()), Review::link)));
   }
 
-  /** The review as a part of a bundle's report, which has its own charts; empty without figures. */
-  public Optional<Form> inReport() {
-    Requirements wanted = usual();
-    if (new Evidence(library, wanted.setup()).isEmpty()) {
-      return Optional.empty();
+  private static Sentence link(Source source) {
+    String directory =
+        URLEncoder.encode(source.data().conditions().standing().id(), StandardCharsets.UTF_8);
+    return new Sentence().file(source.name(), directory + "/report/report.html");
+  }
+
+  private List<Block> blocks(
+      Requirements wanted, FigureTable figures, Function<Source, Sentence> name) {
+
+    Sentence losses = Loss.summary(library.losses);
+    ReplicaTable counts = new ReplicaTable(library);
+    Matrix byCount = counts.table();
+    Stream<Sentence> cited =
+        Stream.of(List.of(List.of(losses)), byCount.rows(), figures.table().rows())
+            .flatMap(List::stream)
+            .flatMap(List::stream);
+
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(
+        group(
+            "finding", new Paragraph(Style.HEADLINE, FINDING), new Paragraph(Style.PLAIN, losses)));
+    blocks.add(Section.of("Recommendation", form(wanted, cited)));
+    blocks.add(
+        Section.of(
+            "By replica count", new Paragraph(Style.SOFT, counts.note()), group("table", byCount)));
+    if (!figures.designs().isEmpty()) {
+      Sentence legend =
+          Sentence.of("Times are comparable only within one run.")
+              .label(
+                  "Intervals have 95% confidence unless labelled. Click a figure to copy its citation.",
+                  "");
+      blocks.add(
+          new Section(
+              "review-figures",
+              "Figures",
+              new Paragraph(Style.SOFT, legend),
+              group("table", figures.table()),
+              new Group("charts", List.copyOf(figures.charts()))));
     }
-    List<Block> evidence = evidence(view(wanted.setup()).withoutCharts());
-    Block folded =
-        new Details(new Section("review-evidence", "The evidence for this answer", evidence));
-    return Optional.of(form(wanted, View::withoutCharts, List.of(answer(wanted), folded)));
-  }
-
-  /** The verdict alone, for a terminal. */
-  public List<Block> verdict(Requirements wanted) {
-    View view = view(wanted.setup());
-    Verdict verdict = new Verdict(view.designs(), wanted);
-    Block blank = new Paragraph("");
-    return List.of(
-        new Paragraph(wanted.words()),
-        blank,
-        verdict.headline(),
-        view.summary(),
-        blank,
-        verdict.designs(),
-        Section.of(CHANGES + ":", verdict.changes()),
-        Section.of(GAPS + ":", verdict.gaps()));
-  }
-
-  private Form form(Requirements wanted, UnaryOperator<View> shown, List<Block> blocks) {
-    Controls controls = new Controls(library, wanted);
-    PageData data = new PageData();
-    controls.setups().forEach(setup -> data.add(setup, shown.apply(view(setup))));
-    return new Form(controls.fieldsets(), data.text(library.citations()), blocks);
-  }
-
-  private Form page(Requirements wanted) {
-    return form(wanted, UnaryOperator.identity(), blocks(wanted));
-  }
-
-  private View view(Setup setup) {
-    return views.computeIfAbsent(setup, absent -> View.of(new Evidence(library, setup), charts));
-  }
-
-  private List<Block> blocks(Requirements wanted) {
-    return Stream.concat(Stream.of(answer(wanted)), evidence(view(wanted.setup())).stream())
-        .toList();
-  }
-
-  /** Here and in the evidence, {@code review.js} finds the parts by the classes of their groups. */
-  private Block answer(Requirements wanted) {
-    View view = view(wanted.setup());
-    Verdict verdict = new Verdict(view.designs(), wanted);
-    Block changes =
-        group("next", new Section("review-changes", CHANGES, group("changes", verdict.changes())));
-    return group(
-        "answer-box",
-        group("outcome", verdict.headline()),
-        group("summary", view.summary()),
-        group("two", group("designs", verdict.designs()), changes),
-        group("next", new Section("review-gaps", GAPS, group("gaps", verdict.gaps()))));
-  }
-
-  private static List<Block> evidence(View view) {
-    Sentence legend =
-        Sentence.of(
-                "Letters name runs; compare times only within one."
-                    + " Intervals have 95% confidence unless labelled.")
-            .label("Click a measured figure to copy its citation.", "");
-    return List.of(
+    blocks.add(
         new Section(
-            "review-figures",
-            "Figures",
-            new Paragraph(Style.SOFT, legend),
-            group("table", view.table()),
-            new Group("charts", List.copyOf(view.charts()))),
-        new Section("review-limits", "Limits", group("limits", view.limits())),
-        new Section("runs", "Runs", group("runs", view.runs())));
+            "review-limits",
+            "Limits",
+            group(
+                "limits",
+                Items.of(Stream.concat(LIMITS.stream(), implementations(figures)).toList()))));
+    blocks.add(
+        new Section(
+            "runs",
+            "Runs",
+            group(
+                "runs",
+                new Items(
+                    library.sources.stream()
+                        .map(one -> describe(one, name.apply(one)))
+                        .toList()))));
+    return blocks;
+  }
+
+  /** {@code review.js} finds the parts that it replaces by the classes of their groups. */
+  private Form form(Requirements wanted, Stream<Sentence> cited) {
+    Answer answer = answer(wanted);
+    Controls controls = new Controls(wanted);
+    Block box =
+        group(
+            "answer-box",
+            new Group("sizes", answer.sizes()),
+            group("choice", answer.choice()),
+            group("given", new Paragraph(Style.PLAIN, wanted.times())),
+            group("times", answer.times()));
+    return new Form(
+        controls.fieldsets(), new PageData(library, controls).text(cited), List.of(box));
+  }
+
+  private Stream<String> implementations(FigureTable figures) {
+    return figures.designs().stream()
+        .map(Cell::backend)
+        .distinct()
+        .flatMap(
+            backend ->
+                library.sources.stream()
+                    .flatMap(source -> source.data().parity().stream())
+                    .flatMap(row -> Stream.ofNullable(row.implementations().get(backend)))
+                    .limit(1)
+                    .map(
+                        text ->
+                            "The backend "
+                                + backend
+                                + " is "
+                                + Implementations.name(backend, text)
+                                + "."));
+  }
+
+  private static Sentence describe(Source source, Sentence name) {
+    return name.say(", ")
+        .code(source.key())
+        .say(
+            ": "
+                + ConditionsText.join(
+                    source.isPublished() ? "published" : "own run",
+                    source.validity(),
+                    source.hardware(),
+                    new ConditionsText(source.data()).workload())
+                + ".");
   }
 
   private static Block group(String layout, Block... blocks) {

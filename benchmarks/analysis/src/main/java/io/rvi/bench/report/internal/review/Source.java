@@ -1,69 +1,79 @@
 package io.rvi.bench.report.internal.review;
 
-import io.rvi.bench.analysis.internal.model.LatencyModel;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.result.internal.meaning.Problem;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.SettingType;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A bundle that a review draws on. */
 public final class Source {
-  /** How a bundle relates to the reader of a review. */
-  public enum Origin {
-    OWN("own run"),
-    /** It comes with rvi, and so from other hardware than the reader's. */
-    PUBLISHED("published run"),
-    /** The review is part of its report, which anybody may read. */
-    REPORTED("this run");
+  /** Fewer trials or clusters say nothing about the spread of a time. */
+  static final int SAMPLE_MIN = 3;
 
-    final String label;
+  /** What can be slow to obtain, and is therefore asked only for the figures on a page. */
+  public interface Details {
+    /** A figure with the kind of its interval, which older bundles do not store. */
+    CitedFigure shown(CitedFigure stored);
 
-    Origin(String label) {
-      this.label = label;
-    }
+    /** The text that {@code rvi cite} prints. */
+    String citation(CitedFigure shown);
   }
 
   private final String name;
   private final ReportData data;
   private final Map<Subject, String> experiments;
-  private final Origin origin;
-  private final Optional<LatencyModel> model;
-  private final Function<CitedFigure, String> citations;
+  private final boolean isPublished;
+  private final Details details;
+  private final Map<List<String>, List<Reading>> readings = new HashMap<>();
 
   /**
    * A source.
    *
    * @param name what people call it, such as its preset
    * @param experiments the name of the experiment that measures each subject
-   * @param model fitted to it, if that is possible and wanted
-   * @param citations what a click on one of its figures copies
+   * @param isPublished whether it comes with rvi, and so from other hardware than the reader's
    */
   public Source(
       String name,
       ReportData data,
       Map<Subject, String> experiments,
-      Origin origin,
-      Optional<LatencyModel> model,
-      Function<CitedFigure, String> citations) {
+      boolean isPublished,
+      Details details) {
     this.name = name;
     this.data = data;
     this.experiments = Map.copyOf(experiments);
-    this.origin = origin;
-    this.model = model;
-    this.citations = citations;
+    this.isPublished = isPublished;
+    this.details = details;
+    Map<String, Cell> cells =
+        data.cells().stream().collect(Collectors.toMap(Cell::name, cell -> cell));
+    for (CitedFigure figure : data.book().all()) {
+      Cell cell = cells.get(figure.id().cell());
+      if (cell != null && (figure.value() != null || figure.marks().contains(Mark.SATURATED))) {
+        readings
+            .computeIfAbsent(
+                List.of(figure.id().experiment(), figure.id().metric()),
+                absent -> new ArrayList<>())
+            .add(new Reading(this, cell, figure));
+      }
+    }
   }
 
   String name() {
@@ -74,94 +84,86 @@ public final class Source {
     return data;
   }
 
-  Origin origin() {
-    return origin;
+  Details details() {
+    return details;
   }
 
   boolean isPublished() {
-    return origin == Origin.PUBLISHED;
+    return isPublished;
   }
 
-  Optional<LatencyModel> model() {
-    return model;
+  /** Such as {@code rvi:831fa4dd2a93}. */
+  String key() {
+    return data.conditions().standing().citation();
   }
 
-  String citation(CitedFigure figure) {
-    return citations.apply(figure);
+  /** Whether its times can decide a limit. */
+  boolean decides() {
+    return !isPublished && data.conditions().standing().validity() == Validity.VALID;
   }
 
-  Conditions.Standing standing() {
-    return data.conditions().standing();
-  }
-
-  ResultId id(CitedFigure figure) {
-    return new ResultId(standing().digest().substring(0, ResultId.HEX_DIGITS), figure.id());
+  String validity() {
+    Validity validity = data.conditions().standing().validity();
+    return validity == Validity.DEGRADED && Problem.onlyPreview(data.meanings().problems())
+        ? DecisionTable.PREVIEW
+        : validity.toString();
   }
 
   /** The reader's valid runs come first, then the published ones, then the reader's others. */
   int rank() {
-    if (isPublished()) {
+    if (isPublished) {
       return 1;
     }
-    return standing().validity() == Validity.VALID ? 0 : 2;
+    return decides() ? 0 : 2;
   }
 
-  List<Cell> cells() {
-    return data.cells();
+  Sentence cite(CitedFigure figure, String text) {
+    String digest = data.conditions().standing().digest();
+    return new Sentence()
+        .cite(text, new ResultId(digest.substring(0, ResultId.HEX_DIGITS), figure.id()));
   }
 
-  /** The name of the experiment that measures a subject. */
   String experiment(Subject subject) {
     return Objects.requireNonNull(experiments.get(subject), subject.name());
   }
 
-  Optional<Reading> read(Predicate<Cell> wanted, Subject subject, String... metrics) {
-    return read(wanted, experiment(subject), metrics);
+  List<Reading> read(Subject subject, String metric) {
+    return read(experiment(subject), metric);
   }
 
-  /** The first of these metrics that was measured, for the first cell that has one. */
-  Optional<Reading> read(Predicate<Cell> wanted, String experiment, String... metrics) {
-    for (Cell cell : cells().stream().filter(wanted).toList()) {
-      for (String metric : metrics) {
-        Optional<CitedFigure> figure =
-            data.book()
-                .find(new FigureId(experiment, cell.name(), metric))
-                .filter(one -> one.value() != null || one.marks().contains(Mark.SATURATED));
-        if (figure.isPresent()) {
-          return Optional.of(new Reading(this, cell, figure.get(), ""));
-        }
-      }
+  List<Reading> read(String experiment, String metric) {
+    return readings.getOrDefault(List.of(experiment, metric), List.of());
+  }
+
+  /** A figure's marks, and the problems of the run that concern it. */
+  List<String> doubts(CitedFigure figure) {
+    List<String> doubts = new ArrayList<>(figure.marks().stream().map(Mark::label).toList());
+    doubts.addAll(data.meanings().caveats(figure));
+    if (figure.unit().equals("ms") && !data.rules().marksFigures()) {
+      doubts.add("unverified warm-up");
     }
-    return Optional.empty();
+    return doubts;
   }
 
-  /** Whether one of these cells violated a safety guarantee. */
-  boolean isUnsafe(Predicate<Cell> wanted) {
+  boolean isPooled(CitedFigure figure) {
+    return data.book().pooling(List.of(figure)).isPresent();
+  }
+
+  /** The cells that violated a safety guarantee. */
+  Stream<Cell> unsafe() {
     return data.meanings().problems().stream()
         .filter(problem -> problem.severity() == Severity.UNSAFE)
-        .anyMatch(
+        .flatMap(
             problem ->
-                cells().stream()
-                    .filter(wanted)
-                    .map(Cell::name)
-                    .anyMatch(problem.scope().cell()::equals));
+                data.cells().stream().filter(cell -> cell.name().equals(problem.scope().cell())));
   }
 
   boolean isOnHosts() {
-    return cells().stream().anyMatch(cell -> cell.topology().isRemote());
+    return data.cells().stream().anyMatch(cell -> cell.topology().isRemote());
   }
 
-  /** The calibrated median between its nodes, without added delays; 0 if unknown. */
-  double roundTripMs() {
-    return millis(Conditions.ROUND_TRIP);
-  }
-
-  /** The calibrated median of its disks; 0 if unknown. */
-  double fsyncMs() {
-    return millis(Conditions.FSYNC);
-  }
-
-  private double millis(String condition) {
+  /** A calibrated median, such as {@link Conditions#FSYNC}; 0 if it is unknown. */
+  double millis(String condition) {
     return data.conditions().value(condition).map(Source::parseMs).orElse(0.0);
   }
 
@@ -169,14 +171,17 @@ public final class Source {
     return SettingType.DURATION.parse(duration).toNanos() / 1e6;
   }
 
-  /** Such as {@code one host with 2 CPUs}. */
-  String machines() {
+  /** Such as {@code one host with 2 CPUs, fsync 0.36 ms}. */
+  String hardware() {
     int processors = data.conditions().processors();
-    return data.conditions()
-        .value("placement")
-        .orElse(
-            "one host"
-                + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs")));
+    double fsyncMs = Words.rough(millis(Conditions.FSYNC));
+    return ConditionsText.join(
+        data.conditions()
+            .value("placement")
+            .orElse(
+                "one host"
+                    + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs"))),
+        fsyncMs == 0 ? "" : "fsync " + Words.ms(fsyncMs));
   }
 
   /** The failure detection time that was in effect for a backend, such as {@code 600ms}. */

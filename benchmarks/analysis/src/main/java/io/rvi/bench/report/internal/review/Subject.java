@@ -14,6 +14,8 @@ public enum Subject {
   FAILURE_COUNTS,
   /** Records lost to a power loss. */
   POWER_LOSSES,
+  /** Latency and failure counts as JMH measured them. */
+  JMH,
   /** Latency, stalls and losses of clusters that the reader runs. */
   EXISTING_CLUSTERS
 }

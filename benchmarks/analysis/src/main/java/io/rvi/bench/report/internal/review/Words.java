@@ -1,89 +1,76 @@
 package io.rvi.bench.report.internal.review;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.report.internal.Figures;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.math.RoundingMode;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Phrases that several parts of a review share. */
 final class Words {
   private static final Map<String, String> BACKENDS =
       Map.of(
-          "isr", "ISR",
-          "raft", "Raft",
-          "kafka", "Kafka",
-          "ratis", "Ratis",
-          "zookeeper", "ZooKeeper",
-          "mysql", "MySQL");
-
-  private static final List<String> NUMBERS =
-      List.of("no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine");
+          "isr",
+          "rvi's ISR",
+          "raft",
+          "Raft",
+          "kafka",
+          "Kafka",
+          "ratis",
+          "Ratis",
+          "zookeeper",
+          "ZooKeeper",
+          "mysql",
+          "MySQL");
 
   private Words() {}
 
-  static String number(int count) {
-    return count < NUMBERS.size() ? NUMBERS.get(count) : Integer.toString(count);
+  static String backend(Cell cell) {
+    return BACKENDS.getOrDefault(cell.backend(), cell.backend());
   }
 
-  /** Joins those that are not empty. */
-  static String sentences(Stream<String> sentences) {
-    return sentences.filter(one -> !one.isEmpty()).collect(Collectors.joining(" "));
+  /** The backend and the flush class. */
+  static String design(Cell cell) {
+    return backend(cell)
+        + switch (cell.flush()) {
+          case NONE -> " without fsync";
+          case GROUP -> " with fsync";
+          case EACH -> " with an fsync per request";
+        };
   }
 
-  static String backend(String name) {
-    return BACKENDS.getOrDefault(name, name);
-  }
-
-  static String plain(double value) {
-    return Figures.plain(value);
+  /** Such as {@code 3 replicas, min ISR 2}. */
+  static String size(Cell cell) {
+    return Figures.count(cell.replicas(), "replica", "replicas")
+        + (Replication.of(cell) == Replication.IN_SYNC_SET ? ", min ISR " + cell.minInSync() : "");
   }
 
   static String ms(double value) {
-    return plain(value) + " ms";
+    return Figures.plain(value) + " ms";
   }
 
-  /** Two digits, which is all that a model or a calibration supports. */
+  /** Two digits, which is all that a calibration supports. */
   static double rough(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(2)).doubleValue();
   }
 
-  /** The least number of two digits that is not below a value. */
-  static double roundUp(double value) {
-    return BigDecimal.valueOf(value).round(new MathContext(2, RoundingMode.CEILING)).doubleValue();
-  }
-
-  static String crashes(int count) {
-    return count == 0 ? "no crash" : Figures.count(count, "crash", "crashes");
-  }
-
-  static String diskLosses(int count) {
-    return count == 0 ? "no disk loss" : Figures.count(count, "disk loss", "disk losses");
-  }
-
-  /** One node's power loss is named with its whole scenario, without which it loses nothing. */
-  static String powerLoss(DurabilityEvent event) {
-    return switch (event) {
-      case ALL -> "a power loss on all nodes";
-      case LEADER -> "a power loss on the leader";
-      default -> "a follower's power loss while another lags and the leader crashes";
-    };
-  }
-
   static String records(int count) {
-    return Figures.count(count, "acknowledged record", "acknowledged records");
+    return Figures.count(count, "record", "records");
   }
 
-  static String trials(int count) {
-    return Figures.count(count, "trial", "trials");
-  }
-
-  /** The clause that names the doubts about a figure; empty without any. */
-  static String unreliable(List<String> doubts) {
-    return doubts.isEmpty() ? "" : ", but is unreliable (" + String.join(", ", doubts) + ")";
+  /** Completes "when". */
+  static String event(DurabilityEvent event) {
+    return switch (event) {
+      case FOLLOWER -> "a follower lost power";
+      case LEADER -> "the leader lost power";
+      case ACK_SET -> "all acknowledging replicas lost power";
+      case ALL -> "all replicas lost power";
+      case ACKER_WITH_LAGGARDS -> "all replicas were down and one lost power";
+      case LAST_STANDING -> "the last in-sync replica lost power";
+      case UNCLEAN_ELECTION -> "unclean leader election was enabled";
+      case TRUNCATION -> "replicas were set to truncate to the high watermark";
+    };
   }
 }

@@ -1,10 +1,6 @@
 /**
- * The design review: which designs meet a reader's requirements, according to the stored figures of
- * one or more bundles.
- *
- * <p>Only Java judges. A {@link io.rvi.bench.report.internal.review.Rule} holds a design's
- * judgement for every value of one requirement, so a page can look up the answer to other
- * requirements without knowing why it holds.
+ * The design review. Quorum arithmetic sizes a cluster for each protocol, and stored measurements
+ * confirm or veto it. Only Java judges; a page looks up answers that were prepared for it.
  */
 @NullMarked
 package io.rvi.bench.report.internal.review;

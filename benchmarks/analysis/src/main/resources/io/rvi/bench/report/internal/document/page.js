@@ -81,5 +81,5 @@
     image.src = svg.href;
   }
 
-  startReview(say, prepareCharts);
+  startReview(say);
 }());

@@ -1,106 +1,67 @@
 
-// The review's controls. This script judges nothing: PageData.java has stored every judgement, and
-// the script only looks them up and puts them together as Verdict.java does.
-function startReview(say, prepareCharts) {
+// The review's controls. This script judges nothing: PageData.java has stored every answer, and
+// the script only looks them up and puts them together as Answer.java does.
+function startReview(say) {
   'use strict';
   var root = document.getElementById('review');
   if (!root) { return; }
   var form = root.querySelector('form');
   var data = JSON.parse(root.querySelector('script').textContent);
   var controls = Array.from(form.querySelectorAll('[name]'));
-  var MEETS = 0, UNDECIDED = 1, FAILS = 2, RUN = 2, NAMES_MAX = 3;
-
   function shared(index) { return data.pool[index]; }
   function value(name) { return form.elements[name].value; }
 
-  var shown = {};
-  function show(part, markup) {
-    var container = root.querySelector('.' + part);
-    if (!container || shown[part] === markup) { return; }
-    container.innerHTML = shown[part] = markup;
-    prepareCharts(container);
-  }
-  function list(lines) { return '<ul>' + lines.map(line => '<li>' + line + '</li>').join('') + '</ul>'; }
-  function join(names) {
-    return names.length < 2 ? names.join('') : names.slice(0, -1).join(', ') + ' and ' + names[names.length - 1];
+  function show(part, markup) { root.querySelector('.' + part).innerHTML = markup; }
+
+  function table([head, ...rows]) {
+    return '<table class=matrix style="--columns: ' + (head.length - 1) + '"><thead><tr>'
+      + head.map(cell => '<th scope=col>' + cell).join('') + '<tbody>'
+      + rows.map(row => '<tr><th scope=row>' + row.join('<td>')).join('') + '</table>';
   }
 
-  function outcome([name, standing, rules]) {
-    var all = [standing].concat(Object.keys(rules).map(function (need) {
-      return shared(rules[need]).filter(step => step[0] <= Number(value(need))).pop()[1];
-    })).map(shared);
-    var status = Math.max(...all.map(one => one[0]));
-    return { name: name, status: status, judgements: all.filter(one => status !== FAILS || one[0] === FAILS) };
-  }
-
-  function number(count) { return 'no one two three four five six seven eight nine'.split(' ')[count] || String(count); }
-  function counted(count) {
-    return number(count).replace(/^./, first => first.toUpperCase()) + (count === 1 ? ' design' : ' designs');
-  }
-  function qualifying(passed) {
-    if (passed.length === 0) { return 'No design is confirmed yet.'; }
-    return (passed.length > NAMES_MAX ? counted(passed.length) : join(passed))
-      + (passed.length === 1 ? ' qualifies.' : ' qualify.');
-  }
-  function others(failed, open) {
-    var undecided = (open === 1 ? ' is' : ' are') + ' not decided.';
-    if (failed === 0) { return open === 0 ? '' : ' ' + counted(open) + undecided; }
-    return ' ' + counted(failed) + (failed === 1 ? ' does' : ' do') + ' not qualify'
-      + (open === 0 ? '.' : ', and ' + number(open) + undecided);
-  }
-  function headline(outcomes) {
-    var names = status => outcomes.filter(one => one.status === status).map(one => one.name);
-    var passed = names(MEETS), failed = names(FAILS).length, open = names(UNDECIDED).length;
-    if (failed === outcomes.length) { return 'No design qualifies.'; }
-    if (open === outcomes.length) { return 'No design is confirmed or ruled out yet.'; }
-    if (passed.length === outcomes.length && passed.length > 1) {
-      return (passed.length === 2 ? 'Both' : 'All ' + number(passed.length)) + ' designs qualify.';
-    }
-    return qualifying(passed) + others(failed, open);
-  }
-
-  function changes(outcomes, areRuns, none) {
-    var concerned = new Map();
-    var curable = outcomes.filter(one => one.status !== FAILS || one.judgements.length === 1);
-    curable.forEach(one => one.judgements.flatMap(judgement => judgement[2]).forEach(function (change) {
-      concerned.set(change, (concerned.get(change) || new Set()).add(one.name));
-    }));
-    var lines = Array.from(concerned, ([change, names]) => [shared(change), Array.from(names)])
-      .filter(([change]) => areRuns === (change[2] === RUN))
-      .sort((a, b) => a[0][2] - b[0][2])
-      .map(([change, names]) => change[0] + join(names) + change[1]);
-    return list(lines.length ? lines : [none]);
+  function judge([opening, ...limits]) {
+    var verdicts = ['p99', 'stall'].flatMap((name, i) =>
+      value(name) === '' ? [] : shared(limits[i]).filter(step => step[0] <= Number(value(name))).slice(-1));
+    return {
+      isMissed: verdicts.some(step => step[1]),
+      line: [opening, ...verdicts.map(step => step[2])].map(shared).join(' ')
+    };
   }
 
   function answer() {
     var invalid = form.querySelector('input:invalid');
     root.classList.toggle('invalid', Boolean(invalid));
     if (invalid) {
-      show('outcome', '<p class=headline>Enter a limit above zero, or leave it empty.</p>');
+      show('choice', '<p>Enter a limit above zero, or leave it empty.</p>');
       return;
     }
-    var failures = Math.max(1, value('crashes'), value('disks'));
-    var view = shared(data.views[[value('scenario'), failures, value('round-trip'), value('fsync')].join('/')]);
-    Object.keys(view.parts).forEach(function (part) {
-      show(part, view.parts[part].flatMap(shared).map(shared).join(''));
-    });
-    var outcomes = view.designs.map(shared).map(outcome).sort((a, b) => a.status - b.status);
-    show('outcome', '<p class=headline>' + headline(outcomes) + '</p>');
-    show('designs', list(outcomes.map(one => '<strong>' + one.name + '</strong>' + data.predicates[one.status]
-      + one.judgements.map(judgement => judgement[1] && ' ' + judgement[1]).join(''))));
-    show('changes', changes(outcomes, false, 'Only other requirements or measurements would change it.'));
-    show('gaps', changes(outcomes, true, 'These requirements need no further run.'));
+    var [question, rows, timings, choices] = data.answers[['zones', 'zone', 'crashes', 'disks', 'power'].map(value).join('/')];
+    var fsync = form.elements.fsync;
+    var hardware = form.elements['round-trip'].selectedIndex * fsync.length + fsync.selectedIndex;
+    var sized = timings.map(one => judge(shared(shared(one)[hardware])));
+    var missed = sized.reduce((set, one, i) => set | one.isMissed << i, 0);
+    show('sizes', '<p class=headline>' + shared(question) + '</p>'
+      + (sized.length ? table(rows.map(row => shared(row).map(shared))) : ''));
+    show('choice', '<p>' + shared(choices[missed]) + '</p>');
+    show('times', '<ul>' + sized.concat(data.existing.map(shared).map(judge)).map(one => '<li>' + one.line).join('') + '</ul>');
   }
 
-  // One site has no zones to lose, and surviving a zone is what three zones are for.
+  // One site has no zone to lose, and surviving that loss is what zones are for.
   function reconcile(changed) {
-    if (changed === 'scenario' && value('scenario') !== 'distant-sites') {
-      form.elements.zone.value = value('scenario') === 'three-zones' ? '1' : '0';
-      if (value('scenario') === 'three-zones' && value('crashes') === '1') { form.elements.crashes.value = '0'; }
-      if (value('scenario') === 'one-site' && value('crashes') === '0') { form.elements.crashes.value = '1'; }
-    } else if (value('zone') === '1' && value('scenario') === 'one-site') {
-      form.elements.scenario.value = 'three-zones';
+    if (changed === 'zones' && (value('zones') === '1' || value('zone') === '0')) {
+      form.elements.zone.value = value('zones') === '1' ? '0' : '1';
+    } else if (value('zone') !== '0' && value('zones') === '1') {
+      form.elements.zones.value = '3';
     }
+  }
+
+  // Earlier pages had a scenario in their address, and wrote 0 for a failure that was not asked about.
+  function upgrade(query) {
+    var scenario = query.get('scenario');
+    if (!scenario) { return; }
+    query.set('zones', { 'one-site': 1, 'three-zones': 3, 'distant-sites': 1 }[scenario] || scenario);
+    if (scenario === 'distant-sites' && !Number(query.get('round-trip'))) { query.set('round-trip', 20); }
+    ['crashes', 'disks'].filter(name => query.get(name) === '0').forEach(name => query.set(name, 1));
   }
 
   // The address has every value, so a link means the same on a page with other defaults.
@@ -111,6 +72,7 @@ function startReview(say, prepareCharts) {
 
   function restore() {
     var query = new URLSearchParams(location.search);
+    upgrade(query);
     var refused = controls.filter(control => query.has(control.name)).filter(function (control) {
       var before = control.value;
       control.value = query.get(control.name);
@@ -118,11 +80,11 @@ function startReview(say, prepareCharts) {
       if (!isTaken) { control.value = before; }
       return !isTaken;
     });
-    reconcile(query.has('scenario') && !query.has('zone') && !query.has('crashes') ? 'scenario' : '');
+    reconcile(query.has('zones') && !query.has('zone') && !query.has('crashes') ? 'zones' : '');
     if (refused.length) {
       form.after(Object.assign(document.createElement('p'), {
         className: 'caution refused',
-        textContent: 'This page does not offer ' + join(refused.map(one => one.name + '=' + query.get(one.name)))
+        textContent: 'This page does not offer ' + refused.map(one => one.name + '=' + query.get(one.name)).join(' and ')
           + ' from the address, and answers for the values above. The command rvi review accepts any value.'
       }));
     }
@@ -144,8 +106,8 @@ function startReview(say, prepareCharts) {
     var id = figure && (figure.dataset.cite || figure.closest('[data-bundle]').dataset.bundle + '#' + figure.dataset.id);
     if (id) { copy(data.citations[id], figure); }
   }
-  root.addEventListener('click', event => cite(event.target));
-  root.addEventListener('keydown', function (event) {
+  document.addEventListener('click', event => cite(event.target));
+  document.addEventListener('keydown', function (event) {
     if ((event.key === 'Enter' || event.key === ' ') && event.target.matches('[data-cite], .m')) {
       event.preventDefault();
       cite(event.target);
@@ -160,7 +122,9 @@ function startReview(say, prepareCharts) {
     answer();
     remember();
   });
-  root.querySelector('.outcome').setAttribute('role', 'status');
+  root.querySelector('.choice').setAttribute('role', 'status');
   restore();
   answer();
+  // Earlier pages listed the reports under an anchor of their own.
+  if (location.hash === '#reports') { location.replace('#runs'); }
 }

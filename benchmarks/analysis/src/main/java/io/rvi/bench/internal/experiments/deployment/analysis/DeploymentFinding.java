@@ -64,7 +64,10 @@ public record DeploymentFinding(
   /** Bytes between zones, in both directions, while so many payload bytes were appended. */
   public record CrossZoneBytes(long servers, long clients, long payload) {}
 
-  /** The partitions that a node led and followed just before its fault. In a zone loss, the node stands for its whole zone. */
+  /**
+   * The partitions that a node led and followed just before its fault. In a zone loss, the node
+   * stands for its whole zone.
+   */
   public record Victim(int node, List<Integer> led, List<Integer> followed) {
     /** All partitions, since every node holds a replica of each. */
     public List<Integer> partitions() {

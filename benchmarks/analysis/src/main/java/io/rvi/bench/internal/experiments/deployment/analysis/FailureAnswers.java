@@ -108,7 +108,9 @@ record FailureAnswers(DeployedReadings readings, Outline outline) {
               " cannot be said to survive the loss of a zone: a cluster failed, broke a promise or"
                   + " could not be read back");
       case ONE_NODE_ONLY ->
-          Sentence.of(" cannot be said to survive the loss of one of three zones: this run gave each node a" + " zone of its own");
+          Sentence.of(
+              " cannot be said to survive the loss of one of three zones: this run gave each node a"
+                  + " zone of its own");
       case SURVIVED ->
           losses(rows)
               .between(

@@ -35,7 +35,8 @@ public enum ZoneSurvival {
     if (worst.atLeast()) {
       return STOPPED;
     }
-    if (data.cells().stream().anyMatch(one -> one.name().equals(cell) && !data.rules().losesWholeZone(one.replicas()))) {
+    if (data.cells().stream()
+        .anyMatch(one -> one.name().equals(cell) && !data.rules().losesWholeZone(one.replicas()))) {
       return ONE_NODE_ONLY;
     }
     return lost.isEmpty() || data.meanings().problems().stream().anyMatch(one -> fails(one, cell))

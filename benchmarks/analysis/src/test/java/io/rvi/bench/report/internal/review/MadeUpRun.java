@@ -1,16 +1,17 @@
-package io.rvi.bench.report;
+package io.rvi.bench.report.internal.review;
 
-import io.rvi.bench.analysis.internal.Rules;
-import io.rvi.bench.experiment.Plan;
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Conditions.Fact;
 import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.review.Source;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;
@@ -25,13 +26,12 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Builds a source for a review. None of its numbers was measured. */
 final class MadeUpRun {
-  static final Cell ISR = cell("isr", 2, Flush.NONE, Topology.PROCESSES);
-  static final Cell RAFT = cell("raft", 0, Flush.GROUP, Topology.PROCESSES);
+  static final Cell ISR = cell("isr", 3, 2, Flush.NONE);
+  static final Cell RAFT = cell("raft", 3, 0, Flush.GROUP);
 
   private final String digest;
   private final Set<Cell> cells = new LinkedHashSet<>();
@@ -40,24 +40,31 @@ final class MadeUpRun {
   private final List<Fact> facts = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
 
+  private int rules = Plan.RULES;
+
   /** A run whose digest repeats one hex digit. */
   MadeUpRun(char digit) {
     digest = String.valueOf(digit).repeat(16);
   }
 
-  /** Three replicas; a min ISR of 0 stands for a majority. */
-  static Cell cell(String backend, int minInSync, Flush flush, Topology topology) {
+  /** A min ISR of 0 stands for a majority. */
+  static Cell cell(String backend, int replicas, int minInSync, Flush flush) {
     return new Cell(
         backend,
-        3,
+        replicas,
         flush,
         1_024,
-        topology,
+        Topology.PROCESSES,
         minInSync == 0 ? Map.of() : Map.of(Cell.MIN_IN_SYNC, Integer.toString(minInSync)),
         false,
         new Cell.Declaration(
             minInSync == 0 ? ReplicationProtocol.MAJORITY : ReplicationProtocol.IN_SYNC_SET,
             false));
+  }
+
+  MadeUpRun rules(int version) {
+    rules = version;
+    return this;
   }
 
   MadeUpRun planning(Cell cell) {
@@ -125,23 +132,19 @@ final class MadeUpRun {
   }
 
   Source own() {
-    return source(Source.Origin.OWN);
-  }
-
-  Source reported() {
-    return source(Source.Origin.REPORTED);
+    return source(false);
   }
 
   Source published() {
-    return source(Source.Origin.PUBLISHED);
+    return source(true);
   }
 
-  private Source source(Source.Origin origin) {
+  private Source source(boolean isPublished) {
     Validity validity = problems.isEmpty() ? Validity.VALID : Validity.DEGRADED;
-    DecisionTable.Row[] rows = cells.stream().map(MadeUpRun::row).toArray(DecisionTable.Row[]::new);
+
     ReportData data =
         new ReportData(
-            Samples.table(rows),
+            new DecisionTable("made up", List.of(), cells.stream().map(MadeUpRun::row).toList()),
             new FigureIndex(figures, pooled),
             MeaningFiles.of(Map.of(), problems),
             new Qualifiers(Qualifiers.VERSION, false, false, 0, Map.of(), pooled),
@@ -150,7 +153,9 @@ final class MadeUpRun {
             List.of(),
             List.of(),
             List.of(),
-            List.of(), new Rules(Plan.RULES), Map.of(),
+            List.of(),
+            new Rules(rules),
+            Map.of(),
             List.copyOf(cells),
             List.of());
     String name = data.conditions().value("preset").orElse("made-up");
@@ -158,13 +163,23 @@ final class MadeUpRun {
         name,
         data,
         Analyses.bySubject(),
-        origin,
-        Optional.empty(),
-        figure -> name + " " + figure.id());
+        isPublished,
+        new Source.Details() {
+          @Override
+          public CitedFigure shown(CitedFigure stored) {
+            return stored;
+          }
+
+          @Override
+          public String citation(CitedFigure shown) {
+            return name + " " + shown.id();
+          }
+        });
   }
 
   private static DecisionTable.Row row(Cell cell) {
-    DecisionTable.Row plain = Samples.row(cell.backend(), cell.replicas(), 1, null);
+    Figure none = Figure.missing("ms", "not measured");
+    DecisionTable.Tolerance unknown = DecisionTable.Tolerance.notMeasured(0, "not measured");
     return new DecisionTable.Row(
         cell.name(),
         cell.backend(),
@@ -172,8 +187,8 @@ final class MadeUpRun {
         cell.flush() == Flush.NONE ? "none" : "group",
         cell.recordBytes(),
         "processes",
-        plain.load(),
-        plain.faults(),
+        new DecisionTable.Load(100, none, none, none, none, none, none),
+        new DecisionTable.Faults(unknown, unknown, 0, 0, 0, 1, 0.95, none, null),
         List.of());
   }
 }
