@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
@@ -59,18 +61,21 @@ final class OmbExport {
     }
   }
 
-  /** Counts and times of one interval, or of all. */
+  /** Counts and times of one interval. */
   private static final class Sample {
-    private final Histogram publishUs = new Histogram(5);
-    private final Histogram delayUs = new Histogram(5);
-    private final Histogram endToEndUs = new Histogram(5);
+    private final LongStream.Builder publishUs = LongStream.builder();
+    private final LongStream.Builder delayUs = LongStream.builder();
+    private final LongStream.Builder endToEndUs = LongStream.builder();
+    private long published;
+    private long received;
     private long errors;
     private long backlog;
 
     void add(OperationLines.Line line) {
-      delayUs.recordValue(Math.max(0, (line.sentNs() - line.intendedNs()) / 1_000));
+      delayUs.add(Math.max(0, (line.sentNs() - line.intendedNs()) / 1_000));
       if (line.isCommitted()) {
-        publishUs.recordValue(Math.max(0, (line.endedNs() - line.sentNs()) / 1_000));
+        published++;
+        publishUs.add(Math.max(0, (line.endedNs() - line.sentNs()) / 1_000));
       } else {
         errors++;
       }
@@ -86,13 +91,12 @@ final class OmbExport {
    */
   static String json(Path file, Path receipts, Subject subject, boolean isStrict)
       throws IOException {
-    Sample all = new Sample();
+
     NavigableMap<Long, Sample> samples = new TreeMap<>();
     OperationLines.read(
         file,
         line -> {
           if (line.intendedNs() >= subject.warmUpNs()) {
-            all.add(line);
             samples
                 .computeIfAbsent(
                     (line.intendedNs() - subject.warmUpNs()) / INTERVAL_NS, key -> new Sample())
@@ -100,7 +104,7 @@ final class OmbExport {
           }
         });
     if (subject.layout().consumers() > 0) {
-      OperationLines.read(receipts, line -> addReceipt(line, all, samples, subject));
+      OperationLines.read(receipts, line -> addReceipt(line, samples, subject));
     }
     ObjectNode root = Json.object();
     root.put("workload", subject.workload());
@@ -111,12 +115,10 @@ final class OmbExport {
     root.put("producersPerTopic", subject.layout().producers());
     root.put("consumersPerTopic", subject.layout().consumers());
     addRates(root, samples, subject);
-    Stream<Histogram> publish = samples.values().stream().map(sample -> sample.publishUs);
-    Stream<Histogram> delay = samples.values().stream().map(sample -> sample.delayUs);
-    addLatency(root, "publishLatency", publish, all.publishUs, true);
-    addLatency(root, "publishDelayLatency", delay, all.delayUs, false);
-    Stream<Histogram> received = samples.values().stream().map(sample -> sample.endToEndUs);
-    addLatency(root, "endToEndLatency", received, all.endToEndUs, true);
+    addLatency(root, "publishLatency", samples.values().stream().map(one -> one.publishUs), true);
+    addLatency(
+        root, "publishDelayLatency", samples.values().stream().map(one -> one.delayUs), false);
+    addLatency(root, "endToEndLatency", samples.values().stream().map(one -> one.endToEndUs), true);
     if (isStrict) {
       root.remove(root.propertyNames().stream().filter(name -> name.endsWith("99999pct")).toList());
     }
@@ -125,13 +127,13 @@ final class OmbExport {
 
   /** A record is in the backlog of every sample that ends before its receipt. */
   private static void addReceipt(
-      OperationLines.Line line, Sample all, NavigableMap<Long, Sample> samples, Subject subject) {
+      OperationLines.Line line, NavigableMap<Long, Sample> samples, Subject subject) {
     long own = Math.floorDiv(line.intendedNs() - subject.warmUpNs(), INTERVAL_NS);
     Sample sample = samples.get(own);
     if (sample != null && line.isCommitted()) {
       long us = Math.max(0, (line.endedNs() - line.sentNs()) / 1_000);
-      all.endToEndUs.recordValue(us);
-      sample.endToEndUs.recordValue(us);
+      sample.received++;
+      sample.endToEndUs.add(us);
       long receipt = Math.max(own, (line.endedNs() - subject.warmUpNs()) / INTERVAL_NS);
       samples.subMap(own, receipt).values().forEach(waiting -> waiting.backlog++);
     } else if (sample != null && line.outcome().equals("timed_out")) {
@@ -146,23 +148,27 @@ final class OmbExport {
     ArrayNode backlog = root.putArray("backlog");
     samples.forEach(
         (number, sample) -> {
-          rates.add(subject.group() * sample.publishUs.getTotalCount() / subject.seconds(number));
+          rates.add(subject.group() * sample.published / subject.seconds(number));
           errors.add(subject.group() * sample.errors / subject.seconds(number));
-          consumed.add(sample.endToEndUs.getTotalCount() / subject.seconds(number));
+          consumed.add(sample.received / subject.seconds(number));
           backlog.add(sample.backlog);
         });
   }
 
   /** Adds one kind of latency: a list with an entry per sample, and an aggregate over all. */
   private static void addLatency(
-      ObjectNode root, String name, Stream<Histogram> samples, Histogram all, boolean isMs) {
+      ObjectNode root, String name, Stream<LongStream.Builder> times, boolean isMs) {
+    List<long[]> samples = times.map(one -> one.build().sorted().toArray()).toList();
+    long[] allUs = samples.stream().flatMapToLong(LongStream::of).sorted().toArray();
+    Histogram all = new Histogram(5);
+    LongStream.of(allUs).forEach(all::recordValue);
     samples.forEach(
         sample ->
-            statistics(sample, isMs)
+            statistics(sample, all, isMs)
                 .properties()
                 .forEach(one -> root.withArrayProperty(name + one.getKey()).add(one.getValue())));
     String aggregated = "aggregated" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
-    for (Map.Entry<String, JsonNode> one : statistics(all, isMs).properties()) {
+    for (Map.Entry<String, JsonNode> one : statistics(allUs, all, isMs).properties()) {
       root.withArrayProperty(name + one.getKey()); // Present even without samples.
       root.set(aggregated + one.getKey(), one.getValue());
     }
@@ -173,15 +179,21 @@ final class OmbExport {
     }
   }
 
-  private static ObjectNode statistics(Histogram us, boolean isMs) {
-    ObjectNode node = Json.object().put("Avg", us.getMean() / (isMs ? US_PER_MS : 1));
+  /**
+   * What a histogram with these buckets would give, without a scan of its 262,144 or more buckets
+   * for each value.
+   */
+  private static ObjectNode statistics(long[] sortedUs, Histogram buckets, boolean isMs) {
+    double mean = LongStream.of(sortedUs).map(buckets::medianEquivalentValue).average().orElse(0);
+    LongUnaryOperator atRank =
+        rank -> rank == 0 ? 0 : buckets.highestEquivalentValue(sortedUs[(int) rank - 1]);
+    ObjectNode node = Json.object().put("Avg", mean / (isMs ? US_PER_MS : 1));
     for (String percentile : List.of("50", "75", "95", "99", "99.9", "99.99", "99.999")) {
-      // An empty histogram would search all of its buckets.
-      long value =
-          us.getTotalCount() == 0 ? 0 : us.getValueAtPercentile(Double.parseDouble(percentile));
-      put(node, percentile.replace(".", "") + "pct", value, isMs);
+      double rank =
+          Math.ceil(Math.nextDown(Double.parseDouble(percentile)) * sortedUs.length / 100);
+      put(node, percentile.replace(".", "") + "pct", atRank.applyAsLong((long) rank), isMs);
     }
-    put(node, "Max", us.getMaxValue(), isMs);
+    put(node, "Max", atRank.applyAsLong(sortedUs.length), isMs);
     return node;
   }
 

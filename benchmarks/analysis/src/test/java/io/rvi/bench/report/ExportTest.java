@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
 import java.io.IOException;
@@ -13,7 +14,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.zip.GZIPOutputStream;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +68,29 @@ final class ExportTest {
     assertThat(isr.required("workload")).isEqualTo(raft.required("workload"));
     assertThat(isr.valueStream().filter(JsonNode::isArray).map(JsonNode::size)).containsOnly(1);
     assertThat(isr.propertyNames()).contains("publishLatency99999pct");
+  }
+
+  @Test
+  void shouldGiveTheStatisticsOfAHistogram(@TempDir Path other) throws IOException {
+    Histogram expected = new Histogram(5);
+    Path file = other.resolve("latency.csv.gz");
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+      out.write("after_last_ns,late_ns,response_ns,outcome\n".getBytes(UTF_8));
+      for (long us : new SplittableRandom(1).longs(2_000, 0, 5_000_000).toArray()) {
+        expected.recordValue(us);
+        out.write(("1,0," + us * 1_000 + ",committed\n").getBytes(UTF_8));
+      }
+    }
+    OmbExport.Subject subject = new OmbExport.Subject("w", "raft", 1, Layout.SINGLE, 0, 2_000, 1);
+
+    JsonNode root = Json.parse(OmbExport.json(file, file, subject, false));
+
+    assertThat(root.at("/publishLatencyAvg/0").asDouble()).isEqualTo(expected.getMean() / 1e3);
+    assertThat(root.at("/publishLatencyMax/0").asDouble()).isEqualTo(expected.getMaxValue() / 1e3);
+    for (String level : List.of("50", "75", "95", "99", "99.9", "99.99", "99.999")) {
+      assertThat(root.at("/publishLatency" + level.replace(".", "") + "pct/0").asDouble())
+          .isEqualTo(expected.getValueAtPercentile(Double.parseDouble(level)) / 1e3);
+    }
   }
 
   /** The 62 fields of OMB's TestResult at commit 8559989. Its reader rejects any other. */
