@@ -15,8 +15,10 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link EventEncoder} writes, and what it wrote in the first version of the format. */
 final class EventDecoder {
@@ -25,6 +27,10 @@ final class EventDecoder {
 
   private final DataInputStream in;
   private final boolean isFirstVersion;
+
+  /** Hashing a record is slow, and its append, reads and scans each need the hash. */
+  private final @Nullable Payload[] hashed = new Payload[1 << 15];
+
   private long lastNs;
   private long lastIntendedNs;
   private long lastOffset;
@@ -52,6 +58,7 @@ final class EventDecoder {
     while (tag
         == EventEncoder.PAYLOAD_BYTES) { // Each producer says its size, and may append nothing.
       payloadBytes = payloadLength();
+      Arrays.fill(hashed, null);
       tag = in.readUnsignedByte();
     }
     return switch (tag) {
@@ -155,8 +162,17 @@ final class EventDecoder {
       throw new IOException("a hash is missing, and the size of the record is not known");
     }
     int of = (int) (producer >>> 1);
-    int hash = follows ? Payload.hash(of, lastSequence, payloadBytes) : in.readInt();
-    return new Payload(of, lastSequence, hash);
+    return follows ? withHash(of, lastSequence) : new Payload(of, lastSequence, in.readInt());
+  }
+
+  private Payload withHash(int producer, long sequence) {
+    int slot = Math.floorMod(sequence * 31 + producer, hashed.length);
+    Payload known = hashed[slot];
+    if (known == null || known.producer() != producer || known.sequence() != sequence) {
+      known = new Payload(producer, sequence, Payload.hash(producer, sequence, payloadBytes));
+      hashed[slot] = known;
+    }
+    return known;
   }
 
   private boolean flag() throws IOException {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,35 @@ final class HistoryTest {
 
     // then
     assertThat(read(file, true)).containsExactlyElementsOf(story.events());
+  }
+
+  /** Stored histories leave out the hashes that follow from this filling. */
+  @ParameterizedTest
+  @ValueSource(ints = {21, 24, 100, 1024})
+  void shouldFillRecordsAsEveryReleaseDid(int bytes) {
+    byte[] filling = new byte[bytes];
+    new SplittableRandom(7 * 31 + 2).nextBytes(filling);
+
+    assertThat(Payload.encode(2, 7, bytes))
+        .endsWith(Arrays.copyOfRange(filling, Payload.BYTES_MIN, bytes));
+  }
+
+  @Test
+  void shouldNotGiveARecordTheHashOfAnother() throws Exception {
+    List<Observed> records = new ArrayList<>();
+    for (int producer : new int[] {0, 1 << 20}) {
+      for (long sequence : new long[] {0, 1 << 20, 0}) {
+        records.add(new Observed(0, producer, sequence, Payload.hash(producer, sequence, 100)));
+      }
+    }
+    Path file = directory.resolve("history");
+
+    try (HistoryWriter writer = new HistoryWriter(file, BEGUN)) {
+      writer.expectPayloads(100);
+      writer.record(new Scanned(0, records));
+    }
+
+    assertThat(read(file, true)).contains(new Scanned(0, records));
   }
 
   @Test
