@@ -120,8 +120,10 @@ final class BundleProtectionTest {
 
     rvi(ExitCode.FINE, "export --format csv " + ID);
     rvi(ExitCode.FINE, "compare ../results/" + ID + " " + ID);
-    // This bundle stores no meanings, so showing a figure derives them from the operations.
-    for (String command : List.of("show " + FIGURE, "export --format hgrm --to ~/out " + ID)) {
+    rvi(ExitCode.FINE, "show " + FIGURE);
+    // This bundle stores no meanings, and the p90 is derived again from the operations.
+    String p90 = FIGURE.replace("p50", "p90");
+    for (String command : List.of("show " + p90, "export --format hgrm --to ~/out " + ID)) {
       assertThat(rvi(ExitCode.VERIFICATION, command)).as(command).isEmpty();
       assertThat(shell.errors()).as(command).hasLineCount(1).contains(path);
     }

@@ -42,9 +42,11 @@ public record RunData(
     return new RunData(plan, findings, bundle.directory(), bundle, new HashMap<>());
   }
 
-  /** A part of this run, with the same files. */
+  /** A part of this run, with the same files. The whole run keeps what it has derived. */
   public RunData part(Plan ownPlan, Findings ownFindings) {
-    return new RunData(ownPlan, ownFindings, directory, checking, new HashMap<>());
+    return ownPlan.equals(plan) && ownFindings.equals(findings)
+        ? this
+        : new RunData(ownPlan, ownFindings, directory, checking, new HashMap<>());
   }
 
   /** Unwraps the exception with which {@link #path} reports a file that its bundle refuses. */

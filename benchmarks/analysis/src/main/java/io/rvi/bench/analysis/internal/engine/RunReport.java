@@ -126,26 +126,33 @@ public final class RunReport {
         .toList();
   }
 
-  /** The same for one figure. It derives no more experiments than it takes to find that figure. */
+  /** The same for one figure. */
   CitedFigure shown(CitedFigure stored) throws IOException {
     if (stored.value() == null || Rules.of(run.plan()).limitsClaimsToSamples()) {
       return stored;
     }
+    return find(stored.id()).map(again -> SampleLimits.add(stored, again.figure())).orElse(stored);
+  }
+
+  /** Derives no more experiments than it takes to find one figure. */
+  Optional<DescribedFigure> find(FigureId id) throws IOException {
+    Predicate<DescribedFigure> isWanted = one -> one.figure().id().equals(id);
     List<ExperimentAnalysis> likeliestFirst =
         Analyses.all().stream()
-            .sorted(Comparator.comparing(one -> !one.name().equals(stored.id().experiment())))
+            .sorted(Comparator.comparing(one -> !one.name().equals(id.experiment())))
             .toList();
     for (ExperimentAnalysis analysis : likeliestFirst) {
       ExperimentReport report = analysis.report();
-      Optional<CitedFigure> again = index(report.headlineFigures(run)).find(stored.id());
-      if (again.isEmpty()) {
-        again = index(report.figures(run)).find(stored.id());
+      Optional<DescribedFigure> found =
+          report.headlineFigures(run).stream().filter(isWanted).findFirst();
+      if (found.isEmpty()) {
+        found = report.figures(run).stream().filter(isWanted).findFirst();
       }
-      if (again.isPresent()) {
-        return SampleLimits.add(stored, again.get());
+      if (found.isPresent()) {
+        return found;
       }
     }
-    return stored;
+    return Optional.empty();
   }
 
   private static FigureIndex index(List<DescribedFigure> described) {

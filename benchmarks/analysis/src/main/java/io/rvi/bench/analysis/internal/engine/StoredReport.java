@@ -7,15 +7,14 @@ import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.FaultFiles;
+import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
-import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.legacy.LegacyQualifiers;
-import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.result.internal.meaning.Qualifiers;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.bench.result.internal.stored.MeaningFiles;
@@ -173,9 +172,10 @@ public final class StoredReport {
     if (!stored.isEmpty()) {
       return stored;
     }
-    Basis basis =
-        derive(bundle, report(bundle), RunReport::bases, Map.<FigureId, Basis>of())
-            .get(figure.id());
-    return basis == null ? "" : basis.meaning();
+    return derive(
+        bundle,
+        report(bundle),
+        run -> run.find(figure.id()).map(DescribedFigure::meaning).orElse(""),
+        "");
   }
 }

@@ -20,8 +20,10 @@ import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.result.internal.meaning.Sample;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -45,22 +47,24 @@ public final class LegacyBases {
   private static final int SETTINGS_MAX = 2;
 
   private final JsonNode plan;
+  private final List<JsonNode> plannedCells;
   private final JsonNode config;
   private final boolean sharesKernel;
   private final boolean isCold;
   private final JsonNode parity;
   private final JsonNode findings;
-  private final List<CitedFigure> figures;
+  private final Map<FigureId, CitedFigure> figures = new HashMap<>();
 
   /** {@code files} gives a JSON file of the bundle by path, or an empty object if it is absent. */
   public LegacyBases(Function<String, JsonNode> files, List<CitedFigure> figures) {
     plan = files.apply("plan.json");
+    plannedCells = plan.findParents("backend");
     config = files.apply("config/resolved.json");
     sharesKernel = !files.apply("env/environment.json").at("/hosts/sharedKernels").isEmpty();
     isCold = setting("optimizingCompiler").equals("false");
     parity = files.apply("config/parity.json");
     findings = files.apply("raw/findings.json");
-    this.figures = figures;
+    figures.forEach(figure -> this.figures.putIfAbsent(figure.id(), figure));
   }
 
   /** The basis of one of the figures. */
@@ -110,7 +114,7 @@ public final class LegacyBases {
   }
 
   private Optional<CitedFigure> find(FigureId id) {
-    return figures.stream().filter(other -> other.id().equals(id)).findFirst();
+    return Optional.ofNullable(figures.get(id));
   }
 
   private Sample outageSample(CitedFigure figure) {
@@ -294,7 +298,7 @@ public final class LegacyBases {
                 .filter(trial -> trial.path("experiment").asString("").equals("slow"))
                 .map(trial -> trial.path("cell"))
                 .toList()
-            : plan.findParents("backend");
+            : plannedCells;
     return cells.stream()
         .filter(cell -> name(cell).equals(id.cell()))
         .findFirst()

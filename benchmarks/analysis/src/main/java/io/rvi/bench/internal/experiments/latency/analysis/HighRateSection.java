@@ -128,8 +128,7 @@ final class HighRateSection {
       for (Row row : rows) {
         tails.put(
             row.cell(),
-            Objects.requireNonNull(
-                PercentileFigures.values(run, LEVEL, row.cell(), List.of(TAIL)).get(TAIL)));
+            Objects.requireNonNull(PercentileFigures.values(run, LEVEL, row.cell()).get(TAIL)));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

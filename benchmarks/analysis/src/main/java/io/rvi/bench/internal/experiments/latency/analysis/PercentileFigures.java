@@ -20,6 +20,7 @@ import io.rvi.bench.stats.Mark;
 import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class PercentileFigures {
     List<DescribedFigure> figures = new ArrayList<>();
     for (Cell cell : run.plan().cells()) {
       int repetitions = level.loads(run.findings(), cell.name()).size();
-      for (Map.Entry<Double, Value> one : values(run, level, cell.name(), QUANTILES).entrySet()) {
+      for (Map.Entry<Double, Value> one : values(run, level, cell.name()).entrySet()) {
         String id = new LatencyIds(level).percentile(cell.name(), one.getKey()).toString();
         figures.add(
             LatencyReporter.loads(cell.name(), repetitions, level)
@@ -55,9 +56,23 @@ final class PercentileFigures {
     return figures;
   }
 
+  private record Load(LoadLevel level, String cell) {}
+
+  private record Known(Map<Load, Map<Double, Value>> byLoad) {}
+
   /** A cell's percentiles by quantile; none if it has no load at this level. */
-  static Map<Double, Value> values(
-      RunData run, LoadLevel level, String cell, List<Double> quantiles) throws IOException {
+  static Map<Double, Value> values(RunData run, LoadLevel level, String cell) throws IOException {
+    Known known = run.derived(Known.class, (plan, findings) -> new Known(new HashMap<>()));
+    Map<Double, Value> values = known.byLoad().get(new Load(level, cell));
+    if (values == null) {
+      values = read(run, level, cell);
+      known.byLoad().put(new Load(level, cell), values);
+    }
+    return values;
+  }
+
+  private static Map<Double, Value> read(RunData run, LoadLevel level, String cell)
+      throws IOException {
     List<OperationTimes> forks = new ArrayList<>();
     for (CellFinding finding : run.findings().cells()) {
       if (finding.cell().equals(cell) && level.load(finding) != null) {
@@ -73,7 +88,7 @@ final class PercentileFigures {
             ? forks.stream().map(OperationTimes::slowest).toList()
             : List.of();
     Map<Double, Value> values = new LinkedHashMap<>();
-    for (double quantile : loads.isEmpty() ? List.<Double>of() : quantiles) {
+    for (double quantile : loads.isEmpty() ? List.<Double>of() : QUANTILES) {
       Figure figure =
           PooledPercentile.of(quantile, loads, times, new LoadFigures(run.plan()))
               .orElseGet(() -> percentile(run.plan(), quantile, forks, loads));

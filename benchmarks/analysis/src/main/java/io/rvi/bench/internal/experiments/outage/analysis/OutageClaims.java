@@ -59,7 +59,7 @@ final class OutageClaims {
     this.findings = run.findings();
     this.detectsUnequally =
         ParityRow.isAllowedToDiffer(run, CommonSettings.FAILURE_DETECTION.key());
-    this.table = OutageTables.of(plan, findings);
+    this.table = run.derived(OutageTable.class, OutageTables::of);
   }
 
   List<Claim> judge() {
