@@ -10,10 +10,12 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -48,9 +50,10 @@ final class Cli {
   }
 
   private int dispatch(List<String> arguments) {
-    CommandLine commandLine = commandLine();
+
     List<String> words = arguments.stream().dropWhile(VERBOSE::equals).toList();
     String first = words.isEmpty() ? "" : words.get(0);
+    CommandLine commandLine = commandLine(first);
     Terminal terminal = context.terminal();
     List<String> rest = words.stream().skip(1).toList();
     // These have option syntaxes of their own, so what follows their names is not parsed here.
@@ -85,29 +88,43 @@ final class Cli {
     return exitCode;
   }
 
+  private Map<String, Supplier<Object>> commands() {
+    Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+    commands.put("run", () -> new RunCommand(context));
+    commands.put("review", () -> new ReviewCommand(context));
+    commands.put("attach", () -> new AttachCommand(context));
+    commands.put("plan", () -> new PlanCommand(context));
+    commands.put("sensitivity", () -> new SensitivityCommand(context));
+    commands.put("predict", () -> new PredictCommand(context));
+    commands.put("config", () -> new ConfigCommand(context));
+    commands.put("doctor", () -> new DoctorCommand(context));
+    commands.put("show", () -> new ShowCommand(context));
+    commands.put("cite", () -> new CiteCommand(context));
+    commands.put("compare", () -> new CompareCommand(context));
+    commands.put("verify", () -> new VerifyCommand(context));
+    commands.put("export", () -> new ExportCommand(context));
+    commands.put("index", () -> new IndexCommand(context));
+    commands.put("report", () -> new ReportCommand(context));
+    commands.put("node", () -> new NodeCommand(context));
+    commands.put("zookeeper", () -> new ZooKeeperCommand(context));
+    return commands;
+  }
+
   CommandLine commandLine() {
+    return commandLine("");
+  }
+
+  /** Building a command is slow, so if the first word names one, its siblings are left out. */
+  CommandLine commandLine(String first) {
     Terminal terminal = context.terminal();
     ErrorReporter failures = new ErrorReporter(terminal);
-    CommandLine commandLine =
-        new CommandLine(new RootCommand())
-            .addSubcommand("run", new RunCommand(context))
-            .addSubcommand("review", new ReviewCommand(context))
-            .addSubcommand("attach", new AttachCommand(context))
-            .addSubcommand("plan", new PlanCommand(context))
-            .addSubcommand("sensitivity", new SensitivityCommand(context))
-            .addSubcommand("predict", new PredictCommand(context))
-            .addSubcommand("config", new ConfigCommand(context))
-            .addSubcommand("doctor", new DoctorCommand(context))
-            .addSubcommand("show", new ShowCommand(context))
-            .addSubcommand("cite", new CiteCommand(context))
-            .addSubcommand("compare", new CompareCommand(context))
-            .addSubcommand("verify", new VerifyCommand(context))
-            .addSubcommand("export", new ExportCommand(context))
-            .addSubcommand("index", new IndexCommand(context))
-            .addSubcommand("report", new ReportCommand(context))
-            .addSubcommand("node", new NodeCommand(context))
-            .addSubcommand("zookeeper", new ZooKeeperCommand(context))
-            .addSubcommand(JMH, described("Run JMH benchmarks, with JMH's own options."));
+    CommandLine commandLine = new CommandLine(new RootCommand());
+    Map<String, Supplier<Object>> commands = commands();
+    if (commands.containsKey(first)) {
+      commands.keySet().retainAll(List.of(first));
+    }
+    commands.forEach((name, command) -> commandLine.addSubcommand(name, command.get()));
+    commandLine.addSubcommand(JMH, described("Run JMH benchmarks, with JMH's own options."));
     backendCommands
         .values()
         .forEach(

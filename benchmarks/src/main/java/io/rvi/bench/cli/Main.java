@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
 
 /** Entry point of {@code rvi}. */
 public final class Main {
@@ -26,6 +27,12 @@ public final class Main {
     }
     // Libraries that log by java.util.logging would talk between the lines of a progress display.
     Logger.getLogger("").setLevel(Level.SEVERE);
+    if (arguments.length > 0 && List.of("cite", "show").contains(arguments[0])) {
+      // These log nothing, and starting Logback for the schema validator takes a tenth of their
+      // time.
+      System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
+      System.setProperty("slf4j.internal.verbosity", "WARN");
+    }
     if (Boolean.getBoolean("rvi.portable")) {
       Linux.disable();
     }

@@ -82,7 +82,7 @@ final class DocumentedUsageTest {
   private void parse(DocumentedCommand command) {
     Context context = context(command.environment(), 80);
     Cli cli = new Cli(context);
-    CommandLine root = cli.commandLine();
+    CommandLine root = cli.commandLine(command.name());
     CommandLine subcommand = root.getSubcommands().get(command.name());
     if (subcommand == null) {
       root.parseArgs(command.arguments().toArray(String[]::new));

@@ -191,6 +191,16 @@ final class FindingFiguresTest {
   }
 
   @Test
+  void shouldNotTrustChangedSettingsWhenLookingForAName() throws IOException {
+    Path settings = zones.directory().resolve("config/resolved.json");
+    Files.writeString(settings, Files.readString(settings) + " ");
+
+    rvi(0, "show", "standard");
+
+    assertThat(shell.errors()).containsOnlyOnce("note: skipped " + zones.id());
+  }
+
+  @Test
   void shouldSuggestAFigureThatHasAValue() {
     rvi(2, "cite", ZONES + "#deployment/raft-n3-group-1024/append.response.p99");
 

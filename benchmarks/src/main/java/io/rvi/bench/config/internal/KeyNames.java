@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds the setting that a typed key means. Letter case and separators do not matter, a backend's
@@ -23,6 +24,7 @@ public final class KeyNames {
   /** What the name of an environment variable starts with. */
   public static final String VARIABLE_PREFIX = "RVI_";
 
+  private static final Pattern IGNORED = Pattern.compile("^" + VARIABLE_PREFIX + "|[-_. ]");
   private static final List<String> UNITS = List.of("ms", "seconds", "minutes", "hours");
 
   private final Map<String, Setting<?>> byKey = new LinkedHashMap<>();
@@ -159,6 +161,6 @@ public final class KeyNames {
   }
 
   static String fold(String key) {
-    return key.replaceAll("^" + VARIABLE_PREFIX + "|[-_. ]", "").toLowerCase(Locale.ROOT);
+    return IGNORED.matcher(key).replaceAll("").toLowerCase(Locale.ROOT);
   }
 }
