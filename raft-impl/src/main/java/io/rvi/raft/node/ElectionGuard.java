@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a {@link PeerLogs} for each replica that is in doubt or has had no leader for a while. The
  * reports in them decide which elections a replica may take part in, and explain why its group is
- * offline. A replica that has caught up and has a leader causes no requests. Thread-safe.
+ * offline. The node sends a {@link CommitNotice} for these replicas, and for those that are not open. A replica that has caught up and has a leader causes no requests. Thread-safe.
  */
 final class ElectionGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
@@ -42,7 +42,9 @@ final class ElectionGuard {
 
   private final NodeSpec spec;
   private final LocalReplicas localReplicas;
+  private final CommitPoints commits;
   private final Repairs repairs;
+  private final SkippedLogs skipped;
   private final Set<NodeId> peers;
   private final StandingCalls calls;
   private final ScheduledThreadPoolExecutor thread;
@@ -62,10 +64,12 @@ final class ElectionGuard {
   /** The groups whose obstacle is in the node's status. Used only on the guard's thread. */
   private Set<String> reported = Set.of();
 
-  ElectionGuard(NodeSpec spec, LocalReplicas localReplicas, Repairs repairs) {
+  ElectionGuard(NodeSpec spec, LocalReplicas localReplicas, CommitPoints commits, Repairs repairs) {
     this.spec = spec;
     this.localReplicas = localReplicas;
+    this.commits = commits;
     this.repairs = repairs;
+this.skipped = new SkippedLogs(spec.id());
     this.peers =
         spec.peers().keySet().stream()
             .filter(node -> !node.equals(spec.id()))
@@ -90,29 +94,49 @@ final class ElectionGuard {
   OptionalLong veto(RaftServer.Division replica, RequestVoteRequestProto request) {
     PeerLogs peerLogs = peerLogs(replica);
     TermIndex last = TermIndex.valueOf(request.getCandidateLastEntry());
-    if (peerLogs.countDeference(last, voters(replica), deferenceMaxNanos, System.nanoTime())) {
-      LOG.warn(
-          "{}: a peer has a newer log but has not won an election; going on without the entries"
-              + " that only it has, which it has not reported as committed",
-          replica.getMemberId());
+    NodeId candidate = Names.node(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
+    Set<NodeId> voters = voters(replica);
+    long now = System.nanoTime();
+    if (peers.contains(candidate)) {
+      peerLogs.campaigned(candidate, last, now);
     }
-    return peerLogs
-        .toLog(last, voters(replica), System.nanoTime())
-        .or(
-            () ->
-                request.getPreVote()
-                    ? Optional.empty()
-                    : peerLogs.toTerm(request.getCandidateTerm()))
-        .stream()
-        .mapToLong(objection -> Math.max(objection.term(), replica.getInfo().getCurrentTerm()))
-        .findFirst();
+    peerLogs.countDeference(last, voters, deferenceMaxNanos, now);
+    Optional<PeerLogs.Objection> objection = peerLogs.toLog(last, voters, now);
+    if (objection.isEmpty() && !request.getPreVote()) {
+      objection = peerLogs.toTerm(request.getCandidateTerm());
+    }
+    if (objection.isPresent()) {
+      return OptionalLong.of(Math.max(objection.get().term(), replica.getInfo().getCurrentTerm()));
+    }
+    // Without pre-votes, a request can also come from a candidate that Ratis is about to refuse.
+    if (peerLogs.isInDoubt() && !request.getPreVote() && last.compareTo(standing(replica).last()) >= 0) {
+      String group = localReplicas.name(replica.getMemberId().getGroupId());
+      voters.stream().filter(peers::contains).forEach(peer -> skipped.supported(group, last, peer, peerLogs.logEnd(peer)));
+    }
+    return OptionalLong.empty();
+  }
+
+  /** A replica that is not open yet gets the next notice. */
+  void receive(CommitNotice notice) {
+    skipped.returned(notice.sender());
+    notice.committed().forEach(
+            (group, entry) -> {
+              if (!localReplicas.isOpening(group)) {
+                localReplicas.division(group).ifPresent(replica -> peerLogs(replica).committed(notice.sender(), entry));
+              }
+            });
+  }
+
+  /** For the node's status: what its elections have stopped waiting for; empty if nothing. */
+  String skippedLogs() {
+    return skipped.summary();
   }
 
   void contacted(RaftServer.Division replica, RaftPeerId peer) {
     peerLogs(replica).contacted(Names.node(peer), System.nanoTime());
   }
 
-  /** Whether a group has been without a leader for longer than a normal election takes. */
+  /** Whether a group has had no serving leader for longer than a normal election takes. */
   boolean isOffline(RaftGroupId group) {
     Long since = leaderlessSince.get(group);
     return since != null && System.nanoTime() - since > electionMaxNanos;
@@ -158,7 +182,6 @@ final class ElectionGuard {
     try {
       RaftLog log = replica.getRaftLog();
       long term = replica.getInfo().getCurrentTerm();
-      long committed = log.getLastCommittedIndex();
       TermIndex last = Objects.requireNonNullElse(log.getLastEntryTermIndex(), Standing.NO_ENTRY);
       long flushed = log.getFlushIndex();
       if (last.getIndex() > flushed) {
@@ -168,8 +191,7 @@ final class ElectionGuard {
           role(replica),
           term,
           last.getTerm(),
-          last.getIndex(),
-          entry(log, Math.min(committed, last.getIndex())));
+          last.getIndex());
     } catch (IllegalStateException closed) {
       return Standing.ABSENT;
     }
@@ -182,7 +204,7 @@ final class ElectionGuard {
 
   private static Role role(RaftServer.Division replica) {
     DivisionInfo info = replica.getInfo();
-    if (info.isLeaderReady()) {
+    if (info.isLeader()) {
       return Role.LEADER;
     }
     if (info.getLifeCycleState() != LifeCycle.State.RUNNING
@@ -215,23 +237,29 @@ final class ElectionGuard {
     try {
       Map<RaftGroupId, PeerLogs> due = new HashMap<>();
       Set<RaftGroupId> leaderless = new HashSet<>();
+      Set<RaftGroupId> healthy = new HashSet<>();
+      List<GroupEntry> created = localReplicas.created();
       for (RaftServer.Division replica : localReplicas.open()) {
         RaftGroupId group = replica.getMemberId().getGroupId();
         PeerLogs peerLogs = peerLogs(replica);
-        if (peerLogs.isInDoubt()) {
+        DivisionInfo info = replica.getInfo();
+        boolean awaitsFirstCommit = info.isLeader() && !info.isLeaderReady();
+        if (peerLogs.isInDoubt() && !awaitsFirstCommit) {
           peerLogs.review(standing(replica), System.nanoTime());
         }
-        if (replica.getInfo().getLeaderId() == null && voters(replica).contains(spec.id())) {
+        if (awaitsFirstCommit || (info.getLeaderId() == null && voters(replica).contains(spec.id()))) {
           leaderless.add(group);
           leaderlessSince.putIfAbsent(group, System.nanoTime());
         }
         if (peerLogs.isInDoubt() || isOffline(group)) {
           due.put(group, peerLogs);
+        } else {
+          healthy.add(group);
         }
       }
       leaderlessSince.keySet().retainAll(leaderless);
       report();
-      calls.ask(peers, due);
+      calls.exchange(peers, due, created.stream().map(entry -> entry.id(spec.cluster())).filter(group -> !healthy.contains(group)).collect(Collectors.toMap(group -> group, commits::of)));
     } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
       LOG.warn("{}: surveying its groups: {}", spec.id(), e.toString());
     }
@@ -247,7 +275,7 @@ final class ElectionGuard {
           isOffline(group) ? localReplicas.division(group) : Optional.empty();
       if (replica.isPresent()) {
         long now = System.nanoTime();
-        String obstacle =
+        String obstacle = replica.get().getInfo().isLeader() ? spec.id() + " has won, but a majority has yet to store its log; wait, or check their links and disks" :
             peerLogs(replica.get())
                 .explain(standing(replica.get()).last(), voters(replica.get()), now);
         String repair = "electing a leader of " + entry.name();

@@ -61,6 +61,7 @@ final class LocalReplicas {
   private final GroupRegistry registry;
   private final RaftServer server;
   private final NewestSegments newest;
+  private final CommitPoints commits;
 
   /** Groups being opened or next in line. Looking one up may block until its log is read. */
   private final Set<RaftGroupId> opening = ConcurrentHashMap.newKeySet();
@@ -71,12 +72,29 @@ final class LocalReplicas {
   /** Groups that this incarnation of the node created as an initial voter. */
   private final Set<RaftGroupId> firstOpened = ConcurrentHashMap.newKeySet();
 
-  LocalReplicas(NodeSpec spec, NodeDirectory directory, GroupRegistry registry, RaftServer server) {
+  LocalReplicas(NodeSpec spec, NodeDirectory directory, GroupRegistry registry, RaftServer server, CommitPoints commits) {
     this.spec = spec;
     this.directory = directory;
     this.registry = registry;
     this.server = server;
     this.newest = new NewestSegments(directory.marks());
+    this.commits = commits;
+  }
+
+  /** Must precede the node's first answer, which would otherwise deny that it holds any records. */
+  void prepare() throws StartException {
+    for (GroupEntry entry : created()) {
+      opening.add(entry.id(spec.cluster()));
+      var unused = loadCommitPoint(entry);
+    }
+  }
+
+  private CommitPoint loadCommitPoint(GroupEntry entry) throws StartException {
+    try {
+      return commits.load(entry.id(spec.cluster()), home(entry));
+    } catch (IOException e) {
+      throw openFailure(entry, home(entry), e);
+    }
   }
 
   /**
@@ -85,7 +103,6 @@ final class LocalReplicas {
    */
   void openAllExcept(List<GroupEntry> deferred) throws StartException {
     registry.requireOnly(spec.peers().keySet());
-    created().forEach(entry -> opening.add(entry.id(spec.cluster())));
     deferred.forEach(entry -> opening.remove(entry.id(spec.cluster())));
     for (GroupEntry entry : registry.entries()) {
       if (entry.state() == GroupEntry.State.LEAVING) {
@@ -129,6 +146,7 @@ final class LocalReplicas {
   void delete(GroupEntry entry) throws StartException {
     register(entry.as(GroupEntry.State.LEAVING));
     firstOpened.remove(entry.id(spec.cluster()));
+    commits.forget(entry.id(spec.cluster()));
     end(entry, true);
     try {
       deleteTree(home(entry)); // Whatever an interrupted deletion left behind.
@@ -230,7 +248,9 @@ final class LocalReplicas {
     RaftGroup group = RaftGroup.valueOf(id, entry.replicas().stream().map(this::peer).toList());
     GroupManagementRequest request =
         GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false);
+    CommitPoint committed = loadCommitPoint(entry);
     manage(entry, request);
+    division(id).ifPresent(committed::follow);
     register(entry.as(GroupEntry.State.CREATED));
   }
 
@@ -239,6 +259,7 @@ final class LocalReplicas {
     if (marker.exists()) {
       LOG.info("{}: group {} was only partly copied and starts again", spec.id(), entry.name());
       try {
+        commits.forget(entry.id(spec.cluster()));
         deleteTree(home.resolve("current"));
         newest.forget(entry.id(spec.cluster()));
         marker.delete();
@@ -335,6 +356,11 @@ final class LocalReplicas {
   /** Whether this node has a replica whose log it has yet to finish reading. */
   boolean isOpening(RaftGroupId group) {
     return opening.contains(group);
+  }
+
+  /** A group's name, for messages. */
+  String name(RaftGroupId group) {
+    return registry.entries().stream().filter(entry -> entry.id(spec.cluster()).equals(group)).map(GroupEntry::name).findFirst().orElse(group.getUuid().toString());
   }
 
   /** The groups that this node leads. */

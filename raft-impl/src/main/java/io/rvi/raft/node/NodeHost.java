@@ -1,5 +1,11 @@
 package io.rvi.raft.node;
 
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import java.util.Optional;
+import java.util.Locale;
+import java.nio.file.Path;
+import io.rvi.raft.wire.Query;
 import io.rvi.raft.machine.ReplicaHost;
 import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.ReplicaChecks;
@@ -21,11 +27,14 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   private final Executor readers;
   private final LeadershipChecks leadership;
   private final Supplier<Parts> parts;
-  private final BiConsumer<RaftGroupId, Throwable> logFailed;
+  private final Path groups;
+
+  /** Closes a replica for good, and puts the reason into the node's status. */
+  private final BiConsumer<RaftGroupId, String> abandon;
 
   /** The parts that need the Ratis server, which in turn is built with this host. */
   record Parts(
-      LocalReplicas groups,
+      LocalReplicas groups, CommitPoints commits,
       ReplicaReconciler replicas,
       ElectionGuard elections,
       UnreadableLogs unreadable,
@@ -36,11 +45,12 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
       Executor readers,
       LeadershipChecks leadership,
       Supplier<Parts> parts,
-      BiConsumer<RaftGroupId, Throwable> logFailed) {
+Path groups, BiConsumer<RaftGroupId, String> abandon) {
     this.readers = readers;
     this.leadership = leadership;
     this.parts = parts;
-    this.logFailed = logFailed;
+    this.groups = groups;
+this.abandon = abandon;
   }
 
   @Override
@@ -60,7 +70,43 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   @Override
   public void logFailed(RaftGroupId group, Throwable cause) {
-    logFailed.accept(group, cause);
+    abandon.accept(group, "can't write the log of group " + group.getUuid() + " in " + groups + ": " + RootCause.of(cause) + "; fix the cause, and restart the node");
+  }
+
+  @Override
+  public void admit(RaftServer.Division replica, AppendEntriesRequestProto request)
+      throws IOException {
+    if (!replica.getInfo().isAlive()) {
+      return; // Ratis refuses the request.
+    }
+    RaftGroupId group = replica.getMemberId().getGroupId();
+    long committed = parts.get().commits().of(group).getIndex();
+    OptionalLong conflict = new CommittedPrefix(replica, committed).conflictWith(request);
+    if (conflict.isPresent()) {
+      String reason =
+          String.format(Locale.ROOT,
+              "the replica of %s has stopped, because committed records would be lost: its log is"
+                  + " committed up to index %d, but the log of the leader %s differs at index %d;"
+                  + " stop this node and copy its data directory to keep those records, and then"
+                  + " delete %s and start the node to give them up",
+              parts.get().groups().name(group), committed,
+              RaftPeerId.valueOf(request.getServerRequest().getRequestorId()), conflict.getAsLong(),
+              CommitPoint.fileIn(groups.resolve(group.getUuid().toString())));
+      abandon.accept(group, reason);
+      throw new IOException(reason);
+    }
+  }
+
+  /** The catalog could answer too, but a full disk closes it with the other replicas. */
+  @Override
+  public Optional<ByteString> answer(ByteString query) {
+    if (!(Query.parse(query) instanceof Query.Standings asked)) {
+      return Optional.empty();
+    }
+    Optional<CommitNotice> notice = CommitNotice.from(asked);
+    notice.ifPresent(parts.get().elections()::receive);
+    return Optional.of(
+        notice.isPresent() ? ByteString.EMPTY : asked.answer(group -> standing(RaftGroupId.valueOf(group))));
   }
 
   @Override
@@ -88,7 +134,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   @Override
   public Standing standing(RaftGroupId group) {
     Parts node = parts.get();
-    return node.soleVoters().standing(group).orElseGet(() -> node.elections().standing(group));
+    return node.soleVoters().standing(group).orElseGet(() -> node.elections().standing(group)).withCommitted(node.commits().of(group));
   }
 
   @Override

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the other nodes have reported about one group, and what follows for the local replica.
  *
+ * <p>A candidate that lacks an entry which a peer has reported as <b>committed</b> is always refused. Only that peer's next report can withdraw the proof; its silence cannot. A majority of intact replicas always has a member with that entry, so this never blocks one.
+ *
  * <p>A replica that was opened from disk may be an older copy of itself, which has forgotten
  * entries that it acknowledged and votes that it cast. It is <i>in doubt</i> until it has caught up
  * with a leader. Until then it compares each candidate's log with those of the peers that respond
@@ -29,11 +31,9 @@ import org.jspecify.annotations.Nullable;
  * before it was opened.
  *
  * <ul>
- *   <li>A candidate that lacks an entry which a peer knows to be <b>committed</b> is refused. A
- *       majority of intact replicas always has a member with that entry, so this never blocks one.
  *   <li>A peer whose log is merely <b>newer</b> may hold acknowledged entries, but usually has an
  *       uncommitted tail. The replica defers to it for a limited time, in which a healthy peer
- *       wins.
+ *       wins. That time does not run while the peer leads, and restarts whenever entries arrive.
  *   <li>A peer whose log is <b>unknown</b> is awaited for a limited time.
  * </ul>
  *
@@ -61,6 +61,14 @@ final class PeerLogs {
 
   private final Set<NodeId> peers;
   private final Map<NodeId, Report> reports = new TreeMap<>();
+
+  /** Unlike the reports, these two outlast a peer's silence. */
+  private final Map<NodeId, TermIndex> committed = new TreeMap<>();
+
+  private final Map<NodeId, TermIndex> logEnds = new HashMap<>();
+
+  /** The end of the local log at the last review. */
+  private @Nullable TermIndex ownLast;
 
   /** What the peers have shown that have not fallen silent since. */
   private final Set<Arrival> present = new HashSet<>();
@@ -114,8 +122,11 @@ final class PeerLogs {
   synchronized void heard(NodeId peer, Standing standing, long nowNanos) {
     reports.put(peer, new Report(standing, nowNanos, false));
     crashed.remove(peer);
+    committed(peer, standing.committed());
     if (standing.role() == Role.OPENING) {
       openingSinceNanos.putIfAbsent(peer, nowNanos);
+    } else {
+      logEnds.put(peer, standing.last());
     }
     boolean hasReplica = standing.role() != Role.ABSENT && standing.role() != Role.PLANNED;
     if (hasReplica && !isStuckOpening(peer, standing, nowNanos)) {
@@ -124,6 +135,26 @@ final class PeerLogs {
     if (standing.role() == Role.LEADER && (goal == null || standing.term() > goal.term())) {
       goal = standing;
     }
+  }
+
+  /** A peer holds this entry and knows it to be committed, and makes no claim beyond it. */
+  synchronized void committed(NodeId peer, TermIndex entry) {
+    committed.put(peer, entry);
+  }
+
+  /** A vote request stands in for the report of a peer that this node cannot connect to. */
+  synchronized void campaigned(NodeId peer, TermIndex last, long nowNanos) {
+    Report known = reports.get(peer);
+    if (inDoubt && (known == null || known.failedSince())) {
+      Standing voter = new Standing(Role.VOTER, last.getTerm(), last.getTerm(), last.getIndex());
+      reports.put(peer, new Report(voter, nowNanos, true));
+    }
+    logEnds.put(peer, last);
+  }
+
+  /** Where a peer's log ended at its last report, however long ago that was. */
+  synchronized Optional<TermIndex> logEnd(NodeId peer) {
+    return Optional.ofNullable(logEnds.get(peer));
   }
 
   synchronized void contacted(NodeId peer, long nowNanos) {
@@ -137,10 +168,20 @@ final class PeerLogs {
       renewedNanos.put(arrival, nowNanos);
       waitingSinceNanos = nowNanos;
       crashed.clear();
-      deferredNanos = 0;
-      lastDeferredNanos = OptionalLong.empty();
-      defers = true;
+      restartDeference();
     }
+  }
+
+  private void restartDeference() {
+    deferredNanos = 0;
+    lastDeferredNanos = OptionalLong.empty();
+    defers = true;
+  }
+
+  /** On a slow link, the answers of a peer with a newer log queue behind its entries. */
+  private void entriesArrived(TermIndex last, long nowNanos) {
+    restartDeference();
+    reports.replaceAll((peer, report) -> report.standing().last().compareTo(last) > 0 ? new Report(report.standing(), nowNanos, report.failedSince()) : report);
   }
 
   /** A request to a peer has failed. Its last report stands for {@link #PATIENCE}. */
@@ -163,6 +204,10 @@ final class PeerLogs {
    * @param own the local replica
    */
   synchronized void review(Standing own, long nowNanos) {
+    if (ownLast != null && !ownLast.equals(own.last())) {
+      entriesArrived(own.last(), nowNanos);
+    }
+    ownLast = own.last();
     Standing leader = goal;
     boolean caughtUp =
         leader != null
@@ -180,22 +225,23 @@ final class PeerLogs {
    * @param voters the voters according to the local log
    */
   synchronized Optional<Objection> toLog(TermIndex last, Set<NodeId> voters, long nowNanos) {
-    if (!inDoubt) {
-      return Optional.empty();
-    }
-    Optional<NodeId> witness = ahead(last, voters, Standing::committed);
+    Optional<NodeId> witness = witness(last);
     if (witness.isPresent()) {
       return objection(
           witness.get()
               + " has a newer log and must lead; check its status and its links to the other"
-              + " replicas, and do not stop it, because it holds acknowledged records that others lack");
+              + " replicas, and keep its data, because it holds acknowledged records that others lack"
+              + (reports.containsKey(witness.get()) ? "" : "; if it is gone for good, restart this node to give them up"));
+    }
+    if (!inDoubt) {
+      return Optional.empty();
     }
     List<NodeId> awaited = awaited(nowNanos);
     if (!awaited.isEmpty()) {
       return objection(
           awaited + " may have a newer log; wait until they have started and opened it");
     }
-    return ahead(last, voters, Standing::last)
+    return ahead(last, voters)
         .filter(peer -> defers)
         .flatMap(peer -> objection(peer + " has a newer log and gets a few seconds to win; wait"));
   }
@@ -207,24 +253,22 @@ final class PeerLogs {
   /**
    * Counts a vote request towards the limit of the deference, if nothing else speaks against its
    * candidate. Only then has the peer with the newer log had the same chance to win.
-   *
-   * @return whether this request has ended the deference
    */
-  synchronized boolean countDeference(
+  synchronized void countDeference(
       TermIndex last, Set<NodeId> voters, long limitNanos, long nowNanos) {
     if (!inDoubt
         || !defers
-        || ahead(last, voters, Standing::last).isEmpty()
-        || ahead(last, voters, Standing::committed).isPresent()
+        || ahead(last, voters).isEmpty()
+        || witness(last).isPresent()
+|| newerThan(last, (peer, standing) -> standing.role() == Role.LEADER).isPresent()
         || !awaited(nowNanos).isEmpty()
         || peersMayAwaitAnOpening(nowNanos)) {
-      return false;
+      return;
     }
     long gapNanos = nowNanos - lastDeferredNanos.orElse(nowNanos);
     deferredNanos += Math.min(gapNanos, limitNanos / DEFERRED_ROUNDS_MIN);
     lastDeferredNanos = OptionalLong.of(nowNanos);
     defers = deferredNanos < limitNanos;
-    return !defers;
   }
 
   /** A peer that started after this replica waits correspondingly longer for one that is stuck. */
@@ -233,14 +277,14 @@ final class PeerLogs {
         && !having(List.copyOf(peers), Set.of(Role.OPENING)).isEmpty();
   }
 
-  /** A peer that could lead, and whose given entry is beyond a log that ends at {@code last}. */
-  private Optional<NodeId> ahead(
-      TermIndex last, Set<NodeId> voters, Function<Standing, TermIndex> entry) {
-    return newerThan(
-        last,
-        (peer, standing) ->
-            couldLead(standing, voters.contains(peer))
-                && entry.apply(standing).compareTo(last) > 0);
+  /** A peer that could lead, and whose log is newer than one that ends at {@code last}. */
+  private Optional<NodeId> ahead(TermIndex last, Set<NodeId> voters) {
+    return newerThan(last, (peer, standing) -> couldLead(standing, voters.contains(peer)));
+  }
+
+  /** A peer with a committed entry beyond a log that ends at {@code last}. */
+  private Optional<NodeId> witness(TermIndex last) {
+    return committed.entrySet().stream().filter(peer -> peer.getValue().compareTo(last) > 0).map(Map.Entry::getKey).findFirst();
   }
 
   /**
@@ -254,7 +298,7 @@ final class PeerLogs {
         (peer, standing) ->
             standing.role() == Role.SECOND_VOTER
                 ? standing.lastTerm() > last.getTerm()
-                : couldLead(standing, true));
+                : couldLead(standing, true)).or(() -> witness(last));
   }
 
   /** Whether these peers have all just responded, one as leader and the rest as voters in sync. */

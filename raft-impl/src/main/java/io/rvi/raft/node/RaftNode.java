@@ -59,6 +59,7 @@ public final class RaftNode implements LogNode {
   private final NodeDirectory directory;
   private final RaftServer server;
   private final LocalReplicas localReplicas;
+  private final CommitPoints commits;
   private final HandOver handOver;
   private final GroupMonitor watch;
   private final ExecutorService readers;
@@ -89,15 +90,13 @@ public final class RaftNode implements LogNode {
     this.founding = new FoundingGate(Names.catalog(spec.cluster()));
     this.readers = Pools.bounded(spec.id(), "reader", READERS, READS_QUEUED_MAX);
     this.changes = Pools.bounded(spec.id(), "changes", 1, CHANGES_QUEUED_MAX);
-    this.host = new NodeHost(readers, leadership, this::parts, this::abandon);
+    this.host = new NodeHost(readers, leadership, this::parts, directory.groups(), this::abandon);
     RaftProperties properties =
         RatisProperties.server(spec.settings(), spec.peers().size(), spec.listen());
-    Map<RaftPeerId, Endpoint> peers = new HashMap<>();
-    spec.peers().forEach((node, endpoint) -> peers.put(Names.peer(node), endpoint));
-    this.heartbeats =
-        new SharedHeartbeats(peers, properties, Timers.create(spec.id(), "heartbeats"));
+    this.heartbeats = heartbeats(spec, properties);
     this.server = buildServer(properties);
-    this.localReplicas = new LocalReplicas(spec, directory, registry, server);
+    this.commits = new CommitPoints(spec.id());
+    this.localReplicas = new LocalReplicas(spec, directory, registry, server, commits);
     this.handOver = new HandOver(server, () -> new AppliedCalls(spec), shutdown::isHurried);
     this.failedGroups =
         new FailedGroups(localReplicas::division, handOver::all, closer()::closeAll);
@@ -112,7 +111,7 @@ public final class RaftNode implements LogNode {
     this.reconnector = new Reconnector(spec, localReplicas::led, this::disconnect);
     this.catalog = new CatalogCalls(spec, server);
     this.repairs = new Repairs(spec);
-    this.elections = new ElectionGuard(spec, localReplicas, repairs);
+    this.elections = new ElectionGuard(spec, localReplicas, commits, repairs);
     this.unreadable = new UnreadableLogs(spec, directory.groups(), localReplicas, handOver);
     this.soleVoters = new SoleVoters(spec, directory.groups(), localReplicas, unreadable);
     this.catalogReconciler =
@@ -140,6 +139,12 @@ public final class RaftNode implements LogNode {
             unreadable);
     this.preferredLeaders =
         new PreferredLeaderElection(spec, localReplicas, replicaReconciler, handOver);
+  }
+
+  private static SharedHeartbeats heartbeats(NodeSpec spec, RaftProperties properties) {
+    Map<RaftPeerId, Endpoint> peers = new HashMap<>();
+    spec.peers().forEach((node, endpoint) -> peers.put(Names.peer(node), endpoint));
+    return new SharedHeartbeats(peers, properties, Timers.create(spec.id(), "heartbeats"));
   }
 
   private RaftServer buildServer(RaftProperties properties) throws IOException {
@@ -197,6 +202,7 @@ public final class RaftNode implements LogNode {
   }
 
   private void serve() throws StartException {
+localReplicas.prepare();
     try {
       server.start();
     } catch (IOException | RuntimeException e) {
@@ -212,6 +218,7 @@ public final class RaftNode implements LogNode {
     heartbeats.start();
     localReplicas.introduceAll();
     reconnector.start();
+    commits.start();
     elections.start();
     unreadable.start();
     soleVoters.openAll();
@@ -240,7 +247,7 @@ public final class RaftNode implements LogNode {
 
   private NodeHost.Parts parts() {
     return new NodeHost.Parts(
-        localReplicas, replicaReconciler, elections, unreadable, soleVoters, reconnector);
+        localReplicas, commits, replicaReconciler, elections, unreadable, soleVoters, reconnector);
   }
 
   private void disconnect(RaftPeerId peer) {
@@ -291,7 +298,7 @@ public final class RaftNode implements LogNode {
     }
     NodeStatus now = status;
     String detail =
-        Stream.concat(unreadable.details(), Stream.of(repairs.overdue()))
+        Stream.concat(unreadable.details(), Stream.of(repairs.overdue(), elections.skippedLogs()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "));
     return now.equals(RUNNING) ? new NodeStatus(now.state(), detail) : now;
@@ -337,6 +344,7 @@ public final class RaftNode implements LogNode {
     } else {
       closeServer();
     }
+    commits.close();
     readers.shutdownNow();
     directory.close();
     status = new NodeStatus(NodeStatus.State.STOPPED, "");
@@ -381,16 +389,8 @@ public final class RaftNode implements LogNode {
     }
   }
 
-  private void abandon(RaftGroupId group, Throwable cause) {
-    fail(
-        "can't write the log of group "
-            + group.getUuid()
-            + " in "
-            + directory.groups()
-            + ": "
-            + RootCause.of(cause)
-            + "; fix the cause, and restart the node");
-    LOG.warn("{}: failure in group {}: {}", spec.id(), group.getUuid(), cause.toString());
+  private void abandon(RaftGroupId group, String reason) {
+ fail(reason);
     localReplicas.giveUp(group);
     failedGroups.add(group);
     if (group.equals(Names.catalog(spec.cluster()))) {

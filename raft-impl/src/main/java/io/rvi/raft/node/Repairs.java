@@ -68,6 +68,11 @@ final class Repairs {
             .filter(repair -> repair.getValue().overdue())
             .map(repair -> repair.getKey() + " is overdue: " + repair.getValue().obstacle())
             .toList();
+    return summarize(all);
+  }
+
+  /** One line for a node's status, of limited length however many groups are affected. */
+  static String summarize(List<String> all) {
     String shown =
         all.stream().limit(SHOWN_MAX).collect(Collectors.joining("; ")).replace('\n', ' ');
     return all.size() > SHOWN_MAX ? shown + "; and " + (all.size() - SHOWN_MAX) + " more" : shown;

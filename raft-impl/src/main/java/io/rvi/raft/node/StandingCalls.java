@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import org.apache.ratis.server.protocol.TermIndex;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.link.NodeLink;
@@ -33,9 +34,13 @@ final class StandingCalls implements AutoCloseable {
     this.spec = spec;
   }
 
-  /** With no groups, closes the connections. */
-  synchronized void ask(Set<NodeId> peers, Map<RaftGroupId, PeerLogs> peerLogsByGroup) {
-    if (peerLogsByGroup.isEmpty()) {
+  void ask(Set<NodeId> peers, Map<RaftGroupId, PeerLogs> peerLogsByGroup) {
+    exchange(peers, peerLogsByGroup, Map.of());
+  }
+
+  /** Sends this node's commit points with the question. With no groups, closes the connections. */
+  synchronized void exchange(Set<NodeId> peers, Map<RaftGroupId, PeerLogs> peerLogsByGroup, Map<RaftGroupId, TermIndex> committed) {
+    if (peerLogsByGroup.isEmpty() && committed.isEmpty()) {
       close();
       return;
     }
@@ -47,9 +52,13 @@ final class StandingCalls implements AutoCloseable {
     for (NodeId peer : peers) {
       CompletableFuture<?> before = inFlight.get(peer);
       if (before == null || before.isDone()) {
+        NodeLink link = link(peer);
+        if (!committed.isEmpty()) {
+          var unused = link.ask(Names.catalog(spec.cluster()), new CommitNotice(spec.id(), committed).toQuery().encode());
+        }
         inFlight.put(
             peer,
-            link(peer)
+            link
                 .ask(Names.catalog(spec.cluster()), query)
                 .whenComplete((reply, failure) -> deliver(peer, receivers, reply)));
       }

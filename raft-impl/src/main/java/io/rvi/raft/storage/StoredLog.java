@@ -19,7 +19,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 public record StoredLog(Path home) {
   /** The last entry; empty if there is none. */
   public Optional<LogEntryProto> lastEntry() throws IOException {
-    return last(entry -> true);
+    return lastEntryUpTo(Long.MAX_VALUE);
+  }
+
+  /** The last entry whose index is at most the given one; empty if there is none. */
+  public Optional<LogEntryProto> lastEntryUpTo(long index) throws IOException {
+    return last(entry -> entry.getIndex() <= index);
   }
 
   /** The newest configuration in the log. May read all segments of the last term. */

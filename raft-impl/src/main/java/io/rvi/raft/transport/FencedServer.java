@@ -1,5 +1,9 @@
 package io.rvi.raft.transport;
 
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import java.util.Optional;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto.TypeCase;
 import io.rvi.raft.tuning.VoteFile;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -84,6 +88,14 @@ final class FencedServer implements InvocationHandler {
   /** Ratis would pass the request to a pool, and block this thread until the pool has taken it. */
   private CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
     try {
+      Optional<ByteString> answer =
+          request.is(TypeCase.STALEREAD)
+              ? checks.answer(request.getMessage().getContent())
+              : Optional.empty();
+      if (answer.isPresent()) {
+        return CompletableFuture.completedFuture(
+            RaftClientReply.newBuilder().setRequest(request).setSuccess().setMessage(Message.valueOf(answer.get())).build());
+      }
       return isEager
           ? ((RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId()))
               .submitClientRequestAsync(request)
@@ -96,6 +108,7 @@ final class FencedServer implements InvocationHandler {
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
     try {
       RaftServer.Division replica = replica(request.getServerRequest());
+      checks.admit(replica, request);
       Guards own = guards(replica);
       RaftLog log = replica.getRaftLog();
       return own.refill()

@@ -1,5 +1,8 @@
 package io.rvi.raft.transport;
 
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import java.util.Optional;
 import java.io.IOException;
 import java.util.OptionalLong;
 import org.apache.ratis.conf.Parameters;
@@ -17,6 +20,19 @@ public interface ReplicaChecks {
    */
   default OptionalLong veto(RaftServer.Division replica, RequestVoteRequestProto request) {
     return OptionalLong.empty();
+  }
+
+  /**
+   * Checks a leader's entries or heartbeat before a replica receives them.
+   *
+   * @throws IOException if the replica must refuse them
+   */
+  default void admit(RaftServer.Division replica, AppendEntriesRequestProto request)
+      throws IOException {}
+
+  /** The answer to a query that needs no open replica; empty if a state machine has to answer. */
+  default Optional<ByteString> answer(ByteString query) {
+    return Optional.empty();
   }
 
   /** A peer has requested a replica's vote, or has responded to its request. */

@@ -12,7 +12,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param term the newest term that it knows
  * @param lastTerm the term of its last flushed entry; 0 if it has none
  * @param lastIndex the index of that entry; -1 if it has none
- * @param committed the last entry that it knows to be committed; a restart forgets this
+ * @param committed the last entry that it holds and knows to be committed, whatever its role
  */
 public record Standing(Role role, long term, long lastTerm, long lastIndex, TermIndex committed) {
   /** Stands for the last entry of an empty log. */
@@ -52,6 +52,11 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
   /** A replica that knows of no committed entry. */
   public Standing(Role role, long term, long lastTerm, long lastIndex) {
     this(role, term, lastTerm, lastIndex, NO_ENTRY);
+  }
+
+  /** The same standing with another committed entry. */
+  public Standing withCommitted(TermIndex entry) {
+    return new Standing(role, term, lastTerm, lastIndex, entry);
   }
 
   /** The last flushed entry. */
@@ -97,10 +102,7 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     ByteBuffer rest = bytes.substring(BYTES * count).asReadOnlyByteBuffer();
     if (rest.hasRemaining() && rest.get() == COMMITS_FOLLOW) {
       standings.replaceAll(
-          one -> {
-            TermIndex committed = TermIndex.valueOf(rest.getLong(), rest.getLong());
-            return new Standing(one.role, one.term, one.lastTerm, one.lastIndex, committed);
-          });
+one -> one.withCommitted(TermIndex.valueOf(rest.getLong(), rest.getLong())));
     }
     return standings;
   }

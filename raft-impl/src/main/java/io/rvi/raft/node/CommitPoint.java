@@ -1,0 +1,125 @@
+package io.rvi.raft.node;
+
+import io.rvi.raft.storage.RefillMarker;
+import io.rvi.raft.storage.StoredLog;
+import io.rvi.raft.wire.Standing;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.CRC32C;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The last entry that a replica holds and knows to be committed. Unlike Ratis's commit index, it
+ * outlasts both the closing of the replica and a restart.
+ *
+ * <p>Its file holds the term, the index and a CRC-32C of both. The file is overwritten in place,
+ * which also works on a full disk, and is never fsynced. After a power loss it can therefore be
+ * behind the log, ahead of it or empty, so it is checked against the log when read. Thread-safe.
+ */
+final class CommitPoint {
+  private static final Logger LOG = LoggerFactory.getLogger(CommitPoint.class);
+  private static final int ENTRY_BYTES = 2 * Long.BYTES;
+
+  private final Path file;
+  private final AtomicReference<TermIndex> known;
+  private volatile RaftServer.@Nullable Division replica;
+
+  /** Guarded by this. */
+  private TermIndex stored;
+
+  private CommitPoint(Path file, TermIndex stored) {
+    this.file = file;
+    this.known = new AtomicReference<>(stored);
+    this.stored = stored;
+  }
+
+  /** The name includes the version of the format. */
+  static Path fileIn(Path home) {
+    return home.resolve("current").resolve("committed-1");
+  }
+
+  /** Reads the commit point of the closed replica whose directory is {@code home}. */
+  static CommitPoint read(Path home) throws IOException {
+    Path file = fileIn(home);
+    // A partly refilled log is about to be discarded.
+    if (!Files.exists(file) || new RefillMarker(home).exists()) {
+      return new CommitPoint(file, Standing.NO_ENTRY);
+    }
+    byte[] bytes = Files.readAllBytes(file);
+    ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(bytes, ENTRY_BYTES));
+    TermIndex noted = TermIndex.valueOf(in.getLong(), in.getLong());
+    if (!Arrays.equals(bytes, encode(noted))) {
+      LOG.warn("{} is incomplete or damaged; the next leader will say what is committed", file);
+      return new CommitPoint(file, Standing.NO_ENTRY);
+    }
+    // An earlier entry of the same term is in the same leader's log, so it is committed too.
+    TermIndex held =
+        new StoredLog(home)
+            .lastEntryUpTo(noted.getIndex())
+            .map(TermIndex::valueOf)
+            .filter(entry -> entry.getTerm() == noted.getTerm())
+            .orElse(Standing.NO_ENTRY);
+    if (!held.equals(noted)) {
+      LOG.warn("the log in {} has lost committed entries up to index {}", home, noted.getIndex());
+    }
+    return new CommitPoint(file, held);
+  }
+
+  /** Tracks the commits of a replica that has just been opened. */
+  void follow(RaftServer.Division opened) {
+    var unused = get(); // Keeps what an earlier instance of the replica has learned.
+    replica = opened;
+  }
+
+  /** Never blocks on the disk. Ratis commits no entry before the local log has written it. */
+  TermIndex get() {
+    RaftServer.Division current = replica;
+    TermIndex latest = current == null ? null : lastCommitted(current);
+    return latest == null
+        ? known.get()
+        : known.accumulateAndGet(latest, (a, b) -> a.getIndex() >= b.getIndex() ? a : b);
+  }
+
+  private static @Nullable TermIndex lastCommitted(RaftServer.Division replica) {
+    try {
+      RaftLog log = replica.getRaftLog();
+      long index = log.getLastCommittedIndex();
+      return index < 0 ? null : log.getTermIndex(index);
+    } catch (IllegalStateException | IllegalArgumentException closed) {
+      return replica.getStateMachine().getLastAppliedTermIndex();
+    }
+  }
+
+  /** Writes the file if the point has advanced. May block on the disk. */
+  synchronized void store() {
+    TermIndex entry = get();
+    if (entry.equals(stored)) {
+      return;
+    }
+    // Unlike a channel, this finishes its write if a shutdown interrupts the thread.
+    try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+      out.write(encode(entry));
+      stored = entry;
+    } catch (IOException e) {
+      LOG.debug("storing {}: {}", file, e.toString()); // The log's writer reports a failed disk.
+    }
+  }
+
+  private static byte[] encode(TermIndex entry) {
+    ByteBuffer out = ByteBuffer.allocate(ENTRY_BYTES + Integer.BYTES);
+    out.putLong(entry.getTerm()).putLong(entry.getIndex());
+    CRC32C checksum = new CRC32C();
+    checksum.update(out.array(), 0, ENTRY_BYTES);
+    return out.putInt((int) checksum.getValue()).array();
+  }
+}

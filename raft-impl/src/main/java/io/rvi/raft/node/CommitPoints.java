@@ -1,0 +1,69 @@
+package io.rvi.raft.node;
+
+import io.rvi.api.NodeId;
+import io.rvi.raft.wire.Standing;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/** The {@link CommitPoint} of each of a node's replicas, stored in the background. Thread-safe. */
+final class CommitPoints {
+  /** A crash makes a replica forget the commits of about this long. */
+  private static final long PERIOD_MS = 200;
+
+  /** How long a stop waits for a disk that hangs. */
+  private static final long CLOSE_MAX_S = 1;
+
+  private final Map<RaftGroupId, CommitPoint> points = new ConcurrentHashMap<>();
+  private final ScheduledThreadPoolExecutor thread;
+
+  CommitPoints(NodeId node) {
+    this.thread = Timers.create(node, "commits");
+  }
+
+  void start() {
+    var unused =
+        thread.scheduleWithFixedDelay(this::store, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Stores the points a last time. */
+  void close() {
+    thread.execute(this::store);
+    thread.shutdown();
+    try {
+      var unused = thread.awaitTermination(CLOSE_MAX_S, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    points.clear();
+  }
+
+  /** Reads a closed replica's point unless it is known. Calls for one group must not overlap. */
+  CommitPoint load(RaftGroupId group, Path home) throws IOException {
+    CommitPoint point = points.get(group);
+    if (point == null) {
+      point = CommitPoint.read(home);
+      points.put(group, point);
+    }
+    return point;
+  }
+
+  /** Must precede the deletion of a log. */
+  void forget(RaftGroupId group) {
+    points.remove(group);
+  }
+
+  TermIndex of(RaftGroupId group) {
+    CommitPoint point = points.get(group);
+    return point == null ? Standing.NO_ENTRY : point.get();
+  }
+
+  private void store() {
+    points.values().forEach(CommitPoint::store);
+  }
+}

@@ -1,0 +1,35 @@
+package io.rvi.raft.node;
+
+import java.util.OptionalLong;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+
+/**
+ * The part of a replica's log that must never be truncated. Every later leader has it too, unless
+ * that leader's majority has lost data.
+ */
+record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
+  /** The index of a committed entry that the request's sender leads without, if it shows one. */
+  OptionalLong conflictWith(AppendEntriesRequestProto request) {
+    if (request.getLeaderTerm() < replica.getInfo().getCurrentTerm()) {
+      return OptionalLong.empty(); // A deposed leader may lack later commits, and Ratis refuses it.
+    }
+    long previous = request.getPreviousLog().getIndex();
+    if (request.hasPreviousLog() && differs(previous, request.getPreviousLog().getTerm())) {
+      return OptionalLong.of(previous);
+    }
+    for (LogEntryProto entry : request.getEntriesList()) {
+      if (differs(entry.getIndex(), entry.getTerm())) {
+        return OptionalLong.of(entry.getIndex());
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  private boolean differs(long index, long term) {
+    TermIndex own = index < 0 || index > lastIndex ? null : replica.getRaftLog().getTermIndex(index);
+    return own != null && own.getTerm() != term;
+  }
+}

@@ -1,0 +1,65 @@
+package io.rvi.raft.node;
+
+import io.rvi.api.NodeId;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the logs that a restarted node has stopped waiting for, in its log and for its status.
+ * They hold acknowledged records only if this node has lost data, which it cannot know. Thread-safe.
+ */
+final class SkippedLogs {
+  private static final Logger LOG = LoggerFactory.getLogger(SkippedLogs.class);
+
+  private final NodeId node;
+
+  /** Kept until the node stops. */
+  private final Map<Replica, String> newer = new LinkedHashMap<>();
+
+  /** Kept until the peer returns. If committed records were lost, the peer then says so itself. */
+  private final Map<NodeId, String> unknown = new LinkedHashMap<>();
+
+  private record Replica(String group, NodeId peer) {}
+
+  SkippedLogs(NodeId node) {
+    this.node = node;
+  }
+
+  /**
+   * Compares a peer's log with that of a candidate which this node supports.
+   *
+   * @param chosen the candidate's last entry
+   * @param logEnd the peer's last entry, if it has ever reported one
+   */
+  synchronized void supported(String group, TermIndex chosen, NodeId peer, Optional<TermIndex> logEnd) {
+    if (logEnd.isEmpty()) {
+      note(unknown, peer, "voted without knowing the logs of " + peer + ", which did not report them in time");
+    } else if (logEnd.get().compareTo(chosen) > 0) {
+      note(newer, new Replica(group, peer),
+          String.format(Locale.ROOT,
+              "gave up the newest entries of %s on %s, which no node had reported as committed:"
+                  + " that log ended at index %d of term %d, and the chosen one at index %d of term %d",
+              group, peer, logEnd.get().getIndex(), logEnd.get().getTerm(), chosen.getIndex(), chosen.getTerm()));
+    }
+  }
+
+  synchronized void returned(NodeId peer) {
+    unknown.remove(peer);
+  }
+
+  synchronized String summary() {
+    return Repairs.summarize(Stream.concat(newer.values().stream(), unknown.values().stream()).toList());
+  }
+
+  private <K> void note(Map<K, String> notes, K key, String text) {
+    if (!text.equals(notes.put(key, text))) {
+      LOG.warn("{}: {}", node, text);
+    }
+  }
+}
