@@ -64,8 +64,7 @@ public final class PartitionMachine extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Void> truncate(long index) {
-    host.beforeTruncation(getGroupId(), index);
-    return super.truncate(index);
+    return new AnnouncedTruncation(host, getGroupId(), index);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.raft.machine;
 
+import java.io.IOException;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Topic;
@@ -34,6 +35,9 @@ public interface ReplicaHost {
 
   /** A group's log is about to lose its entries from {@code index} on. May block on the disk. */
   default void beforeTruncation(RaftGroupId group, long index) {}
+
+  /** Those entries are gone, and the log writes nothing until this returns. */
+  default void afterTruncation(RaftGroupId group, long index) throws IOException {}
 
   /**
    * A group's log could not be read. Must return at once.

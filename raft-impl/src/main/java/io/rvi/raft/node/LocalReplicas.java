@@ -192,7 +192,7 @@ final class LocalReplicas {
     return home(entry.id(spec.cluster()));
   }
 
-  private Path home(RaftGroupId group) {
+  Path home(RaftGroupId group) {
     return directory.groups().resolve(group.getUuid().toString());
   }
 
@@ -344,12 +344,13 @@ final class LocalReplicas {
     }
   }
 
-  /** See {@link NewestSegments#beforeTruncation}. May block on the disk. */
+  /** See {@link NewestSegments#beforeTruncation} and {@link PendingTruncation}. May block on the disk. */
   void beforeTruncation(RaftGroupId group, long index) {
     try {
       newest.beforeTruncation(group, home(group), index);
+      new PendingTruncation(home(group), index).begin();
     } catch (IOException e) {
-      LOG.warn("{}: recording the newest segment of {}: {}", spec.id(), group, e.toString());
+      LOG.warn("{}: recording a truncation of {}: {}", spec.id(), group, e.toString());
     }
   }
 

@@ -91,7 +91,7 @@ this.abandon = abandon;
                   + " delete %s and start the node to give them up",
               parts.get().groups().name(group), committed,
               RaftPeerId.valueOf(request.getServerRequest().getRequestorId()), conflict.getAsLong(),
-              CommitPoint.fileIn(groups.resolve(group.getUuid().toString())));
+              CommitPoint.fileIn(parts.get().groups().home(group)));
       abandon.accept(group, reason);
       throw new IOException(reason);
     }
@@ -112,6 +112,11 @@ this.abandon = abandon;
   @Override
   public void beforeTruncation(RaftGroupId group, long index) {
     parts.get().groups().beforeTruncation(group, index);
+  }
+
+  @Override
+  public void afterTruncation(RaftGroupId group, long index) throws IOException {
+    new PendingTruncation(parts.get().groups().home(group), index).end();
   }
 
   @Override

@@ -1,0 +1,88 @@
+package io.rvi.raft.node;
+
+import io.rvi.raft.storage.DurableFiles;
+import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.storage.SegmentScanner;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * An empty file that exists while Ratis truncates a log. Ratis deletes, shortens and renames
+ * segments in several steps, and a crash between any two leaves what looks like a damaged log.
+ *
+ * @param home the group's directory
+ * @param index the first entry to remove
+ */
+record PendingTruncation(Path home, long index) {
+  /** Includes the version of the format, and is followed by the index. */
+  private static final String PREFIX = "truncating-1-";
+
+  private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})");
+
+  /** Finishes the truncations that a crash has interrupted. The log must be closed. */
+  static void finishAll(Path home) throws IOException {
+    Path current = home.resolve("current");
+    if (!Files.isDirectory(current)) {
+      return;
+    }
+    List<Matcher> names;
+    try (Stream<Path> files = Files.list(current)) {
+      names = files.map(file -> NAME.matcher(file.getFileName().toString())).filter(Matcher::matches).toList();
+    }
+    for (Matcher name : names) {
+      new PendingTruncation(home, Long.parseLong(name.group(1))).finish();
+    }
+  }
+
+  /** Must precede the first change to a segment. */
+  void begin() throws IOException {
+    Files.write(file(), new byte[0]);
+    DurableFiles.force(directory());
+  }
+
+  /** Must precede the next write to the log, which a restart would otherwise remove again. */
+  void end() throws IOException {
+    DurableFiles.force(directory());
+    Files.deleteIfExists(file());
+    DurableFiles.force(directory());
+  }
+
+  private void finish() throws IOException {
+    for (SegmentFile segment : SegmentFile.of(home)) {
+      if (segment.firstIndex() >= index) {
+        Files.delete(segment.path());
+      } else if (segment.lastIndex().orElse(Long.MAX_VALUE) >= index) {
+        shorten(segment);
+      }
+    }
+    end();
+  }
+
+  private void shorten(SegmentFile segment) throws IOException {
+    SegmentScanner scanner = SegmentScanner.open(segment);
+    for (long next = segment.firstIndex(); next < index; next++) {
+      if (scanner.next().isEmpty()) {
+        return; // The truncation does not explain this, so the usual checks judge the segment.
+      }
+    }
+    try (FileChannel channel = FileChannel.open(segment.path(), StandardOpenOption.WRITE)) {
+      channel.truncate(scanner.position()).force(true);
+    }
+    Files.move(segment.path(), directory().resolve("log_" + segment.firstIndex() + "-" + (index - 1)));
+  }
+
+  private Path directory() {
+    return home.resolve("current");
+  }
+
+  private Path file() {
+    return directory().resolve(PREFIX + index);
+  }
+}
