@@ -1,5 +1,6 @@
 package io.rvi.raft;
 
+import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.api.LogClient;
 import io.rvi.raft.client.RaftLogClient;
 import io.rvi.raft.config.RaftParity;
@@ -33,8 +34,6 @@ public final class RaftBackend implements LogBackend {
   /** About as many groups as three cold nodes on two cores open within the default deadline. */
   private static final int PARTITIONS_WITHOUT_WARNING = 24;
 
-  /** The upper end of what the indexes of Ratis and of the state machine were measured to take. */
-  private static final int HEAP_BYTES_PER_ENTRY = 440;
 
   /** For {@link java.util.ServiceLoader}. */
   public RaftBackend() {}
@@ -103,7 +102,7 @@ public final class RaftBackend implements LogBackend {
 
   @Override
   public int heapBytesPerEntry() {
-    return HEAP_BYTES_PER_ENTRY;
+    return LogHeap.BYTES_PER_ENTRY;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.raft.client;
 
+import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import io.rvi.api.Appended;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogException;
@@ -194,6 +195,11 @@ final class PartitionAppender {
     if (!window.contains(batch)) {
       return;
     }
+    Exception refusal = reply == null ? null : reply.getStateMachineException();
+    if (refusal != null && refusal.getCause() instanceof ResourceUnavailableException full) {
+      failWithoutRetry(batch, String.valueOf(full.getMessage()));
+      return;
+    }
     if (reply == null || !reply.isSuccess() || reply.getMessage().getContent().isEmpty()) {
       AttemptFailure attempt = AttemptFailure.of(reply, failure);
       if (attempt.handsOver()) {
@@ -214,6 +220,16 @@ final class PartitionAppender {
         window.remove(batch);
         fail(batch, ErrorCode.INTERNAL, "the partition forgot this batch's offsets; report this");
       }
+    }
+  }
+
+  /** The leader has no room for the batch, and only an operator can change that. */
+  private void failWithoutRetry(SentBatch batch, String why) {
+    window.remove(batch);
+    if (batch.wasResent()) {
+      fail(batch, ErrorCode.STORAGE, why);
+    } else {
+      batch.records().forEach(r -> r.fail(new NotCommittedException(ErrorCode.STORAGE, name + ": " + why)));
     }
   }
 

@@ -12,6 +12,7 @@ final class SentBatch {
   private long floor;
   private ByteString content;
   private long sentAt;
+  private long sends;
 
   SentBatch(UUID producer, long firstSequence, long floor, List<PendingRecord> records) {
     this.records = List.copyOf(records);
@@ -42,7 +43,13 @@ final class SentBatch {
       content = AppendRequest.withFloor(content, floorNow);
     }
     sentAt = now;
+    sends++;
     return content;
+  }
+
+  /** Whether a refusal of one attempt leaves open what became of another. */
+  boolean wasResent() {
+    return sends > 1;
   }
 
   /** Whether all its records have completed. */

@@ -1,5 +1,6 @@
 package io.rvi.raft.machine;
 
+import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.raft.tuning.VoteFile;
 import io.rvi.raft.wire.AppendRequest;
@@ -69,7 +70,12 @@ public final class PartitionMachine extends BaseStateMachine {
 
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-    return EntryValidation.check(super.startTransaction(request), AppendRequest::parse);
+    TransactionContext transaction = super.startTransaction(request);
+    Optional<String> refusal = host.appendRefusal();
+    // An empty entry helps a restarted follower to catch up.
+    return refusal.isPresent() && !request.getMessage().getContent().isEmpty()
+        ? transaction.setException(new ResourceUnavailableException(refusal.get()))
+        : EntryValidation.check(transaction, AppendRequest::parse);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.raft.machine;
 
+import java.util.Optional;
 import java.io.IOException;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.Standing;
@@ -46,6 +47,11 @@ public interface ReplicaHost {
    */
   default CompletableFuture<Void> readFailed(RaftGroupId group, String cause) {
     return CompletableFuture.completedFuture(null);
+  }
+
+  /** Why this node has no room for more records, with the remedy; empty if it has room. */
+  default Optional<String> appendRefusal() {
+    return Optional.empty();
   }
 
   /** Whether this node's replica of a group is fit to take over its leadership. */

@@ -69,7 +69,7 @@ final class GroupMonitor {
   private final Consumer<List<RaftServer.Division>> handOver;
   private final ObjLongConsumer<RaftServer.Division> mark;
   private final Predicate<RaftGroupId> mayHaveLostEntries;
-  private final ObjLongConsumer<List<RaftServer.Division>> backOff;
+  private final ObjLongConsumer<List<RaftServer.Division>> observer;
   private final long stallMaxNanos;
   private final long gapMaxNanos;
 
@@ -101,7 +101,7 @@ final class GroupMonitor {
    * @param handOver transfers the leadership of groups, blocking for a few seconds at most
    * @param mark updates a group's marker file, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
-   * @param backOff adjusts the election timeouts to the open groups and to the milliseconds since
+   * @param observer receives, at each check, the open groups and the milliseconds since
    *     the last check ended; must not block
    */
   GroupMonitor(
@@ -110,13 +110,13 @@ final class GroupMonitor {
       Consumer<List<RaftServer.Division>> handOver,
       ObjLongConsumer<RaftServer.Division> mark,
       Predicate<RaftGroupId> mayHaveLostEntries,
-      ObjLongConsumer<List<RaftServer.Division>> backOff) {
+      ObjLongConsumer<List<RaftServer.Division>> observer) {
     this.spec = spec;
     this.open = open;
     this.handOver = handOver;
     this.mark = mark;
     this.mayHaveLostEntries = mayHaveLostEntries;
-    this.backOff = backOff;
+    this.observer = observer;
     this.stallMaxNanos = spec.settings().get(CommonSettings.STALL_MAX).toNanos();
     this.gapMaxNanos = Math.min(TimeUnit.MILLISECONDS.toNanos(NUDGE_MAX_MS), stallMaxNanos / 2);
     this.timer = Timers.create(spec.id(), "watch");
@@ -153,7 +153,7 @@ final class GroupMonitor {
     try {
       long now = System.nanoTime();
       List<RaftServer.Division> groups = open.get();
-      backOff.accept(groups, TimeUnit.NANOSECONDS.toMillis(now - idleSinceNanos));
+      observer.accept(groups, TimeUnit.NANOSECONDS.toMillis(now - idleSinceNanos));
       List<RaftServer.Division> stalled = new ArrayList<>();
       for (RaftServer.Division division : groups) {
         if (isStalled(division, now)) {

@@ -1,5 +1,7 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.node.internal.LogHeap;
+import io.rvi.raft.machine.PartitionMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import java.util.Optional;
@@ -34,7 +36,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   /** The parts that need the Ratis server, which in turn is built with this host. */
   record Parts(
-      LocalReplicas groups, CommitPoints commits,
+      LocalReplicas groups, CommitPoints commits, LogHeap heap,
       ReplicaReconciler replicas,
       ElectionGuard elections,
       UnreadableLogs unreadable,
@@ -95,6 +97,22 @@ this.abandon = abandon;
       abandon.accept(group, reason);
       throw new IOException(reason);
     }
+    Optional<String> refusal = parts.get().heap().refusalAsFollower();
+    if (refusal.isPresent() && addsRecords(replica, request)) {
+      throw new IOException(refusal.get());
+    }
+  }
+
+  /** Elections and the catalog go on when the heap is full, because reads depend on them. */
+  private static boolean addsRecords(RaftServer.Division replica, AppendEntriesRequestProto request) {
+    long next = replica.getRaftLog().getNextIndex();
+    return replica.getStateMachine() instanceof PartitionMachine
+        && request.getEntriesList().stream().anyMatch(entry -> entry.getIndex() >= next && !entry.getStateMachineLogEntry().getLogData().isEmpty());
+  }
+
+  @Override
+  public Optional<String> appendRefusal() {
+    return parts.get().heap().refusalAsLeader();
   }
 
   /** The catalog could answer too, but a full disk closes it with the other replicas. */

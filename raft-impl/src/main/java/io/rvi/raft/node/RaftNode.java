@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.machine.CatalogMachine;
@@ -60,6 +61,7 @@ public final class RaftNode implements LogNode {
   private final RaftServer server;
   private final LocalReplicas localReplicas;
   private final CommitPoints commits;
+  private final LogHeap heap;
   private final HandOver handOver;
   private final GroupMonitor watch;
   private final ExecutorService readers;
@@ -100,14 +102,8 @@ public final class RaftNode implements LogNode {
     this.handOver = new HandOver(server, () -> new AppliedCalls(spec), shutdown::isHurried);
     this.failedGroups =
         new FailedGroups(localReplicas::division, handOver::all, closer()::closeAll);
-    this.watch =
-        new GroupMonitor(
-            spec,
-            localReplicas::open,
-            handOver::all,
-            localReplicas::markNewestSegment,
-            localReplicas::mayHaveLostEntries,
-            new ElectionBackoff(server.getProperties())::update);
+    this.heap = new LogHeap(spec.id(), Runtime.getRuntime().maxMemory());
+    this.watch = monitor();
     this.reconnector = new Reconnector(spec, localReplicas::led, this::disconnect);
     this.catalog = new CatalogCalls(spec, server);
     this.repairs = new Repairs(spec);
@@ -139,6 +135,15 @@ public final class RaftNode implements LogNode {
             unreadable);
     this.preferredLeaders =
         new PreferredLeaderElection(spec, localReplicas, replicaReconciler, handOver);
+  }
+
+  private GroupMonitor monitor() {
+    ElectionBackoff backoff = new ElectionBackoff(server.getProperties());
+    return new GroupMonitor(spec, localReplicas::open, handOver::all, localReplicas::markNewestSegment, localReplicas::mayHaveLostEntries,
+        (open, idleMs) -> {
+          backoff.update(open, idleMs);
+          heap.update(open);
+        });
   }
 
   private static SharedHeartbeats heartbeats(NodeSpec spec, RaftProperties properties) {
@@ -247,7 +252,7 @@ localReplicas.prepare();
 
   private NodeHost.Parts parts() {
     return new NodeHost.Parts(
-        localReplicas, commits, replicaReconciler, elections, unreadable, soleVoters, reconnector);
+        localReplicas, commits, heap, replicaReconciler, elections, unreadable, soleVoters, reconnector);
   }
 
   private void disconnect(RaftPeerId peer) {
@@ -298,7 +303,7 @@ localReplicas.prepare();
     }
     NodeStatus now = status;
     String detail =
-        Stream.concat(unreadable.details(), Stream.of(repairs.overdue(), elections.skippedLogs()))
+        Stream.concat(unreadable.details(), Stream.of(heap.refusalAsLeader().orElse(""), repairs.overdue(), elections.skippedLogs()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "));
     return now.equals(RUNNING) ? new NodeStatus(now.state(), detail) : now;
@@ -345,6 +350,7 @@ localReplicas.prepare();
       closeServer();
     }
     commits.close();
+ heap.update(List.of());
     readers.shutdownNow();
     directory.close();
     status = new NodeStatus(NodeStatus.State.STOPPED, "");
