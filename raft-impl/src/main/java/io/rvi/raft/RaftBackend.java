@@ -1,12 +1,12 @@
 package io.rvi.raft;
 
-import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.api.LogClient;
 import io.rvi.raft.client.RaftLogClient;
 import io.rvi.raft.config.RaftParity;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.node.OfflinePartition;
 import io.rvi.raft.node.RaftNode;
+import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.raft.tuning.RatisInternals;
 import io.rvi.spi.Capability;
 import io.rvi.spi.ClientSpec;
@@ -33,7 +33,6 @@ import java.util.Set;
 public final class RaftBackend implements LogBackend {
   /** About as many groups as three cold nodes on two cores open within the default deadline. */
   private static final int PARTITIONS_WITHOUT_WARNING = 24;
-
 
   /** For {@link java.util.ServiceLoader}. */
   public RaftBackend() {}

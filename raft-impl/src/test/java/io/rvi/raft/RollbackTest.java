@@ -1,5 +1,6 @@
 package io.rvi.raft;
 
+import static io.rvi.raft.DroppedMessages.drop;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,16 +11,12 @@ import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
 import io.rvi.raft.node.ObservedNodes;
 import io.rvi.raft.node.StoredGroups;
-import io.rvi.raft.wire.Names;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,10 +29,6 @@ final class RollbackTest {
   private static final NodeId INTACT = new NodeId(1);
   private static final NodeId RESTORED = new NodeId(2);
   private static final NodeId LAGGING = new NodeId(3);
-
-  /** Ratis calls these hooks with the receiver and the sender of a message. */
-  private static final List<String> RECEIVERS =
-      List.of("RaftServerImpl.appendEntries", "RaftServerImpl.requestVote");
 
   @TempDir Path backups;
   private final ObservedNodes nodes = new ObservedNodes();
@@ -52,11 +45,11 @@ final class RollbackTest {
 
   @AfterEach
   void stopCluster() {
-    RECEIVERS.forEach(CodeInjectionForTesting::remove);
+    DroppedMessages.dropNone();
     cluster.close();
   }
 
-  /** The lagging node never restarts, so only the restored one can prevent its election. */
+  /** The lagging node never restarts, and honours the commits of the intact one all the same. */
   @Test
   void shouldStayOfflineAndSayWhyUntilTheIntactReplicaLeads() throws Exception {
     // given records and a topic that only two nodes have
@@ -88,8 +81,8 @@ final class RollbackTest {
                 .handle((created, failure) -> String.valueOf(failure))
                 .thenApply(
                     error ->
-                        error.contains("n1, n3: a majority responds but elects nobody")
-                            && error.contains("n2: n1 has a newer log and must lead"))
+                        error.contains("n1: a majority responds but elects nobody")
+                            && error.contains("n2, n3: n1 has a newer log and must lead"))
                 .join());
     drop((from, to) -> false);
     assertThat(append("old")).isEqualTo(2);
@@ -148,6 +141,8 @@ final class RollbackTest {
 
     // then
     assertThat(append("t")).isEqualTo(2);
+    assertThat(cluster.status(RESTORED).detail())
+        .contains("gave up the newest entries of t/0 on " + INTACT);
   }
 
   private void rollBackAndMuteTheIntactNode() throws Exception {
@@ -272,29 +267,6 @@ final class RollbackTest {
   private void restore(NodeId node) throws IOException {
     DataDirs.deleteTree(cluster.dataDir(node));
     DataDirs.copyTree(backups.resolve(node.toString()), cluster.dataDir(node));
-  }
-
-  /** Fails the entries, heartbeats and vote requests between some senders and receivers. */
-  private static void drop(BiPredicate<NodeId, NodeId> link) {
-    for (String receiver : RECEIVERS) {
-      CodeInjectionForTesting.put(
-          receiver,
-          (to, from, arguments) -> {
-            if (link.test(Names.node((RaftPeerId) from), Names.node((RaftPeerId) to))) {
-              throw new Dropped();
-            }
-            return false;
-          });
-    }
-  }
-
-  /** Has no stack trace, because Ratis logs each one. */
-  private static final class Dropped extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    Dropped() {
-      super("dropped by the test", null, false, false);
-    }
   }
 
   private long append(String topic) throws Exception {

@@ -14,8 +14,10 @@ import io.rvi.api.ReplicatedLog;
 import io.rvi.api.TopicDescription;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
+import io.rvi.raft.node.StoredGroups;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.SegmentScanner;
+import io.rvi.raft.storage.StoredLog;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -150,6 +152,24 @@ final class StorageFaultsTest {
             .offset();
     assertThat(offset).isBetween((long) RECORDS - lostByFollowers, (long) RECORDS);
     await("the former leader to catch up", () -> highWatermarkOn(leader) == offset + 1);
+  }
+
+  @Test
+  void shouldClaimOnlyTheCommittedEntriesThatAPowerLossHasLeft() throws Exception {
+    NodeId node = leader();
+    cluster.kill(node);
+    Path home = StoredGroups.home(cluster.dataDir(node), TOPIC);
+    Path file = StoredGroups.commitFile(cluster.dataDir(node), TOPIC);
+    assertThat(StoredGroups.committedIndex(home)).isGreaterThanOrEqualTo(RECORDS);
+
+    loseLastEntries(node, 1);
+    assertThat(StoredGroups.committedIndex(home))
+        .isEqualTo(new StoredLog(home).lastEntry().orElseThrow().getIndex());
+    Files.write(file, new byte[0]);
+    assertThat(StoredGroups.committedIndex(home)).isNegative();
+
+    cluster.start(node);
+    await("the file to be written again", () -> StoredGroups.committedIndex(home) >= RECORDS);
   }
 
   private void loseLastEntries(NodeId node, int count) throws IOException {

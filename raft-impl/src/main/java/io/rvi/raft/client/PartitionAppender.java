@@ -1,6 +1,5 @@
 package io.rvi.raft.client;
 
-import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import io.rvi.api.Appended;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.LogException;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,7 +229,9 @@ final class PartitionAppender {
     if (batch.wasResent()) {
       fail(batch, ErrorCode.STORAGE, why);
     } else {
-      batch.records().forEach(r -> r.fail(new NotCommittedException(ErrorCode.STORAGE, name + ": " + why)));
+      batch
+          .records()
+          .forEach(r -> r.fail(new NotCommittedException(ErrorCode.STORAGE, name + ": " + why)));
     }
   }
 

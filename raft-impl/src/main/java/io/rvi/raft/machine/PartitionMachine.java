@@ -1,6 +1,5 @@
 package io.rvi.raft.machine;
 
-import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.raft.tuning.VoteFile;
 import io.rvi.raft.wire.AppendRequest;
@@ -15,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.TransactionContext;

@@ -1,10 +1,10 @@
 package io.rvi.raft.machine;
 
-import java.util.Optional;
-import java.io.IOException;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Topic;
+import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.ratis.protocol.RaftGroupId;

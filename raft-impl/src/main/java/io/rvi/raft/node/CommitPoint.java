@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 import org.apache.ratis.server.RaftServer;
@@ -86,7 +87,7 @@ final class CommitPoint {
     RaftServer.Division current = replica;
     TermIndex latest = current == null ? null : lastCommitted(current);
     return latest == null
-        ? known.get()
+        ? Objects.requireNonNull(known.get())
         : known.accumulateAndGet(latest, (a, b) -> a.getIndex() >= b.getIndex() ? a : b);
   }
 

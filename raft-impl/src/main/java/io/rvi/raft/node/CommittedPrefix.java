@@ -29,7 +29,8 @@ record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
   }
 
   private boolean differs(long index, long term) {
-    TermIndex own = index < 0 || index > lastIndex ? null : replica.getRaftLog().getTermIndex(index);
+    TermIndex own =
+        index < 0 || index > lastIndex ? null : replica.getRaftLog().getTermIndex(index);
     return own != null && own.getTerm() != term;
   }
 }

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a {@link PeerLogs} for each replica that is in doubt or has had no leader for a while. The
  * reports in them decide which elections a replica may take part in, and explain why its group is
- * offline. The node sends a {@link CommitNotice} for these replicas, and for those that are not open. A replica that has caught up and has a leader causes no requests. Thread-safe.
+ * offline. The node sends a {@link CommitNotice} for these replicas, and for those that are not
+ * open. A replica that has caught up and has a leader causes no requests. Thread-safe.
  */
 final class ElectionGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
@@ -69,7 +70,7 @@ final class ElectionGuard {
     this.localReplicas = localReplicas;
     this.commits = commits;
     this.repairs = repairs;
-this.skipped = new SkippedLogs(spec.id());
+    this.skipped = new SkippedLogs(spec.id());
     this.peers =
         spec.peers().keySet().stream()
             .filter(node -> !node.equals(spec.id()))
@@ -109,9 +110,13 @@ this.skipped = new SkippedLogs(spec.id());
       return OptionalLong.of(Math.max(objection.get().term(), replica.getInfo().getCurrentTerm()));
     }
     // Without pre-votes, a request can also come from a candidate that Ratis is about to refuse.
-    if (peerLogs.isInDoubt() && !request.getPreVote() && last.compareTo(standing(replica).last()) >= 0) {
+    if (peerLogs.isInDoubt()
+        && !request.getPreVote()
+        && last.compareTo(standing(replica).last()) >= 0) {
       String group = localReplicas.name(replica.getMemberId().getGroupId());
-      voters.stream().filter(peers::contains).forEach(peer -> skipped.supported(group, last, peer, peerLogs.logEnd(peer)));
+      voters.stream()
+          .filter(peers::contains)
+          .forEach(peer -> skipped.supported(group, last, peer, peerLogs.logEnd(peer)));
     }
     return OptionalLong.empty();
   }
@@ -119,10 +124,14 @@ this.skipped = new SkippedLogs(spec.id());
   /** A replica that is not open yet gets the next notice. */
   void receive(CommitNotice notice) {
     skipped.returned(notice.sender());
-    notice.committed().forEach(
+    notice
+        .committed()
+        .forEach(
             (group, entry) -> {
               if (!localReplicas.isOpening(group)) {
-                localReplicas.division(group).ifPresent(replica -> peerLogs(replica).committed(notice.sender(), entry));
+                localReplicas
+                    .division(group)
+                    .ifPresent(replica -> peerLogs(replica).committed(notice.sender(), entry));
               }
             });
   }
@@ -187,11 +196,7 @@ this.skipped = new SkippedLogs(spec.id());
       if (last.getIndex() > flushed) {
         last = entry(log, flushed);
       }
-      return new Standing(
-          role(replica),
-          term,
-          last.getTerm(),
-          last.getIndex());
+      return new Standing(role(replica), term, last.getTerm(), last.getIndex());
     } catch (IllegalStateException closed) {
       return Standing.ABSENT;
     }
@@ -247,7 +252,8 @@ this.skipped = new SkippedLogs(spec.id());
         if (peerLogs.isInDoubt() && !awaitsFirstCommit) {
           peerLogs.review(standing(replica), System.nanoTime());
         }
-        if (awaitsFirstCommit || (info.getLeaderId() == null && voters(replica).contains(spec.id()))) {
+        if (awaitsFirstCommit
+            || (info.getLeaderId() == null && voters(replica).contains(spec.id()))) {
           leaderless.add(group);
           leaderlessSince.putIfAbsent(group, System.nanoTime());
         }
@@ -259,7 +265,13 @@ this.skipped = new SkippedLogs(spec.id());
       }
       leaderlessSince.keySet().retainAll(leaderless);
       report();
-      calls.exchange(peers, due, created.stream().map(entry -> entry.id(spec.cluster())).filter(group -> !healthy.contains(group)).collect(Collectors.toMap(group -> group, commits::of)));
+      calls.exchange(
+          peers,
+          due,
+          created.stream()
+              .map(entry -> entry.id(spec.cluster()))
+              .filter(group -> !healthy.contains(group))
+              .collect(Collectors.toMap(group -> group, commits::of)));
     } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
       LOG.warn("{}: surveying its groups: {}", spec.id(), e.toString());
     }
@@ -275,9 +287,12 @@ this.skipped = new SkippedLogs(spec.id());
           isOffline(group) ? localReplicas.division(group) : Optional.empty();
       if (replica.isPresent()) {
         long now = System.nanoTime();
-        String obstacle = replica.get().getInfo().isLeader() ? spec.id() + " has won, but a majority has yet to store its log; wait, or check their links and disks" :
-            peerLogs(replica.get())
-                .explain(standing(replica.get()).last(), voters(replica.get()), now);
+        String obstacle =
+            replica.get().getInfo().isLeader()
+                ? spec.id()
+                    + " has won, but a majority has yet to store its log; wait, or check their links and disks"
+                : peerLogs(replica.get())
+                    .explain(standing(replica.get()).last(), voters(replica.get()), now);
         String repair = "electing a leader of " + entry.name();
         obstacles.put(group, obstacle);
         repairs.blocked(repair, obstacle, now);

@@ -101,8 +101,8 @@ final class GroupMonitor {
    * @param handOver transfers the leadership of groups, blocking for a few seconds at most
    * @param mark updates a group's marker file, given the monotonic time; may block indefinitely
    * @param mayHaveLostEntries false for a replica that is open for the first time
-   * @param observer receives, at each check, the open groups and the milliseconds since
-   *     the last check ended; must not block
+   * @param observer receives, at each check, the open groups and the milliseconds since the last
+   *     check ended; must not block
    */
   GroupMonitor(
       NodeSpec spec,

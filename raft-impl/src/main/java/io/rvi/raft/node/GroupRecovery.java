@@ -24,7 +24,7 @@ final class GroupRecovery {
   private GroupRecovery() {}
 
   /**
-   * Finishes an interrupted truncation and removes a torn write before Ratis opens the log. Rejects damage that Ratis would mistake for
+   * Truncates a torn write before Ratis opens the log. Rejects damage that Ratis would mistake for
    * a shorter log, because the replica could then vote for a candidate that lacks entries that the
    * replica has acknowledged.
    */
@@ -37,7 +37,6 @@ final class GroupRecovery {
       if (Files.exists(vote) && !MetadataFile.text(vote).endsWith("\n")) {
         throw openFailure(entry, home, "vote file " + vote + " is incomplete", null);
       }
-      PendingTruncation.finishAll(home);
       damage = LogDamage.findUnnoticed(home);
       if (damage.isEmpty()) {
         LogDamage.Cut cut = LogDamage.cutTornTail(home);

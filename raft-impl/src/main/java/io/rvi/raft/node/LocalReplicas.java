@@ -72,7 +72,12 @@ final class LocalReplicas {
   /** Groups that this incarnation of the node created as an initial voter. */
   private final Set<RaftGroupId> firstOpened = ConcurrentHashMap.newKeySet();
 
-  LocalReplicas(NodeSpec spec, NodeDirectory directory, GroupRegistry registry, RaftServer server, CommitPoints commits) {
+  LocalReplicas(
+      NodeSpec spec,
+      NodeDirectory directory,
+      GroupRegistry registry,
+      RaftServer server,
+      CommitPoints commits) {
     this.spec = spec;
     this.directory = directory;
     this.registry = registry;
@@ -236,8 +241,10 @@ final class LocalReplicas {
     }
     discardUnfinishedRefill(entry, home);
     requireNewestSegment(entry, home);
-    GroupRecovery.repairLog(entry, home);
+    CommitPoint committed = loadCommitPoint(entry);
     try {
+      PendingTruncation.finishAll(home, committed.get().getIndex());
+      GroupRecovery.repairLog(entry, home);
       newest.beforeOpening(id, home);
     } catch (IOException e) {
       throw openFailure(entry, home, e);
@@ -248,7 +255,6 @@ final class LocalReplicas {
     RaftGroup group = RaftGroup.valueOf(id, entry.replicas().stream().map(this::peer).toList());
     GroupManagementRequest request =
         GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false);
-    CommitPoint committed = loadCommitPoint(entry);
     manage(entry, request);
     division(id).ifPresent(committed::follow);
     register(entry.as(GroupEntry.State.CREATED));
@@ -344,7 +350,10 @@ final class LocalReplicas {
     }
   }
 
-  /** See {@link NewestSegments#beforeTruncation} and {@link PendingTruncation}. May block on the disk. */
+  /**
+   * See {@link NewestSegments#beforeTruncation} and {@link PendingTruncation}. May block on the
+   * disk.
+   */
   void beforeTruncation(RaftGroupId group, long index) {
     try {
       newest.beforeTruncation(group, home(group), index);
@@ -361,7 +370,11 @@ final class LocalReplicas {
 
   /** A group's name, for messages. */
   String name(RaftGroupId group) {
-    return registry.entries().stream().filter(entry -> entry.id(spec.cluster()).equals(group)).map(GroupEntry::name).findFirst().orElse(group.getUuid().toString());
+    return registry.entries().stream()
+        .filter(entry -> entry.id(spec.cluster()).equals(group))
+        .map(GroupEntry::name)
+        .findFirst()
+        .orElse(group.getUuid().toString());
   }
 
   /** The groups that this node leads. */

@@ -1,28 +1,28 @@
 package io.rvi.raft.node;
 
-import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.raft.machine.PartitionMachine;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import java.util.Optional;
-import java.util.Locale;
-import java.nio.file.Path;
-import io.rvi.raft.wire.Query;
 import io.rvi.raft.machine.ReplicaHost;
+import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Topic;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** The services that a node provides to its state machines and its transport. */
 final class NodeHost implements ReplicaHost, ReplicaChecks {
@@ -36,7 +36,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   /** The parts that need the Ratis server, which in turn is built with this host. */
   record Parts(
-      LocalReplicas groups, CommitPoints commits, LogHeap heap,
+      LocalReplicas groups,
+      CommitPoints commits,
+      LogHeap heap,
       ReplicaReconciler replicas,
       ElectionGuard elections,
       UnreadableLogs unreadable,
@@ -47,12 +49,13 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
       Executor readers,
       LeadershipChecks leadership,
       Supplier<Parts> parts,
-Path groups, BiConsumer<RaftGroupId, String> abandon) {
+      Path groups,
+      BiConsumer<RaftGroupId, String> abandon) {
     this.readers = readers;
     this.leadership = leadership;
     this.parts = parts;
     this.groups = groups;
-this.abandon = abandon;
+    this.abandon = abandon;
   }
 
   @Override
@@ -72,7 +75,15 @@ this.abandon = abandon;
 
   @Override
   public void logFailed(RaftGroupId group, Throwable cause) {
-    abandon.accept(group, "can't write the log of group " + group.getUuid() + " in " + groups + ": " + RootCause.of(cause) + "; fix the cause, and restart the node");
+    abandon.accept(
+        group,
+        "can't write the log of group "
+            + group.getUuid()
+            + " in "
+            + groups
+            + ": "
+            + RootCause.of(cause)
+            + "; fix the cause, and restart the node");
   }
 
   @Override
@@ -86,13 +97,16 @@ this.abandon = abandon;
     OptionalLong conflict = new CommittedPrefix(replica, committed).conflictWith(request);
     if (conflict.isPresent()) {
       String reason =
-          String.format(Locale.ROOT,
+          String.format(
+              Locale.ROOT,
               "the replica of %s has stopped, because committed records would be lost: its log is"
                   + " committed up to index %d, but the log of the leader %s differs at index %d;"
                   + " stop this node and copy its data directory to keep those records, and then"
                   + " delete %s and start the node to give them up",
-              parts.get().groups().name(group), committed,
-              RaftPeerId.valueOf(request.getServerRequest().getRequestorId()), conflict.getAsLong(),
+              parts.get().groups().name(group),
+              committed,
+              RaftPeerId.valueOf(request.getServerRequest().getRequestorId()),
+              conflict.getAsLong(),
               CommitPoint.fileIn(parts.get().groups().home(group)));
       abandon.accept(group, reason);
       throw new IOException(reason);
@@ -104,10 +118,15 @@ this.abandon = abandon;
   }
 
   /** Elections and the catalog go on when the heap is full, because reads depend on them. */
-  private static boolean addsRecords(RaftServer.Division replica, AppendEntriesRequestProto request) {
+  private static boolean addsRecords(
+      RaftServer.Division replica, AppendEntriesRequestProto request) {
     long next = replica.getRaftLog().getNextIndex();
     return replica.getStateMachine() instanceof PartitionMachine
-        && request.getEntriesList().stream().anyMatch(entry -> entry.getIndex() >= next && !entry.getStateMachineLogEntry().getLogData().isEmpty());
+        && request.getEntriesList().stream()
+            .anyMatch(
+                entry ->
+                    entry.getIndex() >= next
+                        && !entry.getStateMachineLogEntry().getLogData().isEmpty());
   }
 
   @Override
@@ -124,7 +143,9 @@ this.abandon = abandon;
     Optional<CommitNotice> notice = CommitNotice.from(asked);
     notice.ifPresent(parts.get().elections()::receive);
     return Optional.of(
-        notice.isPresent() ? ByteString.EMPTY : asked.answer(group -> standing(RaftGroupId.valueOf(group))));
+        notice.isPresent()
+            ? ByteString.EMPTY
+            : asked.answer(group -> standing(RaftGroupId.valueOf(group))));
   }
 
   @Override
@@ -157,7 +178,10 @@ this.abandon = abandon;
   @Override
   public Standing standing(RaftGroupId group) {
     Parts node = parts.get();
-    return node.soleVoters().standing(group).orElseGet(() -> node.elections().standing(group)).withCommitted(node.commits().of(group));
+    return node.soleVoters()
+        .standing(group)
+        .orElseGet(() -> node.elections().standing(group))
+        .withCommitted(node.commits().of(group));
   }
 
   @Override

@@ -15,14 +15,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the other nodes have reported about one group, and what follows for the local replica.
  *
- * <p>A candidate that lacks an entry which a peer has reported as <b>committed</b> is always refused. Only that peer's next report can withdraw the proof; its silence cannot. A majority of intact replicas always has a member with that entry, so this never blocks one.
+ * <p>A candidate that lacks an entry which a peer has reported as <b>committed</b> is always
+ * refused. Only that peer's next report can withdraw the proof; its silence cannot. A majority of
+ * intact replicas always has a member with that entry, so this never blocks one.
  *
  * <p>A replica that was opened from disk may be an older copy of itself, which has forgotten
  * entries that it acknowledged and votes that it cast. It is <i>in doubt</i> until it has caught up
@@ -181,7 +182,11 @@ final class PeerLogs {
   /** On a slow link, the answers of a peer with a newer log queue behind its entries. */
   private void entriesArrived(TermIndex last, long nowNanos) {
     restartDeference();
-    reports.replaceAll((peer, report) -> report.standing().last().compareTo(last) > 0 ? new Report(report.standing(), nowNanos, report.failedSince()) : report);
+    reports.replaceAll(
+        (peer, report) ->
+            report.standing().last().compareTo(last) > 0
+                ? new Report(report.standing(), nowNanos, report.failedSince())
+                : report);
   }
 
   /** A request to a peer has failed. Its last report stands for {@link #PATIENCE}. */
@@ -231,7 +236,9 @@ final class PeerLogs {
           witness.get()
               + " has a newer log and must lead; check its status and its links to the other"
               + " replicas, and keep its data, because it holds acknowledged records that others lack"
-              + (reports.containsKey(witness.get()) ? "" : "; if it is gone for good, restart this node to give them up"));
+              + (reports.containsKey(witness.get())
+                  ? ""
+                  : "; if it is gone for good, restart this node to give them up"));
     }
     if (!inDoubt) {
       return Optional.empty();
@@ -260,7 +267,7 @@ final class PeerLogs {
         || !defers
         || ahead(last, voters).isEmpty()
         || witness(last).isPresent()
-|| newerThan(last, (peer, standing) -> standing.role() == Role.LEADER).isPresent()
+        || newerThan(last, (peer, standing) -> standing.role() == Role.LEADER).isPresent()
         || !awaited(nowNanos).isEmpty()
         || peersMayAwaitAnOpening(nowNanos)) {
       return;
@@ -284,7 +291,10 @@ final class PeerLogs {
 
   /** A peer with a committed entry beyond a log that ends at {@code last}. */
   private Optional<NodeId> witness(TermIndex last) {
-    return committed.entrySet().stream().filter(peer -> peer.getValue().compareTo(last) > 0).map(Map.Entry::getKey).findFirst();
+    return committed.entrySet().stream()
+        .filter(peer -> peer.getValue().compareTo(last) > 0)
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   /**
@@ -294,11 +304,12 @@ final class PeerLogs {
    */
   synchronized Optional<NodeId> supersedingSoleVoter(TermIndex last) {
     return newerThan(
-        last,
-        (peer, standing) ->
-            standing.role() == Role.SECOND_VOTER
-                ? standing.lastTerm() > last.getTerm()
-                : couldLead(standing, true)).or(() -> witness(last));
+            last,
+            (peer, standing) ->
+                standing.role() == Role.SECOND_VOTER
+                    ? standing.lastTerm() > last.getTerm()
+                    : couldLead(standing, true))
+        .or(() -> witness(last));
   }
 
   /** Whether these peers have all just responded, one as leader and the rest as voters in sync. */

@@ -27,17 +27,26 @@ record PendingTruncation(Path home, long index) {
   private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})");
 
   /** Finishes the truncations that a crash has interrupted. The log must be closed. */
-  static void finishAll(Path home) throws IOException {
+  static void finishAll(Path home, long committedIndex) throws IOException {
     Path current = home.resolve("current");
     if (!Files.isDirectory(current)) {
       return;
     }
     List<Matcher> names;
     try (Stream<Path> files = Files.list(current)) {
-      names = files.map(file -> NAME.matcher(file.getFileName().toString())).filter(Matcher::matches).toList();
+      names =
+          files
+              .map(file -> NAME.matcher(file.getFileName().toString()))
+              .filter(Matcher::matches)
+              .toList();
     }
     for (Matcher name : names) {
-      new PendingTruncation(home, Long.parseLong(name.group(1))).finish();
+      PendingTruncation pending = new PendingTruncation(home, Long.parseLong(name.group(1)));
+      // Ratis ignores a failed truncation and goes on writing. The usual checks judge such a log.
+      if (pending.index > committedIndex) {
+        pending.removeEntries();
+      }
+      pending.end();
     }
   }
 
@@ -54,7 +63,7 @@ record PendingTruncation(Path home, long index) {
     DurableFiles.force(directory());
   }
 
-  private void finish() throws IOException {
+  private void removeEntries() throws IOException {
     for (SegmentFile segment : SegmentFile.of(home)) {
       if (segment.firstIndex() >= index) {
         Files.delete(segment.path());
@@ -62,7 +71,6 @@ record PendingTruncation(Path home, long index) {
         shorten(segment);
       }
     }
-    end();
   }
 
   private void shorten(SegmentFile segment) throws IOException {
@@ -75,7 +83,8 @@ record PendingTruncation(Path home, long index) {
     try (FileChannel channel = FileChannel.open(segment.path(), StandardOpenOption.WRITE)) {
       channel.truncate(scanner.position()).force(true);
     }
-    Files.move(segment.path(), directory().resolve("log_" + segment.firstIndex() + "-" + (index - 1)));
+    Files.move(
+        segment.path(), directory().resolve("log_" + segment.firstIndex() + "-" + (index - 1)));
   }
 
   private Path directory() {

@@ -1,10 +1,10 @@
 package io.rvi.raft.node;
 
-import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.machine.CatalogMachine;
 import io.rvi.raft.machine.PartitionMachine;
+import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.NodeServices;
 import io.rvi.raft.transport.OpenedGate;
@@ -139,7 +139,12 @@ public final class RaftNode implements LogNode {
 
   private GroupMonitor monitor() {
     ElectionBackoff backoff = new ElectionBackoff(server.getProperties());
-    return new GroupMonitor(spec, localReplicas::open, handOver::all, localReplicas::markNewestSegment, localReplicas::mayHaveLostEntries,
+    return new GroupMonitor(
+        spec,
+        localReplicas::open,
+        handOver::all,
+        localReplicas::markNewestSegment,
+        localReplicas::mayHaveLostEntries,
         (open, idleMs) -> {
           backoff.update(open, idleMs);
           heap.update(open);
@@ -207,7 +212,7 @@ public final class RaftNode implements LogNode {
   }
 
   private void serve() throws StartException {
-localReplicas.prepare();
+    localReplicas.prepare();
     try {
       server.start();
     } catch (IOException | RuntimeException e) {
@@ -252,7 +257,14 @@ localReplicas.prepare();
 
   private NodeHost.Parts parts() {
     return new NodeHost.Parts(
-        localReplicas, commits, heap, replicaReconciler, elections, unreadable, soleVoters, reconnector);
+        localReplicas,
+        commits,
+        heap,
+        replicaReconciler,
+        elections,
+        unreadable,
+        soleVoters,
+        reconnector);
   }
 
   private void disconnect(RaftPeerId peer) {
@@ -303,7 +315,10 @@ localReplicas.prepare();
     }
     NodeStatus now = status;
     String detail =
-        Stream.concat(unreadable.details(), Stream.of(heap.refusalAsLeader().orElse(""), repairs.overdue(), elections.skippedLogs()))
+        Stream.concat(
+                unreadable.details(),
+                Stream.of(
+                    heap.refusalAsLeader().orElse(""), repairs.overdue(), elections.skippedLogs()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "));
     return now.equals(RUNNING) ? new NodeStatus(now.state(), detail) : now;
@@ -350,7 +365,7 @@ localReplicas.prepare();
       closeServer();
     }
     commits.close();
- heap.update(List.of());
+    heap.update(List.of());
     readers.shutdownNow();
     directory.close();
     status = new NodeStatus(NodeStatus.State.STOPPED, "");
@@ -396,7 +411,7 @@ localReplicas.prepare();
   }
 
   private void abandon(RaftGroupId group, String reason) {
- fail(reason);
+    fail(reason);
     localReplicas.giveUp(group);
     failedGroups.add(group);
     if (group.equals(Names.catalog(spec.cluster()))) {

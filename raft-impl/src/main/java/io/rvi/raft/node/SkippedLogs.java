@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports the logs that a restarted node has stopped waiting for, in its log and for its status.
- * They hold acknowledged records only if this node has lost data, which it cannot know. Thread-safe.
+ * They hold acknowledged records only if this node has lost data, which it cannot know.
+ * Thread-safe.
  */
 final class SkippedLogs {
   private static final Logger LOG = LoggerFactory.getLogger(SkippedLogs.class);
@@ -37,15 +38,27 @@ final class SkippedLogs {
    * @param chosen the candidate's last entry
    * @param logEnd the peer's last entry, if it has ever reported one
    */
-  synchronized void supported(String group, TermIndex chosen, NodeId peer, Optional<TermIndex> logEnd) {
+  synchronized void supported(
+      String group, TermIndex chosen, NodeId peer, Optional<TermIndex> logEnd) {
     if (logEnd.isEmpty()) {
-      note(unknown, peer, "voted without knowing the logs of " + peer + ", which did not report them in time");
+      note(
+          unknown,
+          peer,
+          "voted without knowing the logs of " + peer + ", which did not report them in time");
     } else if (logEnd.get().compareTo(chosen) > 0) {
-      note(newer, new Replica(group, peer),
-          String.format(Locale.ROOT,
+      note(
+          newer,
+          new Replica(group, peer),
+          String.format(
+              Locale.ROOT,
               "gave up the newest entries of %s on %s, which no node had reported as committed:"
                   + " that log ended at index %d of term %d, and the chosen one at index %d of term %d",
-              group, peer, logEnd.get().getIndex(), logEnd.get().getTerm(), chosen.getIndex(), chosen.getTerm()));
+              group,
+              peer,
+              logEnd.get().getIndex(),
+              logEnd.get().getTerm(),
+              chosen.getIndex(),
+              chosen.getTerm()));
     }
   }
 
@@ -54,7 +67,8 @@ final class SkippedLogs {
   }
 
   synchronized String summary() {
-    return Repairs.summarize(Stream.concat(newer.values().stream(), unknown.values().stream()).toList());
+    return Repairs.summarize(
+        Stream.concat(newer.values().stream(), unknown.values().stream()).toList());
   }
 
   private <K> void note(Map<K, String> notes, K key, String text) {

@@ -1,6 +1,5 @@
 package io.rvi.raft.node;
 
-import org.apache.ratis.server.protocol.TermIndex;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.link.NodeLink;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,10 @@ final class StandingCalls implements AutoCloseable {
   }
 
   /** Sends this node's commit points with the question. With no groups, closes the connections. */
-  synchronized void exchange(Set<NodeId> peers, Map<RaftGroupId, PeerLogs> peerLogsByGroup, Map<RaftGroupId, TermIndex> committed) {
+  synchronized void exchange(
+      Set<NodeId> peers,
+      Map<RaftGroupId, PeerLogs> peerLogsByGroup,
+      Map<RaftGroupId, TermIndex> committed) {
     if (peerLogsByGroup.isEmpty() && committed.isEmpty()) {
       close();
       return;
@@ -54,12 +57,14 @@ final class StandingCalls implements AutoCloseable {
       if (before == null || before.isDone()) {
         NodeLink link = link(peer);
         if (!committed.isEmpty()) {
-          var unused = link.ask(Names.catalog(spec.cluster()), new CommitNotice(spec.id(), committed).toQuery().encode());
+          var unused =
+              link.ask(
+                  Names.catalog(spec.cluster()),
+                  new CommitNotice(spec.id(), committed).toQuery().encode());
         }
         inFlight.put(
             peer,
-            link
-                .ask(Names.catalog(spec.cluster()), query)
+            link.ask(Names.catalog(spec.cluster()), query)
                 .whenComplete((reply, failure) -> deliver(peer, receivers, reply)));
       }
     }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Here each conflict doubles the distance from the first one, and every refusal repeats the
  * lowest index reached so far. The last step can overshoot, but the leader then resends fewer
  * matching entries than it has to send anyway. Going back to the start of the conflicting term or
- * to the commit index would be unbounded: a term can span the whole log, and Ratis forgets its commit index at a restart. Thread-safe.
+ * to the commit index would be unbounded: a term can span the whole log, and Ratis forgets its
+ * commit index at a restart. Thread-safe.
  */
 final class DivergedTail {
   /**

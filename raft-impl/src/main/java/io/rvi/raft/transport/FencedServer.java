@@ -1,9 +1,5 @@
 package io.rvi.raft.transport;
 
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import java.util.Optional;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto.TypeCase;
 import io.rvi.raft.tuning.VoteFile;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -14,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -21,11 +18,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto.TypeCase;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -36,6 +35,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +94,11 @@ final class FencedServer implements InvocationHandler {
               : Optional.empty();
       if (answer.isPresent()) {
         return CompletableFuture.completedFuture(
-            RaftClientReply.newBuilder().setRequest(request).setSuccess().setMessage(Message.valueOf(answer.get())).build());
+            RaftClientReply.newBuilder()
+                .setRequest(request)
+                .setSuccess()
+                .setMessage(Message.valueOf(answer.get()))
+                .build());
       }
       return isEager
           ? ((RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId()))

@@ -102,7 +102,7 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     ByteBuffer rest = bytes.substring(BYTES * count).asReadOnlyByteBuffer();
     if (rest.hasRemaining() && rest.get() == COMMITS_FOLLOW) {
       standings.replaceAll(
-one -> one.withCommitted(TermIndex.valueOf(rest.getLong(), rest.getLong())));
+          one -> one.withCommitted(TermIndex.valueOf(rest.getLong(), rest.getLong())));
     }
     return standings;
   }

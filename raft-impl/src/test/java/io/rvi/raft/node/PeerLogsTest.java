@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Set;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which elections a replica supports while it may be an older copy of itself. */
 final class PeerLogsTest {
@@ -62,6 +64,48 @@ final class PeerLogsTest {
       assertThat(supportsOld(now)).isFalse();
     }
     assertThat(peerLogs.toLog(TermIndex.valueOf(2, 7), VOTERS, 10 * LIMIT)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Role.class)
+  void shouldKeepTheProofOfACommitInAnyRoleUntilItsOwnerWithdrawsIt(Role role) {
+    peerLogs.heard(A, OLD, 0);
+    peerLogs.heard(B, new Standing(role, 0, 0, -1, NEW.last()), 0);
+    peerLogs.unanswered(B, 100 * LATE);
+
+    assertThat(supportsOld(100 * LATE)).isFalse();
+    assertThat(peerLogs.supersedingSoleVoter(OLD.last())).contains(B);
+    assertThat(peerLogs.toLog(NEW.last(), VOTERS, 100 * LATE)).isEmpty();
+
+    peerLogs.heard(B, Standing.ABSENT, 100 * LATE);
+    assertThat(supportsOld(100 * LATE)).isTrue();
+  }
+
+  @Test
+  void shouldNotCountDeferenceWhileTheNewerLogLeads() {
+    peerLogs.heard(A, OLD, 0);
+    peerLogs.heard(B, new Standing(Role.LEADER, 2, 2, 9), 0);
+    for (long now = 0; now < 10 * LIMIT; now += ROUND) {
+      peerLogs.countDeference(OLD.last(), VOTERS, LIMIT, now);
+    }
+    peerLogs.heard(B, NEW, 10 * LIMIT);
+
+    assertThat(campaignUntilSupported(10 * LIMIT)).isEqualTo(11 * LIMIT);
+  }
+
+  @Test
+  void shouldRunNoTimerWhileEntriesArriveFromAPeerThatCannotBeAsked() {
+    peerLogs.heard(A, OLD, 0);
+    peerLogs.campaigned(B, NEW.last(), 0);
+    int rounds = 60;
+    for (int round = 0; round <= rounds; round++) {
+      peerLogs.review(new Standing(Role.VOTER, 2, 1, 5 + round), round * ROUND);
+      peerLogs.unanswered(B, round * ROUND);
+      peerLogs.countDeference(OLD.last(), VOTERS, LIMIT, round * ROUND);
+      assertThat(supportsOld(round * ROUND)).isFalse();
+    }
+
+    assertThat(campaignUntilSupported(rounds * ROUND)).isEqualTo(rounds * ROUND + LIMIT);
   }
 
   /** The peer may have restarted too, and then waits for the same silent node. */

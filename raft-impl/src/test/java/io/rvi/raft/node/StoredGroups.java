@@ -3,6 +3,7 @@ package io.rvi.raft.node;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +16,20 @@ public final class StoredGroups {
   public static Path home(Path data, String topic) throws IOException {
     String group = Names.partition(NodeDirectory.clusterOf(data), topic, 0).getUuid().toString();
     return data.resolve("groups").resolve(group);
+  }
+
+  /** The file that says how far a topic's first partition is committed. */
+  public static Path commitFile(Path data, String topic) throws IOException {
+    return CommitPoint.fileIn(home(data, topic));
+  }
+
+  /** The index that a replica with these files would report as committed after a restart. */
+  public static long committedIndex(Path home) {
+    try {
+      return CommitPoint.read(home).get().getIndex();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Registers a topic's first partition as it was before its directory was created. */

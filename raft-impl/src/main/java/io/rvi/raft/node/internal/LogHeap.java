@@ -24,7 +24,9 @@ public final class LogHeap {
   /** What a node with empty logs needs. */
   private static final long RESERVED_BYTES = 16 << 20;
 
-  /** A follower must accept all that a leader with the same heap has logged, or reads would stop. */
+  /**
+   * A follower must accept all that a leader with the same heap has logged, or reads would stop.
+   */
   private static final double FOLLOWER_MARGIN = 1.1;
 
   /** Embedded nodes share one heap. */
@@ -37,17 +39,22 @@ public final class LogHeap {
 
   /** The logs may take the old generation's usual share of the heap, which is two thirds. */
   public LogHeap(NodeId node, long heapBytes) {
-    this.entriesMax = Math.max(heapBytes / 8, (heapBytes - RESERVED_BYTES) / 3 * 2) / BYTES_PER_ENTRY;
+    this.entriesMax =
+        Math.max(heapBytes / 8, (heapBytes - RESERVED_BYTES) / 3 * 2) / BYTES_PER_ENTRY;
     this.reason =
-        String.format(Locale.ROOT,
+        String.format(
+            Locale.ROOT,
             "%s refuses appends, because its heap of %d MiB has room for only %,d log entries;"
                 + " restart it with a larger heap (-Xmx, or nodeHeap in a run)",
-            node, heapBytes >> 20, entriesMax);
+            node,
+            heapBytes >> 20,
+            entriesMax);
   }
 
   /** Counts the entries of the node's open replicas; a node that stops passes none. */
   public synchronized void update(List<RaftServer.Division> open) {
-    long entries = open.stream().mapToLong(replica -> replica.getRaftLog().getFlushIndex() + 1).sum();
+    long entries =
+        open.stream().mapToLong(replica -> replica.getRaftLog().getFlushIndex() + 1).sum();
     boolean isFull = ENTRIES_IN_JVM.addAndGet(entries - ownEntries) >= entriesMax;
     if (isFull && !wasFull) {
       LOG.warn(reason);
@@ -63,6 +70,8 @@ public final class LogHeap {
 
   /** The same for records from a leader, which may have a larger heap or fewer replicas. */
   public Optional<String> refusalAsFollower() {
-    return ENTRIES_IN_JVM.get() >= entriesMax * FOLLOWER_MARGIN ? Optional.of(reason) : Optional.empty();
+    return ENTRIES_IN_JVM.get() >= entriesMax * FOLLOWER_MARGIN
+        ? Optional.of(reason)
+        : Optional.empty();
   }
 }

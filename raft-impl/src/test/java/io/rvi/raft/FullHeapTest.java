@@ -1,0 +1,121 @@
+package io.rvi.raft;
+
+import static io.rvi.raft.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
+import io.rvi.api.LogClient;
+import io.rvi.api.LogException;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.contract.ContractCluster;
+import io.rvi.contract.EmbeddedClusters;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Fills the heap of a small JVM with the logs of three nodes. */
+@Tag("slow")
+final class FullHeapTest {
+  private static final int IN_FLIGHT = 32;
+  private static final int RECORDS_MAX = 200_000;
+
+  @Test
+  void shouldRefuseAppendsNameTheHeapAndServeReads(@TempDir Path directory) throws Exception {
+    Path output = directory.resolve("output");
+    Process jvm =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx40m",
+                "-XX:MaxDirectMemorySize=256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-Djava.io.tmpdir=" + directory,
+                "-cp",
+                System.getProperty("java.class.path"),
+                FullHeapTest.class.getName())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      assertThat(jvm.waitFor(4, TimeUnit.MINUTES)).as(Files.readString(output)).isTrue();
+      assertThat(jvm.exitValue()).as(Files.readString(output)).isZero();
+    } finally {
+      jvm.destroyForcibly().waitFor();
+    }
+  }
+
+  /** Runs in the small JVM. */
+  public static void main(String[] arguments) throws Exception {
+    Map<String, String> settings =
+        Map.of(
+            "flush",
+            "none",
+            "batchBytes",
+            "1B",
+            "inFlight",
+            String.valueOf(IN_FLIGHT),
+            "request.deadline",
+            "30s");
+    try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(3, settings)) {
+      LogClient client = cluster.connect("client", Map.of());
+      client.createTopic("t", 1, 3).get();
+      ReplicatedLog log = client.open("t", 0);
+      long last = appendUntilRefused(log);
+      assertReadOnly(cluster, log, last);
+
+      NodeId leader = Waits.awaitLeader(client, "t");
+      cluster.kill(leader);
+      cluster.start(leader);
+      assertReadOnly(cluster, log, last);
+    }
+    System.exit(0);
+  }
+
+  /** Returns the last acknowledged offset. */
+  private static long appendUntilRefused(ReplicatedLog log) throws InterruptedException {
+    Semaphore window = new Semaphore(IN_FLIGHT);
+    AtomicLong last = new AtomicLong();
+    AtomicBoolean refused = new AtomicBoolean();
+    for (int i = 0; i < RECORDS_MAX && !refused.get(); i++) {
+      window.acquire();
+      var unused =
+          log.append(new byte[100])
+              .whenComplete(
+                  (appended, failure) -> {
+                    if (failure == null) {
+                      last.accumulateAndGet(appended.offset(), Math::max);
+                    } else {
+                      refused.set(true);
+                    }
+                    window.release();
+                  });
+    }
+    window.acquire(IN_FLIGHT);
+    return last.get();
+  }
+
+  private static void assertReadOnly(ContractCluster cluster, ReplicatedLog log, long last)
+      throws Exception {
+    for (NodeId node : cluster.nodes()) {
+      await("the status to name the heap", () -> cluster.status(node).detail().contains("-Xmx"));
+    }
+    assertThat(log.read(0, 1, Consistency.LINEARIZABLE).get().records()).hasSize(1);
+    assertThat(log.read(last, 1, Consistency.LINEARIZABLE).get().records()).hasSize(1);
+    assertThatThrownBy(() -> log.append(new byte[1]).get())
+        .cause()
+        .hasMessageContaining("larger heap")
+        .isInstanceOfSatisfying(
+            LogException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.STORAGE));
+  }
+}
