@@ -52,9 +52,11 @@ final class CommittedRecordsTest {
     awaitOnAll(1);
     cluster.stop(RESTORED);
     DataDirs.copyTree(cluster.dataDir(RESTORED), backups.resolve("copy"));
+    cluster.kill(LAGGING);
+    // Each group now begins a term that neither the backup nor the lagging node knows of.
+    cluster.kill(OWNER);
+    cluster.start(OWNER);
     cluster.start(RESTORED);
-    awaitOnAll(1);
-    cluster.stop(LAGGING);
     for (int i = 1; i < RECORDS; i++) {
       append();
     }
@@ -123,10 +125,6 @@ final class CommittedRecordsTest {
     startTheOthers();
     assertThat(append()).isEqualTo(1);
     assertThat(cluster.status(RESTORED).detail()).contains("without knowing the logs of " + OWNER);
-    // The owner may have been in terms that the others have forgotten, so they move beyond those.
-    for (int i = 0; i <= last.getTerm(); i++) {
-      client.transferLeadership("t", 0, i % 2 == 0 ? RESTORED : LAGGING).get();
-    }
 
     cluster.start(OWNER);
 

@@ -169,7 +169,8 @@ final class StorageFaultsTest {
     assertThat(StoredGroups.committedIndex(home)).isNegative();
 
     cluster.start(node);
-    await("the file to be written again", () -> StoredGroups.committedIndex(home) >= RECORDS);
+    await("the file to be written again", () -> file.toFile().length() > 0);
+    await("the commits to be known again", () -> StoredGroups.committedIndex(home) >= RECORDS);
   }
 
   private void loseLastEntries(NodeId node, int count) throws IOException {

@@ -82,6 +82,16 @@ final class CommitPoint {
     replica = opened;
   }
 
+  /** Withdraws the claim to the entries from {@code index} on, which are about to be truncated. */
+  void withdrawFrom(long index) {
+    RaftServer.Division current = replica;
+    if (get().getIndex() >= index) {
+      TermIndex before =
+          current == null || index == 0 ? null : current.getRaftLog().getTermIndex(index - 1);
+      known.set(Objects.requireNonNullElse(before, Standing.NO_ENTRY));
+    }
+  }
+
   /** Never blocks on the disk. Ratis commits no entry before the local log has written it. */
   TermIndex get() {
     RaftServer.Division current = replica;

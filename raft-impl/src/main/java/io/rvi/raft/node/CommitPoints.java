@@ -5,6 +5,7 @@ import io.rvi.raft.wire.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +57,10 @@ final class CommitPoints {
   /** Must precede the deletion of a log. */
   void forget(RaftGroupId group) {
     points.remove(group);
+  }
+
+  void withdrawFrom(RaftGroupId group, long index) {
+    Optional.ofNullable(points.get(group)).ifPresent(point -> point.withdrawFrom(index));
   }
 
   TermIndex of(RaftGroupId group) {

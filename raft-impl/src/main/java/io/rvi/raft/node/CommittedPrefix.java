@@ -1,10 +1,12 @@
 package io.rvi.raft.node;
 
+import java.io.IOException;
 import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
  * The part of a replica's log that must never be truncated. Every later leader has it too, unless
@@ -26,6 +28,23 @@ record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
       }
     }
     return OptionalLong.empty();
+  }
+
+  /**
+   * Whether the entries from {@code index} on can go, because they only record elections. Ratis
+   * would refuse to replace one that it has applied. May block on the disk.
+   */
+  boolean isDispensableFrom(long index) throws IOException {
+    RaftLog log = replica.getRaftLog();
+    for (long next = index; next <= lastIndex; next++) {
+      LogEntryProto entry = log.get(next);
+      if (entry == null
+          || !entry.getStateMachineLogEntry().getLogData().isEmpty()
+          || entry.getConfigurationEntry().getOldPeersCount() > 0) {
+        return false;
+      }
+    }
+    return index > log.getLastCommittedIndex();
   }
 
   private boolean differs(long index, long term) {

@@ -7,6 +7,7 @@ import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Standing.Role;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.NodeSpec;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +49,7 @@ final class ElectionGuard {
   private final SkippedLogs skipped;
   private final Set<NodeId> peers;
   private final StandingCalls calls;
+  private final long startEpochSeconds = Instant.now().getEpochSecond();
   private final ScheduledThreadPoolExecutor thread;
 
   /** Longer than a normal election, so that a failover causes no extra requests. */
@@ -104,7 +106,10 @@ final class ElectionGuard {
     peerLogs.countDeference(last, voters, deferenceMaxNanos, now);
     Optional<PeerLogs.Objection> objection = peerLogs.toLog(last, voters, now);
     if (objection.isEmpty() && !request.getPreVote()) {
-      objection = peerLogs.toTerm(request.getCandidateTerm());
+      objection =
+          peerLogs
+              .toTerm(request.getCandidateTerm())
+              .or(() -> toReusedTerm(peerLogs, voters, request.getCandidateTerm()));
     }
     if (objection.isPresent()) {
       return OptionalLong.of(Math.max(objection.get().term(), replica.getInfo().getCurrentTerm()));
@@ -116,9 +121,25 @@ final class ElectionGuard {
       String group = localReplicas.name(replica.getMemberId().getGroupId());
       voters.stream()
           .filter(peers::contains)
-          .forEach(peer -> skipped.supported(group, last, peer, peerLogs.logEnd(peer)));
+          .forEach(peer -> skipped.supported(group, last, peer, peerLogs));
     }
     return OptionalLong.empty();
+  }
+
+  /**
+   * After a rollback, the next term may be one in which an absent voter has committed other
+   * entries. On its return, that voter would take the two logs for equal, or its own for the newer
+   * one. The wall clock is the only counter that a rollback leaves intact, so the term skips ahead
+   * to it. A wrong clock loses only this protection, because Raft may skip any terms.
+   */
+  private Optional<PeerLogs.Objection> toReusedTerm(
+      PeerLogs peerLogs, Set<NodeId> voters, long term) {
+    return term < startEpochSeconds && peerLogs.mayReuseATerm(voters)
+        ? Optional.of(
+            new PeerLogs.Objection(
+                Math.max(startEpochSeconds, Instant.now().getEpochSecond()),
+                "term " + term + " may have been used"))
+        : Optional.empty();
   }
 
   /** A replica that is not open yet gets the next notice. */

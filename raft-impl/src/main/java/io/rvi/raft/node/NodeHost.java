@@ -94,8 +94,11 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     }
     RaftGroupId group = replica.getMemberId().getGroupId();
     long committed = parts.get().commits().of(group).getIndex();
-    OptionalLong conflict = new CommittedPrefix(replica, committed).conflictWith(request);
-    if (conflict.isPresent()) {
+    CommittedPrefix prefix = new CommittedPrefix(replica, committed);
+    OptionalLong conflict = prefix.conflictWith(request);
+    if (conflict.isPresent() && prefix.isDispensableFrom(conflict.getAsLong())) {
+      parts.get().commits().withdrawFrom(group, conflict.getAsLong());
+    } else if (conflict.isPresent()) {
       String reason =
           String.format(
               Locale.ROOT,
@@ -117,7 +120,10 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     }
   }
 
-  /** Elections and the catalog go on when the heap is full, because reads depend on them. */
+  /**
+   * Elections and the catalog go on when the heap is full, because reads depend on them. A new
+   * leader serves only once it has committed the tail of earlier terms.
+   */
   private static boolean addsRecords(
       RaftServer.Division replica, AppendEntriesRequestProto request) {
     long next = replica.getRaftLog().getNextIndex();
@@ -126,6 +132,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
             .anyMatch(
                 entry ->
                     entry.getIndex() >= next
+                        && (entry.getTerm() == request.getLeaderTerm()
+                            || entry.getIndex() <= request.getLeaderCommit())
                         && !entry.getStateMachineLogEntry().getLogData().isEmpty());
   }
 
@@ -172,7 +180,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   @Override
   public boolean mayTakeOver(RaftGroupId group) {
     Parts node = parts.get();
-    return !node.unreadable().contains(group) && !node.elections().awaitsPeers(group);
+    return !node.unreadable().contains(group)
+        && !node.elections().awaitsPeers(group)
+        && appendRefusal().isEmpty();
   }
 
   @Override

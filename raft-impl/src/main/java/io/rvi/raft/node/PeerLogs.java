@@ -126,8 +126,8 @@ final class PeerLogs {
     committed(peer, standing.committed());
     if (standing.role() == Role.OPENING) {
       openingSinceNanos.putIfAbsent(peer, nowNanos);
-    } else {
-      logEnds.put(peer, standing.last());
+    } else if (standing.last().compareTo(standing.committed()) >= 0) {
+      logEnds.put(peer, standing.last()); // A closed replica reports only its commit point.
     }
     boolean hasReplica = standing.role() != Role.ABSENT && standing.role() != Role.PLANNED;
     if (hasReplica && !isStuckOpening(peer, standing, nowNanos)) {
@@ -351,6 +351,18 @@ final class PeerLogs {
                     && (peer.term() > term || (peer.term() == term && peer.role() == Role.LEADER)))
         .findFirst()
         .map(peer -> new Objection(peer.term(), "term " + term + " is over"));
+  }
+
+  /** Whether a voter may have been in terms that this replica has forgotten and cannot ask for. */
+  synchronized boolean mayReuseATerm(Set<NodeId> voters) {
+    return inDoubt
+        && goal == null
+        && peers.stream().filter(voters::contains).anyMatch(peer -> !logEnds.containsKey(peer));
+  }
+
+  /** Whether a peer has reported a commit, and so has been running with its data. */
+  synchronized boolean hasCommits(NodeId peer) {
+    return committed.getOrDefault(peer, Standing.NO_ENTRY).getIndex() >= 0;
   }
 
   /** Why the given voters, of which the local replica is one, have no leader; with the remedy. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * An empty file that exists while Ratis truncates a log. Ratis deletes, shortens and renames
@@ -44,6 +45,8 @@ record PendingTruncation(Path home, long index) {
       PendingTruncation pending = new PendingTruncation(home, Long.parseLong(name.group(1)));
       // Ratis ignores a failed truncation and goes on writing. The usual checks judge such a log.
       if (pending.index > committedIndex) {
+        LoggerFactory.getLogger(PendingTruncation.class)
+            .warn("finishing the interrupted truncation of {} at index {}", home, pending.index);
         pending.removeEntries();
       }
       pending.end();

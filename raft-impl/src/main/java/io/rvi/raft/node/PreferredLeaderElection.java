@@ -1,6 +1,7 @@
 package io.rvi.raft.node;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.Row;
 import io.rvi.spi.CommonSettings;
@@ -15,19 +16,28 @@ import org.slf4j.LoggerFactory;
 /**
  * Periodically returns leadership to the preferred leaders. Otherwise failures and restarts would
  * eventually leave one node leading everything. Ratis rejects writes during a transfer, so groups
- * are transferred one at a time, and only to a replica that is caught up.
+ * are transferred one at a time, and only to a replica that is caught up. A node whose heap is full
+ * prefers any replica that has room.
  */
 final class PreferredLeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(PreferredLeaderElection.class);
 
+  private static final long HEAP_CHECK_S = 2;
+
   private final NodeSpec spec;
+  private final LogHeap heap;
   private final LocalReplicas localReplicas;
   private final ReplicaReconciler replicas;
   private final HandOver handOver;
   private final ScheduledThreadPoolExecutor thread;
 
   PreferredLeaderElection(
-      NodeSpec spec, LocalReplicas localReplicas, ReplicaReconciler replicas, HandOver handOver) {
+      NodeSpec spec,
+      LocalReplicas localReplicas,
+      ReplicaReconciler replicas,
+      HandOver handOver,
+      LogHeap heap) {
+    this.heap = heap;
     this.spec = spec;
     this.localReplicas = localReplicas;
     this.replicas = replicas;
@@ -36,6 +46,9 @@ final class PreferredLeaderElection {
   }
 
   void start() {
+    var unusedCheck =
+        thread.scheduleWithFixedDelay(
+            this::leaveIfFull, HEAP_CHECK_S, HEAP_CHECK_S, TimeUnit.SECONDS);
     long periodMs = spec.settings().get(CommonSettings.LEADER_BALANCE).toMillis();
     if (periodMs > 0) {
       var unused =
@@ -45,6 +58,20 @@ final class PreferredLeaderElection {
 
   void close() {
     Timers.end(thread, spec.id() + "-leaders");
+  }
+
+  /** A follower whose heap is full too does not report that it has caught up. */
+  private void leaveIfFull() {
+    if (heap.refusalAsLeader().isEmpty()) {
+      return;
+    }
+    try {
+      for (RaftServer.Division led : localReplicas.led()) {
+        led.getRaftConf().getCurrentPeers().forEach(peer -> handOver.ifCaughtUp(led, peer.getId()));
+      }
+    } catch (RuntimeException e) {
+      LOG.info("{}: giving up the leadership of its groups: {}", spec.id(), e.toString());
+    }
   }
 
   private void poll() {

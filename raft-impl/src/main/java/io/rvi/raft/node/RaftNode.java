@@ -134,7 +134,7 @@ public final class RaftNode implements LogNode {
             repairs,
             unreadable);
     this.preferredLeaders =
-        new PreferredLeaderElection(spec, localReplicas, replicaReconciler, handOver);
+        new PreferredLeaderElection(spec, localReplicas, replicaReconciler, handOver, heap);
   }
 
   private GroupMonitor monitor() {

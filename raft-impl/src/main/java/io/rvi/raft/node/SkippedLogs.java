@@ -36,11 +36,19 @@ final class SkippedLogs {
    * Compares a peer's log with that of a candidate which this node supports.
    *
    * @param chosen the candidate's last entry
-   * @param logEnd the peer's last entry, if it has ever reported one
    */
-  synchronized void supported(
-      String group, TermIndex chosen, NodeId peer, Optional<TermIndex> logEnd) {
-    if (logEnd.isEmpty()) {
+  synchronized void supported(String group, TermIndex chosen, NodeId peer, PeerLogs reports) {
+    Optional<TermIndex> logEnd = reports.logEnd(peer);
+    if (logEnd.isEmpty() && reports.hasCommits(peer)) {
+      note(
+          newer,
+          new Replica(group, peer),
+          "gave up any entries of "
+              + group
+              + " that only "
+              + peer
+              + " has beyond its commit point, because it did not report the end of its log");
+    } else if (logEnd.isEmpty()) {
       note(
           unknown,
           peer,

@@ -11,7 +11,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** What a node knows about its replicas that Ratis does not. No method may block. */
+/**
+ * What a node knows about its replicas that Ratis does not. No method may block on routine
+ * requests.
+ */
 public interface ReplicaChecks {
   /**
    * Whether a replica may send this request as a candidate, or consider it as a voter.
