@@ -1,12 +1,16 @@
 package io.rvi.isr.coordination;
 
+import io.rvi.api.NodeId;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.protocol.WriteOutcome;
 import io.rvi.spi.StartException;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +54,9 @@ public final class Coordination {
   private String obstacle;
   private boolean registered;
   private boolean synced;
+
+  /** Whether the znodes may belong to another cluster, or to another node with this id. */
+  private volatile boolean refused;
 
   /**
    * Prepares; {@link #start} connects.
@@ -165,6 +172,17 @@ public final class Coordination {
     writes.confirm(partition, version, outcome);
   }
 
+  /**
+   * Replaces a node's report of where the committed records of its logs end. It uses a session of
+   * its own, so it also works after {@link #close}. It blocks, and must not be called on the loop.
+   */
+  public void reportCommitted(NodeId node, Map<String, OffsetAndEpoch> ends)
+      throws IOException, InterruptedException {
+    if (!refused) {
+      CommitReports.write(spec, paths.committed() + node.value(), ends);
+    }
+  }
+
   /** Resigns if this node is the controller, and takes part in the next election. */
   public void standAgain() {
     controllerElection.standAgain();
@@ -235,6 +253,7 @@ public final class Coordination {
   }
 
   private void fail(StartException reason) {
+    refused = true;
     if (!started.completeExceptionally(reason) && !started.isCompletedExceptionally()) {
       listener.refused(Objects.requireNonNullElse(reason.getMessage(), "refused"));
     }
@@ -341,6 +360,9 @@ public final class Coordination {
         if (synced) {
           tellNodes();
         }
+      } else if (path.startsWith(paths.committed())) {
+        NodeId node = new NodeId(Integer.parseInt(path.substring(paths.committed().length())));
+        listener.committed(node, after == null ? Map.of() : CommitReports.read(after));
       } else if (after != null && paths.isTopic(path)) {
         listener.topic(StateText.topic(paths.topicOf(path), after));
       } else if (paths.isTopic(path)) {

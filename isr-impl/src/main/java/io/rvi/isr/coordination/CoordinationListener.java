@@ -2,10 +2,12 @@ package io.rvi.isr.coordination;
 
 import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,9 @@ public interface CoordinationListener {
 
   /** A partition's state was written. */
   void partition(TopicPartition partition, VersionedState state);
+
+  /** A node has reported where the committed records of its logs end. */
+  default void committed(NodeId node, Map<String, OffsetAndEpoch> ends) {}
 
   /** Everything that there was at the last connect has been told. */
   void synced();

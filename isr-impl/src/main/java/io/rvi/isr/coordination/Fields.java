@@ -3,6 +3,7 @@ package io.rvi.isr.coordination;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The content of a znode: lines {@code key=value}, so that a person reads it with any ZooKeeper
@@ -43,6 +44,24 @@ final class Fields {
   Fields with(String key, Object value) {
     values.put(key, String.valueOf(value));
     return this;
+  }
+
+  Set<String> keys() {
+    return values.keySet();
+  }
+
+  /** Refuses content whose format version, if it states one, is too new. */
+  void requireVersion(String key, int newest) {
+    if (has(key) && number(key) > newest) {
+      throw new IllegalStateException(
+          "znode "
+              + path
+              + " has format version "
+              + number(key)
+              + ", this software reads up to version "
+              + newest
+              + "; start the node with the software that wrote it, or a later one");
+    }
   }
 
   boolean has(String key) {

@@ -44,6 +44,11 @@ final class Paths {
     return root + "/controller_epoch";
   }
 
+  /** Followed by a node's id, the path of its report of committed records. */
+  String committed() {
+    return root + "/committed_";
+  }
+
   String topics() {
     return root + "/topics";
   }

@@ -77,16 +77,7 @@ final class StateText {
 
   static VersionedState state(ZNode node) {
     Fields fields = Fields.of(node);
-    if (fields.has(VERSION) && fields.number(VERSION) > STATE_VERSION) {
-      throw new IllegalStateException(
-          "znode "
-              + node.path()
-              + " has format version "
-              + fields.number(VERSION)
-              + ", this software reads up to version "
-              + STATE_VERSION
-              + "; start the node with the software that wrote it, or a later one");
-    }
+    fields.requireVersion(VERSION, STATE_VERSION);
     PartitionState state =
         new PartitionState(
             UUID.fromString(fields.text(TOPIC_ID)),

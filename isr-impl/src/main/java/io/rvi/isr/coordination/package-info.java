@@ -13,6 +13,8 @@
  * </tr>
  * <tr><td>{@code /controller_epoch}</td><td>persistent</td><td>its znode version is the controller
  * epoch, the fencing token for every write by the controller</td></tr>
+ * <tr><td>{@code /committed_<n>}</td><td>persistent</td><td>how far a node knows its logs to be
+ * committed: {@code version=1}, and lines {@code <topic id>.<partition>=<offset>@<epoch>}</td></tr>
  * <tr><td>{@code /topics/<t>}</td><td>persistent</td><td>topic id and assignment</td></tr>
  * <tr><td>{@code /topics/<t>/<p>}</td><td>persistent</td><td>leader, leader epoch, in-sync set,
  * eligible leader replicas and reassignment state; its znode version is the <em>partition

@@ -371,6 +371,12 @@ public final class PartitionLog {
     }
   }
 
+  /** Like {@link #close()}, and stores a final high watermark once the records are flushed. */
+  public void close(long committed) throws LogFailure {
+    highWatermark = Math.max(highWatermark, Math.min(committed, endOffset()));
+    close();
+  }
+
   /** Lets go of the files as a killed process would: nothing is flushed or written. */
   public void abandon() {
     flusher.close();

@@ -4,10 +4,12 @@ import io.rvi.api.NodeId;
 import io.rvi.isr.coordination.CoordinationListener;
 import io.rvi.isr.log.LogFailure;
 import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +125,14 @@ final class ClusterEventDispatcher implements CoordinationListener {
     }
     if (controllerRunner != null) {
       controllerRunner.stateChanged(partition, state);
+    }
+  }
+
+  @Override
+  public void committed(NodeId node, Map<String, OffsetAndEpoch> ends) {
+    view.committed(node, ends);
+    if (replicas != null) {
+      replicas.commitsReported();
     }
   }
 

@@ -2,6 +2,7 @@ package io.rvi.isr.node;
 
 import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.TopicAssignment;
 import io.rvi.isr.protocol.TopicPartition;
 import io.rvi.isr.protocol.VersionedState;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ final class ClusterView {
   private final Map<String, TopicAssignment> topics = new HashMap<>();
   private final Map<UUID, TopicAssignment> topicsById = new HashMap<>();
   private final Map<TopicPartition, VersionedState> states = new HashMap<>();
+  private final Map<NodeId, Map<String, OffsetAndEpoch>> committed = new ConcurrentHashMap<>();
   private List<Member> live = List.of();
   private @Nullable NodeId controller;
 
@@ -33,6 +36,23 @@ final class ClusterView {
 
   void state(TopicPartition partition, VersionedState state) {
     states.put(partition, state);
+  }
+
+  void committed(NodeId node, Map<String, OffsetAndEpoch> ends) {
+    committed.put(node, ends);
+  }
+
+  /** A node's report of committed records, by {@link ReplicaKey#text}. Thread-safe. */
+  Map<String, OffsetAndEpoch> committedBy(NodeId node) {
+    return committed.getOrDefault(node, Map.of());
+  }
+
+  /** What each node has reported about one partition. */
+  Map<NodeId, OffsetAndEpoch> committedIn(ReplicaKey key) {
+    Map<NodeId, OffsetAndEpoch> reports = new HashMap<>();
+    committed.forEach(
+        (node, ends) -> reports.computeIfAbsent(node, absent -> ends.get(key.text())));
+    return reports;
   }
 
   void live(List<Member> members) {

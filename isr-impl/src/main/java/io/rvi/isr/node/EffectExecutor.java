@@ -264,7 +264,8 @@ final class EffectExecutor {
 
   private void sendFetch(ReplicaEffect.SendFetch fetch) {
     FetchRequest request = fetch.request();
-    fetchesPending++;
+    int transfers = request.isProbe() ? 0 : 1;
+    fetchesPending += transfers;
     context
         .peers()
         .request(
@@ -272,7 +273,7 @@ final class EffectExecutor {
             new ReplicaMessage.Fetch(request),
             context.settings().replica().times().fetchTimeoutMs(),
             (reply, payload) -> {
-              fetchesPending--;
+              fetchesPending -= transfers;
               if (reply instanceof ReplicaMessage.FetchReply answer) {
                 replica.fetched(answer.response(), payload);
               } else {
@@ -280,7 +281,7 @@ final class EffectExecutor {
               }
             },
             () -> {
-              fetchesPending--;
+              fetchesPending -= transfers;
               replica.submit(new ReplicaEvent.FetchFailed(request.correlationId()));
             });
   }
@@ -302,6 +303,7 @@ final class EffectExecutor {
       logLoss(lost);
     } else if (effect instanceof ReplicaEffect.LogsCompared compared) {
       logComparison(compared);
+      replica.compared(compared);
     } else if (effect instanceof ReplicaEffect.Removed removed) {
       replica.removed(removed.epoch());
     } else if (effect instanceof ReplicaEffect.Halted halted) {

@@ -1,6 +1,7 @@
 package io.rvi.isr.node;
 
 import io.netty.buffer.ByteBuf;
+import io.rvi.api.NodeId;
 import io.rvi.isr.batch.BatchException;
 import io.rvi.isr.log.LogFailure;
 import io.rvi.isr.log.LogListener;
@@ -12,16 +13,20 @@ import io.rvi.isr.protocol.FetchRequest;
 import io.rvi.isr.protocol.FetchResponse;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.Metadata;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.ReplicaConfig;
 import io.rvi.isr.protocol.ReplicaCore;
+import io.rvi.isr.protocol.ReplicaEffect;
 import io.rvi.isr.protocol.ReplicaEvent;
 import io.rvi.isr.protocol.ReplicaStatus;
 import io.rvi.isr.protocol.TopicPartition;
+import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.wire.ClientMessage.ReadRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -53,6 +58,8 @@ final class HostedReplica implements LogListener {
   /** Number of consecutive corrupt fetch responses. Only the first is logged. */
   private long damagedAnswers;
 
+  private volatile OffsetAndEpoch committed;
+  private @Nullable SkippedLogs skipped;
   private boolean turnPlanned;
   private boolean soonPlanned;
   private boolean ended;
@@ -88,6 +95,7 @@ final class HostedReplica implements LogListener {
     ReplicaConfig config = context.settings().replica();
     this.core = new ReplicaCore(self, partition, topicId, opened.recovered(config), config);
     this.executor = new EffectExecutor(partition, opened.log(), context, this);
+    this.committed = core.committed();
     opened.attach(this);
     core.start(context.clock().monotonicMs(), effects);
     executor.perform(effects);
@@ -97,6 +105,31 @@ final class HostedReplica implements LogListener {
   /** The replica's status as of its last turn. */
   ReplicaStatus status() {
     return core.status();
+  }
+
+  /** The end of the records known to be committed, as of the last turn. Thread-safe. */
+  OffsetAndEpoch committed() {
+    return committed;
+  }
+
+  void commitsReported(Map<NodeId, OffsetAndEpoch> reports) {
+    core.commitsReported(reports);
+    committed = core.committed();
+  }
+
+  void compared(ReplicaEffect.LogsCompared compared) {
+    SkippedLogs latest = new SkippedLogs(compared, context.view().state(partition));
+    if (!latest.nodes().isEmpty()) {
+      skipped = latest;
+    }
+  }
+
+  /** What a log comparison gave up, until the replicas concerned are in sync again; else null. */
+  @Nullable String givenUp(VersionedState stored) {
+    if (skipped != null && skipped.haveRejoined(stored, context.view().live())) {
+      skipped = null;
+    }
+    return skipped == null ? null : skipped.describe(partition);
   }
 
   TopicPartition partition() {
@@ -197,6 +230,7 @@ final class HostedReplica implements LogListener {
 
   @Override
   public void failed(LogFailure failure) {
+    core.writesEndAt(log().endOffset());
     submit(new ReplicaEvent.IoFailed(String.valueOf(failure.getMessage())));
   }
 
@@ -272,6 +306,7 @@ final class HostedReplica implements LogListener {
         planTurnSoon();
       }
       executor.perform(effects);
+      committed = core.committed();
     } catch (RuntimeException | Error e) {
       halt(e);
     } finally {
@@ -296,6 +331,7 @@ final class HostedReplica implements LogListener {
     LOG.error("{} halts after an internal error", partition, fault);
     String reason = "internal error: " + fault;
     context.failed().accept(partition + ": " + reason);
+    core.writesEndAt(log().endOffset());
     settled.clear();
     executor.disconnectCallers();
     core.handle(new ReplicaEvent.IoFailed(reason), context.clock().monotonicMs(), new Effects());

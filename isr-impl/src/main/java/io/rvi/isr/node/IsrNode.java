@@ -32,6 +32,7 @@ public final class IsrNode implements LogNode {
   private final NodeSettings settings;
   private final Disk disk;
   private final String zooKeeper;
+  private final CommitReporter reporter;
 
   /**
    * The token is read only once, because a restart within the process keeps the page cache. On a
@@ -52,8 +53,9 @@ public final class IsrNode implements LogNode {
     this.settings = settings;
     this.disk = disk;
     this.zooKeeper = zooKeeper;
+    reporter = new CommitReporter(spec.id());
     bootToken = BootToken.read(settings.bootToken());
-    runtime = new NodeRuntime(spec, settings, disk, this::replaceRuntime);
+    runtime = new NodeRuntime(spec, settings, disk, reporter, this::replaceRuntime);
   }
 
   /**
@@ -131,7 +133,7 @@ public final class IsrNode implements LogNode {
   }
 
   private synchronized NodeRuntime renew() {
-    runtime = new NodeRuntime(spec, settings, disk, this::replaceRuntime);
+    runtime = new NodeRuntime(spec, settings, disk, reporter, this::replaceRuntime);
     return runtime;
   }
 
@@ -180,6 +182,14 @@ public final class IsrNode implements LogNode {
   }
 
   private void stop(Consumer<NodeRuntime> how) {
+    try {
+      stopRuntime(how);
+    } finally {
+      reporter.close();
+    }
+  }
+
+  private void stopRuntime(Consumer<NodeRuntime> how) {
     Thread restarting;
     synchronized (this) {
       stopped.complete(true);

@@ -1,14 +1,19 @@
 package io.rvi.isr.node;
 
 import io.netty.channel.EventLoop;
+import io.rvi.api.NodeId;
 import io.rvi.isr.coordination.Coordination;
 import io.rvi.isr.coordination.CoordinationSpec;
 import io.rvi.isr.protocol.ControllerEffect;
 import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.OffsetAndEpoch;
+import io.rvi.isr.protocol.TruncationStrategy;
 import io.rvi.isr.wire.ReplicaMessage;
 import io.rvi.isr.wire.SessionMessage;
 import io.rvi.spi.NodeSpec;
 import io.rvi.spi.StartException;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -35,10 +40,20 @@ final class Membership {
   private final Replicas replicas;
   private final ControllerRunner controllerRunner;
   private final ReplicaWatch watch;
+  private final CommitReporter reporter;
+  private final boolean mayLoseCommitted;
 
   /** Must be called on the event loop, after the node's storage has been opened. */
   Membership(
-      NodeSpec spec, NodeSettings settings, CoordinationSpec coordinationSpec, NodeRuntime node) {
+      NodeSpec spec,
+      NodeSettings settings,
+      CoordinationSpec coordinationSpec,
+      CommitReporter reporter,
+      NodeRuntime node) {
+    this.reporter = reporter;
+    this.mayLoseCommitted =
+        settings.replica().uncleanElection()
+            || settings.replica().truncation() != TruncationStrategy.LEADER_EPOCH;
     this.spec = spec;
     this.loop = node.loop();
     this.view = node.view();
@@ -61,7 +76,7 @@ final class Membership {
             new ControllerRunner.Dependencies(
                 loop, Clock.SYSTEM, coordination, view, peers, replicas),
             node::failed);
-    this.watch = new ReplicaWatch(view, replicas, settings);
+    this.watch = new ReplicaWatch(view, replicas, settings, this::reportCommitted);
     events.setRecipients(replicas, controllerRunner);
     AdminHandler admin =
         new AdminHandler(
@@ -94,6 +109,27 @@ final class Membership {
     replicas.tick();
     controllerRunner.tick();
     watch.tick(Clock.SYSTEM.monotonicMs());
+  }
+
+  /**
+   * Reports how far this node knows its logs to be committed (R26). With settings that may lose
+   * committed records, it erases every node's report instead, so that none outlives its records.
+   * Thread-safe.
+   */
+  synchronized void reportCommitted() {
+    if (!replicas.isStarted()) {
+      return; // An empty report would withdraw the last one.
+    }
+    Map<String, OffsetAndEpoch> ends = mayLoseCommitted ? Map.of() : replicas.committed();
+    Set<NodeId> nodes = mayLoseCommitted ? spec.peers().keySet() : Set.of(spec.id());
+    reporter.submit(
+        () -> {
+          for (NodeId node : nodes) {
+            if (!ends.equals(view.committedBy(node))) {
+              coordination.reportCommitted(node, ends);
+            }
+          }
+        });
   }
 
   String problems() {
@@ -135,7 +171,7 @@ final class Membership {
       askLater(done);
     } else {
       peers.request(
-          new io.rvi.api.NodeId(controller),
+          new NodeId(controller),
           new ReplicaMessage.LeaveRequest(spec.id(), self.incarnation()),
           HAND_OVER_MS_MAX,
           (reply, payload) -> {

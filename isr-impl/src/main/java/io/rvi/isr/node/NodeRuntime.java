@@ -56,6 +56,7 @@ final class NodeRuntime {
   private final WatchedDisk disk;
   private final DiskWatch watch;
   private final Runnable replace;
+  private final CommitReporter reporter;
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private volatile @Nullable NodeStorage storage;
   private volatile @Nullable Membership membership;
@@ -66,7 +67,13 @@ final class NodeRuntime {
    * Creates a runtime. It calls {@code replace} when the disk hangs or ZooKeeper goes back in time,
    * unless the runtime has already failed or stopped.
    */
-  NodeRuntime(NodeSpec spec, NodeSettings settings, Disk beneath, Runnable replace) {
+  NodeRuntime(
+      NodeSpec spec,
+      NodeSettings settings,
+      Disk beneath,
+      CommitReporter reporter,
+      Runnable replace) {
+    this.reporter = reporter;
     this.replace = replace;
     this.spec = spec;
     this.settings = settings;
@@ -107,7 +114,9 @@ final class NodeRuntime {
       Membership joining =
           onLoop(
               STOP_MS_MAX,
-              () -> new Membership(spec, settings, coordinationSpec(zooKeeper, opened), this));
+              () ->
+                  new Membership(
+                      spec, settings, coordinationSpec(zooKeeper, opened), reporter, this));
       membership = joining;
       UUID clusterId = joining.join();
       onLoop(
@@ -197,6 +206,7 @@ final class NodeRuntime {
       LOG.error("node {} is out of service: {}", spec.id(), reason);
       Membership leaving = membership;
       if (leaving != null) {
+        leaving.reportCommitted();
         // Leaving blocks, so it cannot run on the loop, and the disk threads may be stuck.
         thread("leave", leaving::end).start();
       }
@@ -236,6 +246,7 @@ final class NodeRuntime {
     transport.beginClose();
     Membership leaving = membership;
     if (leaving != null) {
+      leaving.reportCommitted();
       leaving.end();
     }
     if (first) {

@@ -62,6 +62,11 @@ final class OfflineCause {
                   : "start and connect " + awaited)
               + ", or "
               + UNCLEAN;
+      case COMMITTED_ELSEWHERE ->
+          " is waiting to compare logs, because its elected replica lacks committed records that "
+              + awaited
+              + " reported: start, repair or connect those nodes, or "
+              + UNCLEAN;
       case RESTORED_STATE ->
           " is offline because ZooKeeper was restored from an older backup, and any node may have"
               + " the newest records: start and connect "

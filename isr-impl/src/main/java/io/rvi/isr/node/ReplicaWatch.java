@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Periodically checks this node's replicas against the state in ZooKeeper. If the controller has
  * failed to tell a replica about a new leader epoch, the watch builds the metadata from that state
- * and delivers it (R22). The watch also reports replicas whose recovery is stuck.
+ * and delivers it (R22). The watch also reports replicas whose recovery is stuck, and has the node
+ * report its committed records after the cluster has changed (R26).
  */
 final class ReplicaWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
@@ -32,6 +33,9 @@ final class ReplicaWatch {
   private final Replicas replicas;
   private final long periodMs;
   private final long stuckMs;
+  private final Runnable reportCommitted;
+  private List<Member> previousLive = List.of();
+  private boolean reportDue;
   private long nextCheckMs = Long.MIN_VALUE;
   private Map<TopicPartition, VersionedState> previous = Map.of();
 
@@ -43,7 +47,9 @@ final class ReplicaWatch {
 
   private volatile Set<String> stuck = Set.of();
 
-  ReplicaWatch(ClusterView view, Replicas replicas, NodeSettings settings) {
+  ReplicaWatch(
+      ClusterView view, Replicas replicas, NodeSettings settings, Runnable reportCommitted) {
+    this.reportCommitted = reportCommitted;
     this.view = view;
     this.replicas = replicas;
     periodMs =
@@ -84,11 +90,22 @@ final class ReplicaWatch {
           if (problem != null) {
             found.put(problem, problems.getOrDefault(problem, nowMs));
           }
+          String givenUp = replica == null ? null : replica.givenUp(stored);
+          if (givenUp != null) {
+            found.put(givenUp, nowMs - stuckMs); // It is shown at once.
+          }
         });
     Stream.concat(
             replicas.ofUnknownTopics().stream().map(OfflineCause::ofUnknownTopic),
             replicas.isConnected() ? Stream.empty() : Stream.of(OfflineCause.NO_ZOOKEEPER))
         .forEach(problem -> found.put(problem, problems.getOrDefault(problem, nowMs)));
+    // Every log comparison follows such a change. Reporting one check later keeps the write out of
+    // the way of a failover.
+    if (reportDue) {
+      reportCommitted.run();
+    }
+    reportDue = !states.equals(previous) || !view.live().equals(previousLive);
+    previousLive = view.live();
     previous = states;
     problems = found;
     report(nowMs);

@@ -5,6 +5,7 @@ import io.rvi.isr.log.DiskLane;
 import io.rvi.isr.log.LogFailure;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.Metadata;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.ReplicaEvent;
 import io.rvi.isr.protocol.ReplicaStatus;
 import io.rvi.isr.protocol.TopicAssignment;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +43,7 @@ final class Replicas {
   private final NodeStorage storage;
   private final List<NodeId> nodes;
   private final ReplicaContext context;
-  private final Map<ReplicaKey, HostedReplica> hosted = new HashMap<>();
+  private final Map<ReplicaKey, HostedReplica> hosted = new ConcurrentHashMap<>();
 
   /**
    * The latest metadata for each replica that is waiting for its log. Log creation continues until
@@ -57,7 +59,10 @@ final class Replicas {
   private boolean connected;
 
   /** Whether the node has read all of the cluster's state at least once. */
-  private boolean synced;
+  private volatile boolean synced;
+
+  /** Whether every log found at startup has a replica, and the logs are still open. */
+  private volatile boolean hosting;
 
   Replicas(NodeStorage storage, Set<NodeId> nodes, ReplicaContext context) {
     this.nodes = nodes.stream().sorted().toList();
@@ -74,6 +79,7 @@ final class Replicas {
     self = registered;
     hosted.values().forEach(replica -> replica.submit(new ReplicaEvent.Registered(registered)));
     hostFound(registered);
+    hosting = true;
   }
 
   private void hostFound(Member me) throws LogFailure {
@@ -88,6 +94,7 @@ final class Replicas {
       if (opened.log().endOffset() > 0) {
         unclaimed.add(name);
       }
+      replica.commitsReported(context.view().committedIn(name.key()));
       hosted.put(name.key(), replica);
       storage.found().remove(name);
     }
@@ -110,6 +117,23 @@ final class Replicas {
 
   void synced() {
     synced = true;
+  }
+
+  void commitsReported() {
+    hosted.forEach((key, replica) -> replica.commitsReported(context.view().committedIn(key)));
+  }
+
+  /** Whether {@link #committed} covers all logs and the node's earlier report. Thread-safe. */
+  boolean isStarted() {
+    return hosting && synced;
+  }
+
+  /** The end of the committed records in each log that has any. Thread-safe. */
+  Map<String, OffsetAndEpoch> committed() {
+    Map<String, OffsetAndEpoch> ends = new HashMap<>();
+    hosted.forEach((key, replica) -> ends.put(key.text(), replica.committed()));
+    ends.values().removeIf(end -> end.offset() == 0);
+    return ends;
   }
 
   /** The replicas with records whose topic ZooKeeper lacks, as it does after a restore. */
@@ -284,12 +308,13 @@ final class Replicas {
   /** Closes all logs cleanly and stops creating replicas. */
   void close() throws LogFailure {
     self = null;
+    hosting = false;
     creationLane.close();
     hosted.values().forEach(HostedReplica::end);
     LogFailure first = null;
     for (HostedReplica replica : hosted.values()) {
       try {
-        replica.log().close();
+        replica.log().close(replica.status().highWatermark());
       } catch (LogFailure e) {
         first = first == null ? e : first;
       }
@@ -316,6 +341,7 @@ final class Replicas {
 
   /** Releases all logs without flushing, as a killed process would. */
   void abandon() {
+    hosting = false;
     creationLane.close();
     hosted.values().forEach(HostedReplica::end);
     hosted.values().forEach(replica -> replica.log().abandon());

@@ -21,10 +21,9 @@ public record CommonPrefix(long end, long lastEpoch, long leaderEpoch) {
     }
   }
 
-  /** Whether this replica's own log holds the prefix. Retention deletes only committed records. */
+  /** Whether this replica's own log holds the prefix. */
   boolean isIn(ReplicaLog log) {
-    return end <= log.start()
-        || (end <= log.logEnd() && log.epochs().lastRecordEpoch(end) == lastEpoch);
+    return log.holds(new OffsetAndEpoch(end, lastEpoch));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.rvi.isr.protocol;
 
+import io.rvi.api.NodeId;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -9,7 +10,8 @@ import java.util.UUID;
  *
  * @param follower the sender, with its storage id and incarnation at the time of sending
  * @param leaderEpoch the follower's current epoch; only that epoch's leader serves the fetch
- * @param correlationId increases with each fetch from this incarnation of the follower
+ * @param correlationId increases with each fetch from this incarnation of the follower. In a probe,
+ *     it is the negated id of the node that is asked
  * @param fetchOffset the follower's log end
  * @param durableOffset records below this offset survive a power loss at the follower; at most
  *     {@code fetchOffset}
@@ -51,5 +53,29 @@ public record FetchRequest(
       throw new IllegalArgumentException(
           "not 0 <= durable " + durableOffset + " <= fetch offset " + fetchOffset);
     }
+  }
+
+  static FetchRequest probe(PartitionState state, int partition, NodeId asked) {
+    return new FetchRequest(
+        state.topicId(),
+        partition,
+        state.leaderMember(),
+        state.leaderEpoch(),
+        -asked.value(),
+        0,
+        0,
+        EpochHistory.NO_EPOCH,
+        0,
+        false,
+        false,
+        1);
+  }
+
+  /**
+   * Whether an elected replica is asking how far the recipient knows its log to be committed (R26).
+   * The sender leads the epoch, so a node that predates probes refuses one as a misdirected fetch.
+   */
+  public boolean isProbe() {
+    return correlationId < 0;
   }
 }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param diverging for a divergence, the leader's largest epoch that does not exceed the follower's
  *     last epoch, with its end offset in the leader's log. The follower's records past that point
  *     are not in the leader's log. For {@link FetchError#BEHIND_LOG_START}, the leader's log start
- *     and the epoch of the record before it. Null otherwise
+ *     and the epoch of the record before it. For a {@linkplain FetchRequest#isProbe probe}, the end
+ *     of the records that the responder knows to be committed. Null otherwise
  * @param highWatermark the leader's high watermark, captured before the shell read the records
  * @param round the leader's latest confirmation round; see {@link FetchRequest#echoedRound()}
  * @param batches whole, contiguous batches starting at {@code fetchOffset}

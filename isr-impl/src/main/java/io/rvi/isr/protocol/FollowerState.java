@@ -30,6 +30,8 @@ final class FollowerState {
   // fetches in flight.
   private long awaited = NONE;
   private long last = NONE;
+  // The correlation id of the first fetch in this epoch.
+  private long first = Long.MAX_VALUE;
   // When the wait for `awaited` began, and the durable offset last reported to the leader.
   private long awaitedSinceMs;
   private long saidDurable;
@@ -149,6 +151,10 @@ final class FollowerState {
     }
   }
 
+  boolean hasSent(long correlationId) {
+    return correlationId >= first;
+  }
+
   private boolean isInFlight(long correlationId) {
     return awaited != NONE && awaited <= correlationId && correlationId <= last;
   }
@@ -190,6 +196,7 @@ final class FollowerState {
   }
 
   private void fetch(Replica replica, long correlationId, boolean continuing, Effects out) {
+    first = Math.min(first, correlationId);
     last = correlationId;
     saidDurable = log.durableOffset();
     out.add(new ReplicaEffect.SendFetch(leader, request(replica, continuing)));

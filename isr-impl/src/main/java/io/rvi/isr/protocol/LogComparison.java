@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Those log ends do not change during the comparison: a follower that fetches in this epoch accepts
  * no more records from earlier leaders, and does not truncate while its fetches are refused.
  *
+ * <p>Timers end the wait for replicas that are absent or cannot be fetched from, but never in
+ * favour of a log that lacks a record which a node has reported as committed (R26).
+ *
  * <p>Nothing is stored until the outcome is known, so another restart or election simply compares
  * again.
  */
@@ -43,7 +46,9 @@ final class LogComparison {
   private final Set<NodeId> appeared = new HashSet<>();
   private final Set<Member> unreachable;
   private final StateWriter writer;
+  private final KnownCommits commits;
   private Metadata metadata;
+  private long probeAtMs;
 
   // When a replica last appeared, either by registering or by fetching. Every wait starts over
   // then, so that it includes neither the time in which no append could have committed anyway, nor
@@ -59,14 +64,17 @@ final class LogComparison {
       ReplicaConfig config,
       Metadata metadata,
       Set<Member> unreachable,
+      KnownCommits commits,
       long nowMs) {
     this.unreachable = unreachable;
     this.log = log;
+    this.commits = commits;
+    probeAtMs = nowMs + config.times().fetchBackoffMs();
     this.config = config;
     this.metadata = metadata;
     state = metadata.current().state();
     prefix = PrefixRule.appliesTo(config) ? state.prefix() : null;
-    incomplete = lacksPrefix(log, config, state);
+    incomplete = prefix != null && !prefix.isIn(log);
     writer = new StateWriter(config);
     metadata.live().forEach(member -> appeared.add(member.node()));
     changedMs = nowMs;
@@ -77,17 +85,13 @@ final class LogComparison {
    * of date, or the election may have been unclean. An unclean election lists the other candidates
    * as eligible.
    */
-  static boolean isNeeded(ReplicaLog log, ReplicaConfig config, PartitionState state) {
-    boolean inDoubt =
-        log.isInDoubt()
-            || lacksPrefix(log, config, state)
-            || (config.uncleanElection() && !state.elr().isEmpty());
+  boolean isNeeded() {
+    boolean inDoubt = log.isInDoubt() || lacksCommitted() || mayBeUnclean();
     return state.restored() != null || (inDoubt && !config.truncation().cutsToHighWatermark());
   }
 
-  private static boolean lacksPrefix(ReplicaLog log, ReplicaConfig config, PartitionState state) {
-    CommonPrefix stored = state.prefix();
-    return stored != null && PrefixRule.appliesTo(config) && !stored.isIn(log);
+  private boolean mayBeUnclean() {
+    return config.uncleanElection() && !state.elr().isEmpty();
   }
 
   /** Applies a newer list of the running replicas. */
@@ -116,6 +120,14 @@ final class LogComparison {
     }
   }
 
+  /**
+   * Restarts the wait for an unconfirmed log, because evidence may be held up: an earlier leader's
+   * records are still arriving, or the reports in ZooKeeper cannot be read.
+   */
+  void keepWaiting(long nowMs) {
+    changedMs = awaited().isEmpty() ? changedMs : nowMs;
+  }
+
   void answered(ReplicaEvent.ProposalAnswered answer, long nowMs) {
     writer.answered(answer, nowMs);
   }
@@ -128,12 +140,20 @@ final class LogComparison {
     if (state.restored() != null && !silent().isEmpty()) {
       return new Obstacle(Obstacle.Kind.RESTORED_STATE, silent());
     }
+    if (!incomplete && lacksCommitted()) {
+      Map<NodeId, OffsetAndEpoch> missing = reports();
+      missing.values().removeIf(log::holds);
+      return new Obstacle(Obstacle.Kind.COMMITTED_ELSEWHERE, List.copyOf(missing.keySet()));
+    }
     Obstacle.Kind kind = incomplete ? Obstacle.Kind.INCOMPLETE_LOG : Obstacle.Kind.UNCONFIRMED_LOG;
     return new Obstacle(kind, silent());
   }
 
   /** Ends a turn; returns the metadata to lead with once this replica may lead. */
-  @Nullable Metadata settle(long nowMs, Effects out) {
+  @Nullable Metadata settle(long nowMs, boolean connected, Effects out) {
+    if (!connected) {
+      keepWaiting(nowMs);
+    }
     Member self = state.leaderMember();
     if (successor == null) {
       Member chosen = isComplete(nowMs) ? mostComplete() : null;
@@ -156,14 +176,55 @@ final class LogComparison {
           nonce -> next.equals(self) ? recovered(nonce) : ledBy(next, nonce),
           nowMs,
           out);
+    } else if (nowMs >= probeAtMs) {
+      probe(nowMs, out);
     }
     return null;
+  }
+
+  private void probe(long nowMs, Effects out) {
+    probeAtMs = nowMs + config.times().fetchWaitMaxMs();
+    int partition = metadata.partition().partition();
+    for (NodeId node : silent()) {
+      out.add(new ReplicaEffect.SendFetch(node, FetchRequest.probe(state, partition, node)));
+    }
+  }
+
+  /** The other replicas' reports of committed records that bind this comparison. */
+  private Map<NodeId, OffsetAndEpoch> reports() {
+    boolean binding = PrefixRule.appliesTo(config) && state.restored() == null;
+    Map<NodeId, OffsetAndEpoch> reports = commits.of(binding ? metadata.replicas() : List.of());
+    reports.remove(state.leader());
+    // A fetch can show that its sender no longer has what it reported.
+    fetches.forEach(
+        (node, fetch) ->
+            reports.computeIfPresent(
+                node, (same, report) -> reaches(fetch, report) ? report : null));
+    // The prefix has all that remains of earlier epochs. The rest was lost while nobody reported
+    // it.
+    long firstEpoch = prefix == null ? 0 : prefix.leaderEpoch();
+    reports.values().removeIf(report -> report.epoch() < firstEpoch);
+    return reports;
+  }
+
+  /** The newest report. It includes the others, unless their records were given up before it. */
+  private OffsetAndEpoch committed() {
+    return reports().values().stream().reduce(commits.own(), BinaryOperator.maxBy(COMPLETENESS));
+  }
+
+  private boolean lacksCommitted() {
+    return incomplete || !log.holds(committed());
+  }
+
+  private static boolean reaches(FetchRequest fetch, OffsetAndEpoch position) {
+    return COMPLETENESS.compare(end(fetch), position) >= 0;
   }
 
   private void report(Member chosen, Effects out) {
     Map<NodeId, OffsetAndEpoch> ends = new TreeMap<>(Map.of(state.leader(), ownEnd()));
     fetches.forEach((node, fetch) -> ends.put(node, end(fetch)));
-    out.add(new ReplicaEffect.LogsCompared(ends, chosen.node(), awaited()));
+    List<NodeId> missed = mayBeUnclean() ? silent() : awaited();
+    out.add(new ReplicaEffect.LogsCompared(ends, chosen.node(), missed));
   }
 
   private boolean isComplete(long nowMs) {
@@ -228,28 +289,31 @@ final class LogComparison {
     if (incomplete && witness == null && state.electable().count() > 1) {
       return null; // An absent electable replica may be ahead of all that have fetched.
     }
+    Member self = lacksCommitted() ? null : state.leaderMember();
     return fetches.values().stream()
-        .filter(this::isMoreComplete)
+        .filter(this::isCandidate)
         .filter(fetch -> !isPassedOver(fetch))
         .max(
             Comparator.comparing(LogComparison::end, COMPLETENESS)
                 .thenComparing(fetch -> state.isElectable(fetch.follower())))
         .map(FetchRequest::follower)
         // A witness whose log end proves nothing checks its own log once it is elected.
-        .orElse(incomplete ? witness : state.leaderMember());
+        .orElse(incomplete ? witness : self);
+  }
+
+  private boolean isCandidate(FetchRequest fetch) {
+    return isMoreComplete(fetch) && reaches(fetch, committed());
   }
 
   /**
    * Whether to disregard a more complete log because it cannot be fetched. Records that are known
-   * to be committed are never given up: this log, or a reachable electable one, must have the
-   * prefix.
+   * to be committed are never given up: this log, or a reachable electable one, must have them.
    */
   private boolean isPassedOver(FetchRequest fetch) {
     return unreachable.contains(fetch.follower())
-        && (!incomplete
+        && (!lacksCommitted()
             || electableFetches()
-                .anyMatch(
-                    other -> !unreachable.contains(other.follower()) && isMoreComplete(other)));
+                .anyMatch(other -> !unreachable.contains(other.follower()) && isCandidate(other)));
   }
 
   /**
@@ -275,14 +339,15 @@ final class LogComparison {
 
   /**
    * A running electable replica to hand over to, if this replica cannot serve without replicas that
-   * it is cut off from, and those are enough to serve without it (R25).
+   * it is cut off from, and those are enough to serve without it (R25). If it lacks committed
+   * records, one is enough, because that one may reach followers that have fetched here.
    */
   private @Nullable Member beyondCut(long nowMs) {
     boolean stuck =
-        (incomplete || !isWritable())
+        (lacksCommitted() || !isWritable())
             && nowMs - changedMs >= CUT_OFF_LAG_LIMITS * config.times().lagTimeMaxMs();
     List<Member> beyond = metadata.live().stream().filter(this::isSilent).toList();
-    return stuck && beyond.size() >= required()
+    return stuck && (lacksCommitted() || beyond.size() >= required())
         ? beyond.stream().filter(state::isElectable).findFirst().orElse(null)
         : null;
   }

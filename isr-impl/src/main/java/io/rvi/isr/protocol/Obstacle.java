@@ -22,6 +22,8 @@ public record Obstacle(Kind kind, List<NodeId> awaited) {
     /** ZooKeeper was restored, and not every node has reported its log (R24). */
     RESTORED_STATE,
     /** This replica stored new records before the restore of ZooKeeper came to light (R24). */
-    TWO_HISTORIES
+    TWO_HISTORIES,
+    /** The elected replica lacks records that the awaited nodes know to be committed (R26). */
+    COMMITTED_ELSEWHERE
   }
 }

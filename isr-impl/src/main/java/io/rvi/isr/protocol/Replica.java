@@ -2,6 +2,7 @@ package io.rvi.isr.protocol;
 
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A replica's identity, shared by all of its roles.
@@ -11,6 +12,16 @@ import java.util.UUID;
 record Replica(Member self, TopicPartition partition, UUID topicId) {
   /** Responds to a fetch with an error. */
   void answer(long requestId, FetchRequest request, FetchError error, long epoch, Effects out) {
+    answer(requestId, request, error, epoch, null, out);
+  }
+
+  void answer(
+      long requestId,
+      FetchRequest request,
+      FetchError error,
+      long epoch,
+      @Nullable OffsetAndEpoch position,
+      Effects out) {
     FetchResponse head =
         new FetchResponse(
             request.topicId(),
@@ -19,7 +30,7 @@ record Replica(Member self, TopicPartition partition, UUID topicId) {
             request.correlationId(),
             request.fetchOffset(),
             error,
-            null,
+            position,
             -1,
             0,
             List.of());

@@ -2,6 +2,7 @@ package io.rvi.isr.protocol;
 
 import io.rvi.api.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class ReplicaCore {
   private final Restoration restoration;
   private final AcceptedMetadata metadata;
   private final UnreachableLeaders unreachable;
+  private final KnownCommits commits;
 
   private Replica replica;
   // At most one of these three roles is set, and none if offline, halted or removed.
@@ -55,6 +57,7 @@ public final class ReplicaCore {
     this.restoration = new Restoration(this.log, config);
     this.metadata = new AcceptedMetadata(this.log, config.rules(), restoration);
     this.unreachable = new UnreachableLeaders(config.times().recoveryWaitMs());
+    this.commits = new KnownCommits(this.log);
   }
 
   /**
@@ -80,7 +83,7 @@ public final class ReplicaCore {
       fetchReceived(received, nowMs, out);
     } else if (event instanceof ReplicaEvent.Read read) {
       read(read, out);
-    } else if (!isOver()) {
+    } else if (!isOver() && !commits.takes(event)) {
       handleRunning(event, nowMs, out);
     }
   }
@@ -121,10 +124,12 @@ public final class ReplicaCore {
       log.setInDoubt(true);
     } else if (event instanceof ReplicaEvent.ProposalAnswered answered) {
       proposalAnswered(answered, nowMs, out);
+    } else if (comparison != null && event instanceof ReplicaEvent.FetchPending) {
+      comparison.keepWaiting(nowMs);
     } else if (leader != null) {
       handleLeading(leader, event, nowMs, out);
     } else if (follower != null) {
-      unreachable.observe(event, follower.leader(), nowMs);
+      unreachable.observe(event, follower, nowMs);
       String breach = follower.handle(event, replica.topicId(), nowMs, out);
       if (breach != null) {
         halt(breach, out);
@@ -179,7 +184,7 @@ public final class ReplicaCore {
       return;
     }
     departure.settle(nowMs, out);
-    Metadata confirmed = comparison == null ? null : comparison.settle(nowMs, out);
+    Metadata confirmed = comparison == null ? null : comparison.settle(nowMs, connected, out);
     if (confirmed != null) {
       lead(confirmed, nowMs, out);
     }
@@ -196,6 +201,21 @@ public final class ReplicaCore {
   /** Returns a snapshot of the replica's status. */
   public ReplicaStatus status() {
     return metadata.status(role(), leader);
+  }
+
+  /** The end of the records that this replica holds and knows to be committed, in any state. */
+  public OffsetAndEpoch committed() {
+    return commits.own();
+  }
+
+  /** Takes the value of {@link #committed} that each node has stored in ZooKeeper (R26). */
+  public void commitsReported(Map<NodeId, OffsetAndEpoch> reports) {
+    commits.stored(reports);
+  }
+
+  /** Notes where the log really ends after a failed write, so that no later record is reported. */
+  public void writesEndAt(long offset) {
+    commits.writesEndAt(offset);
   }
 
   /** Why this replica keeps its partition offline, or null if it does not. */
@@ -246,6 +266,10 @@ public final class ReplicaCore {
   }
 
   private void fetchReceived(ReplicaEvent.FetchReceived received, long nowMs, Effects out) {
+    if (received.request().isProbe()) {
+      commits.answer(received, replica, out);
+      return;
+    }
     if (leader != null) {
       leader.fetch(received, nowMs, out);
       return;
@@ -300,9 +324,8 @@ public final class ReplicaCore {
       follower = new FollowerState(log, config, state.leaderMember(), state.leaderEpoch());
       follower.begin(out);
     } else if (isCurrentIncarnation(state.leaderMember())) {
-      if (LogComparison.isNeeded(log, config, state)) {
-        comparison = new LogComparison(log, config, entered, unreachable.at(nowMs), nowMs);
-      } else {
+      comparison = new LogComparison(log, config, entered, unreachable.at(nowMs), commits, nowMs);
+      if (!comparison.isNeeded()) {
         lead(entered, nowMs, out);
       }
     }

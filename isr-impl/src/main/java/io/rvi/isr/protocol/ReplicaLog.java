@@ -117,6 +117,12 @@ final class ReplicaLog {
     return epochs.lastRecordEpoch(logEnd);
   }
 
+  /** Whether the log has the prefix that ends there. Retention deletes only committed records. */
+  boolean holds(OffsetAndEpoch end) {
+    return end.offset() <= start
+        || (end.offset() <= logEnd && epochs.lastRecordEpoch(end.offset()) == end.epoch());
+  }
+
   long lastAppendedEpoch() {
     return lastAppendedEpoch;
   }

@@ -33,7 +33,12 @@ final class UnreachableLeaders {
   }
 
   /** Notes the outcome of a fetch, if the event is one. */
-  void observe(ReplicaEvent event, Member leader, long nowMs) {
+  void observe(ReplicaEvent event, FollowerState follower, long nowMs) {
+    if (event instanceof ReplicaEvent.FetchAnswered late
+        && !follower.hasSent(late.response().correlationId())) {
+      return; // An earlier leader's response says nothing about this one.
+    }
+    Member leader = follower.leader();
     if (event instanceof ReplicaEvent.FetchAnswered
         || (event instanceof ReplicaEvent.FetchFailed failed && failed.responded())) {
       byNode.remove(leader.node());

@@ -1,7 +1,7 @@
 /**
  * The in-sync replica (ISR) protocol as pure state machines: {@code (state, event, nowMs) ->
  * effects}. The package uses no I/O, clock, threads or randomness, so the same code runs in
- * production and in the simulator. Rules R1 to R25 are listed in {@code
+ * production and in the simulator. Rules R1 to R26 are listed in {@code
  * docs/internals/isr-protocol.md}, invariants G1 to G19 in {@code docs/internals/testing.md}, and
  * the ZooKeeper client pitfalls (Z2 and so on) in the package {@code io.rvi.isr.coordination}.
  *
@@ -33,7 +33,8 @@
  * </ol>
  *
  * <p>The first turn calls {@code start} instead of handling events. Between turns, the shell may
- * query the core but must not change the core's state. The shell must also guarantee the following:
+ * query the core but may change its state only through {@code commitsReported} and {@code
+ * writesEndAt}. The shell must also guarantee the following:
  *
  * <ul>
  *   <li>{@code Append} and {@code TruncateTo} run synchronously and in order, because the core

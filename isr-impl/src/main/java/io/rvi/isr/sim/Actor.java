@@ -169,7 +169,7 @@ final class Actor implements ReplicaView {
       stage.invariants().checkNode(this);
     }
     for (ReplicaEffect.Send effect : effects.send()) {
-      if (effect instanceof ReplicaEffect.SendFetch sent) {
+      if (effect instanceof ReplicaEffect.SendFetch sent && !sent.request().isProbe()) {
         fetch = sent;
       } else if (effect instanceof ReplicaEffect.AnswerFetch answered) {
         stage.answered(answered, disk);

@@ -54,7 +54,8 @@ public enum Fault {
   LASTING_CUT,
   /**
    * One node crashes, alone or with all others, and returns with a copy of its storage from an
-   * earlier moment, possibly from before the topic existed.
+   * earlier moment, possibly from before the topic existed. In some walks, the node that has the
+   * missing records is meanwhile restarted, slow, cut off or out of disk space.
    */
   ROLLBACK,
   /** All nodes crash, and ZooKeeper returns with the state of an earlier moment. */

@@ -60,6 +60,9 @@ final class FaultInjector {
     cluster.zooKeeper().quality(0, 0);
     for (SimNode node : cluster.nodes()) {
       node.spare();
+      if (node.hasHalted()) {
+        cluster.kill(node);
+      }
       if (!node.isAlive()) {
         cluster.restart(node);
       } else if (!node.self().equals(cluster.zooKeeper().registration(node.id()))) {

@@ -225,6 +225,13 @@ final class Invariants {
     }
   }
 
+  /** Checks that a replica reports only committed records that it holds: G9. */
+  void reported(NodeId node, SimDisk disk, long end) {
+    if (cleanMode) {
+      checkCommittedPrefix(node, disk, end);
+    }
+  }
+
   /** Whether a disk holds all records before an offset, and they are committed. */
   boolean isCommitted(SimDisk disk, long offset) {
     return offset <= Math.min(committedEnd, disk.end())

@@ -12,6 +12,7 @@ import java.util.List;
  * @param partitions how many, each with a replica on each node
  * @param config of the replicas
  * @param controllerConfig of the controllers
+ * @param overlaps whether an {@link OverlappingRollback} follows the planned faults
  */
 record Scenario(
     long seed,
@@ -19,11 +20,13 @@ record Scenario(
     int partitions,
     ReplicaConfig config,
     ControllerConfig controllerConfig,
-    FaultPlan plan) {
+    FaultPlan plan,
+    boolean overlaps) {
   /** How long a walk has faults. */
   static final long FAULTS_MS = 1_200;
 
   private static final int UNCLEAN_PERCENT = 15;
+  private static final int OVERLAP_PERCENT = 20;
   private static final int TWO_PARTITIONS_PERCENT = 20;
   private static final long LAG_TIME_MAX_MS = 100;
   private static final long SHORT_WAIT_MS = 80;
@@ -44,6 +47,18 @@ record Scenario(
     int partitions = random.percent(TWO_PARTITIONS_PERCENT) ? 2 : 1;
     int fetchesInFlight = random.percent(50) ? 1 : 2 + random.below(3);
     FaultPlan plan = FaultPlan.draw(new SimRandom(seed ^ PLAN), options.faults(), FAULTS_MS);
+    boolean overlaps =
+        options.faults().contains(Fault.ROLLBACK)
+            && !unclean
+            && partitions == 1
+            && random.percent(OVERLAP_PERCENT);
+    if (overlaps) {
+      // The recovery wait is to expire in this walk, so it can have no other silent damage.
+      plan =
+          new FaultPlan(
+              plan.faults().stream().filter(fault -> !fault.kind().isSilentDamage()).toList(),
+              plan.quality());
+    }
     boolean damages =
         !unclean && plan.faults().stream().anyMatch(fault -> fault.kind().isSilentDamage());
     long waitMs = damages ? LONG_WAIT_MS : SHORT_WAIT_MS;
@@ -64,15 +79,15 @@ record Scenario(
         new ControllerConfig(
             minInsyncReplicas, unclean, 20, preferredMs, 0, 10, options.rules(), waitMs);
 
-    return new Scenario(seed, replicas, partitions, config, controllerConfig, plan);
+    return new Scenario(seed, replicas, partitions, config, controllerConfig, plan, overlaps);
   }
 
   Scenario with(FaultPlan other) {
-    return new Scenario(seed, replicas, partitions, config, controllerConfig, other);
+    return new Scenario(seed, replicas, partitions, config, controllerConfig, other, overlaps);
   }
 
   Scenario withSeed(long other) {
-    return new Scenario(other, replicas, partitions, config, controllerConfig, plan);
+    return new Scenario(other, replicas, partitions, config, controllerConfig, plan, overlaps);
   }
 
   /** The setting in one line, without the faults. */
@@ -89,6 +104,7 @@ record Scenario(
         + ", fetches in flight "
         + config.fetchesInFlight()
         + (config.uncleanElection() ? ", unclean elections allowed" : "")
+        + (overlaps ? ", ending in a rollback that overlaps other faults" : "")
         + ", "
         + quality.lossPercent()
         + " % of messages lost, "

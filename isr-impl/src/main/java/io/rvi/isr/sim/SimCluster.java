@@ -231,6 +231,12 @@ final class SimCluster {
         });
   }
 
+  /** The node loses its session, and keeps running without one. */
+  void deregister(SimNode node) {
+    zooKeeper.expire(node.self());
+    simController.lose(node);
+  }
+
   /** The node begins a new session, and with it a new life; what the last session owned is gone. */
   void registerAgain(SimNode node) {
     simController.lose(node);
@@ -296,7 +302,7 @@ final class SimCluster {
         from.id(),
         leader.id(),
         () -> {
-          if (!leader.isRunning()) {
+          if (!leader.isRunning() || network.refusesInbound(leader.id())) {
             world.after(1, failed);
             return;
           }
@@ -338,7 +344,7 @@ final class SimCluster {
       if (!halted.reason().equals(FaultInjector.DISK_FAILURE)) {
         throw new InvariantViolation("G11 NoTruncationBelowHighWatermark", halted.reason());
       }
-      world.after(0, () -> kill(from.node()));
+      deregister(from.node());
     }
   }
 }

@@ -159,6 +159,10 @@ final class SimDisk {
     }
   }
 
+  long checkpointed() {
+    return highWatermark;
+  }
+
   void checkpoint(long value) {
     highWatermark = value;
   }

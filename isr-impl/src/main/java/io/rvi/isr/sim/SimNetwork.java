@@ -23,6 +23,8 @@ final class SimNetwork {
   private final Map<Link, Long> cutUntilMs = new HashMap<>();
   private final Map<Link, Long> heldUntilMs = new HashMap<>();
   private final Set<Link> severed = new HashSet<>();
+  private final Set<NodeId> refusing = new HashSet<>();
+  private final Map<NodeId, Long> slowByMs = new HashMap<>();
   private int lossPercent;
   private int doublePercent;
   private long delayMaxMs = 3;
@@ -56,6 +58,22 @@ final class SimNetwork {
 
   void reconnect() {
     severed.clear();
+    refusing.clear();
+    slowByMs.clear();
+  }
+
+  /** Until {@link #reconnect}, the node can fetch from its peers, but they cannot fetch from it. */
+  void refuseInbound(NodeId node) {
+    refusing.add(node);
+  }
+
+  boolean refusesInbound(NodeId node) {
+    return refusing.contains(node);
+  }
+
+  /** Delays all that a node sends, until {@link #reconnect}. */
+  void slowDown(NodeId node, long byMs) {
+    slowByMs.put(node, byMs);
   }
 
   boolean isCut(NodeId from, NodeId to) {
@@ -111,7 +129,7 @@ final class SimNetwork {
       world.after(delay(random), lost);
       return;
     }
-    world.after(heldMs(from, to) + delay(random), arrives);
+    world.after(heldMs(from, to) + slowByMs.getOrDefault(from, 0L) + delay(random), arrives);
     if (random.percent(doublePercent)) {
       world.after(delay(random), arrives);
     }

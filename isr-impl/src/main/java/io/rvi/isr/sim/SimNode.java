@@ -7,6 +7,7 @@ import io.rvi.isr.protocol.ControllerEvent;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.ReplicaConfig;
 import io.rvi.isr.protocol.ReplicaEvent;
+import io.rvi.isr.protocol.ReplicaStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,6 +141,12 @@ final class SimNode {
     return keptDown;
   }
 
+  boolean hasHalted() {
+    return replicas.stream()
+        .map(SimReplica::status)
+        .anyMatch(status -> status != null && status.role() == ReplicaStatus.Role.HALTED);
+  }
+
   boolean isDamaged() {
     return replicas.stream().anyMatch(replica -> replica.disk().isDamaged());
   }
@@ -175,6 +182,7 @@ final class SimNode {
 
   private void tick(int born, long tickMs) {
     if (born == life && self != null) {
+      replicas.forEach(SimReplica::exchangeReports);
       receive(new ReplicaEvent.Tick());
       if (world.random().percent(READ_STATE_PERCENT)) {
         replicas.forEach(SimReplica::readStoredState);

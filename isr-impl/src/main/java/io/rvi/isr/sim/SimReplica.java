@@ -16,6 +16,7 @@ import io.rvi.isr.protocol.VersionedState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,9 @@ final class SimReplica implements ReplicaView {
   private long highWatermark;
   // Whether anything that an invariant speaks of may have changed since the last check.
   private boolean changed;
+  // The cluster as it was when the replica last reported its committed records.
+  private int reportedVersion;
+  private List<Member> reportedLive = List.of();
 
   SimReplica(SimNode node, SimPartition partition, SimCluster cluster) {
     this.node = node;
@@ -208,6 +212,24 @@ final class SimReplica implements ReplicaView {
             node.self());
     if (metadata != null) {
       receive(new ReplicaEvent.MetadataReceived(metadata));
+    }
+  }
+
+  /**
+   * Reads the reports of committed records, and stores its own if the cluster has changed (R26).
+   */
+  void exchangeReports() {
+    if (core == null || node.isPaused() || cluster.network().isCut(id(), SimNetwork.ZOOKEEPER)) {
+      return;
+    }
+    Map<NodeId, OffsetAndEpoch> reports = cluster.zooKeeper().reports(partition);
+    core.commitsReported(Map.copyOf(reports));
+    List<Member> live = cluster.zooKeeper().registered();
+    if (reportedVersion != partition.stored().version() || !reportedLive.equals(live)) {
+      reportedVersion = partition.stored().version();
+      reportedLive = live;
+      reports.put(id(), core.committed());
+      partition.invariants().reported(id(), disk, core.committed().offset());
     }
   }
 

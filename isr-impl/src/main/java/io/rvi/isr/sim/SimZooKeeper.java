@@ -2,6 +2,7 @@ package io.rvi.isr.sim;
 
 import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.protocol.VersionedState;
 import io.rvi.isr.protocol.WriteOutcome;
@@ -39,7 +40,10 @@ final class SimZooKeeper {
    * What is stored of a partition: all states in order, and the writes that may still be applied.
    */
   private record Content(
-      List<VersionedState> states, List<Long> storedMs, List<PartitionState> underWay) {}
+      List<VersionedState> states,
+      List<Long> storedMs,
+      List<PartitionState> underWay,
+      Map<NodeId, OffsetAndEpoch> reports) {}
 
   SimZooKeeper(World world, SimNetwork network) {
     this.world = world;
@@ -74,6 +78,11 @@ final class SimZooKeeper {
     return states.get(states.size() - 1);
   }
 
+  /** The nodes' reports of committed records, which they change in place. */
+  Map<NodeId, OffsetAndEpoch> reports(SimPartition partition) {
+    return partitions.get(partition.index()).reports;
+  }
+
   /** Every in-sync set that is stored or may be, as far as anybody can know. */
   List<PartitionState> possibleStates(SimPartition partition) {
     List<PartitionState> possible = new ArrayList<>(partitions.get(partition.index()).underWay);
@@ -85,7 +94,8 @@ final class SimZooKeeper {
   void create(PartitionState first) {
     List<VersionedState> states = new ArrayList<>();
     states.add(new VersionedState(first, 0));
-    partitions.add(new Content(states, new ArrayList<>(List.of(0L)), new ArrayList<>()));
+    partitions.add(
+        new Content(states, new ArrayList<>(List.of(0L)), new ArrayList<>(), new TreeMap<>()));
   }
 
   /** Goes back to an earlier moment. All nodes must be dead, so no session survives. */
@@ -97,6 +107,7 @@ final class SimZooKeeper {
       content.storedMs.removeIf(storedMs -> storedMs > backupMs);
       content.states.subList(content.storedMs.size(), content.states.size()).clear();
       content.underWay.clear();
+      content.reports.clear();
     }
   }
 

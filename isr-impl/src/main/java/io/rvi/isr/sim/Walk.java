@@ -15,6 +15,7 @@ final class Walk {
   private static final long REST_MAX_MS = 3_000;
   // A cut replica can hold up a log comparison, the one after a handover, and the controller.
   private static final int RECOVERY_WAITS_MAX = 3;
+  private static final long PENDING_RESTART_MAX_MS = 250;
   private static final long REST_STEP_MS = 100;
   private static final long REQUEST_EVERY_MS = 8;
 
@@ -22,6 +23,7 @@ final class Walk {
   private final SimCluster cluster;
   private final FaultInjector faults;
   private final FaultPlan plan;
+  private final boolean overlaps;
   private long lost;
 
   private Walk(Scenario scenario, boolean traced) {
@@ -29,6 +31,7 @@ final class Walk {
     cluster = new SimCluster(world, scenario);
     faults = new FaultInjector(cluster, world);
     plan = scenario.plan();
+    overlaps = scenario.overlaps();
   }
 
   /**
@@ -86,9 +89,28 @@ final class Walk {
       cluster.partitions().forEach(this::awaitWrites);
       cluster.network().reconnect();
     }
+    if (overlaps) {
+      overlap(cluster.partitions().get(0));
+    }
     cluster.clients().stop();
     await(this::unrest);
     cluster.partitions().forEach(this::checkLogs);
+  }
+
+  private void overlap(SimPartition partition) {
+    // Restarts that the planned faults have left pending must not interfere.
+    world.runUntil(world.nowMs() + PENDING_RESTART_MAX_MS, cluster::check);
+    await(() -> outOfSync(partition));
+    if (new OverlappingRollback(cluster, partition).run()) {
+      long before = partition.acknowledgements();
+      await(
+          () ->
+              partition.acknowledgements() > before
+                  ? ""
+                  : "no writes after a rollback: " + SimZooKeeper.describe(partition.stored()));
+    }
+    cluster.network().reconnect();
+    faults.end();
   }
 
   private void awaitWrites(SimPartition partition) {
@@ -128,7 +150,7 @@ final class Walk {
     return "";
   }
 
-  private static String unrest(SimPartition partition) {
+  private static String outOfSync(SimPartition partition) {
     SimReplica leader = partition.leader();
     IsrState isr = leader == null ? null : leader.isrState();
     if (leader == null || isr == null) {
@@ -147,7 +169,16 @@ final class Walk {
         return replica + " is not deleted: " + placement;
       }
     }
-    for (SimReplica replica : present) {
+    return "";
+  }
+
+  private static String unrest(SimPartition partition) {
+    String outOfSync = outOfSync(partition);
+    SimReplica leader = partition.leader();
+    if (leader == null || !outOfSync.isEmpty()) {
+      return outOfSync;
+    }
+    for (SimReplica replica : partition.present()) {
       ReplicaStatus status = replica.status();
       boolean settled =
           status != null

@@ -1,6 +1,8 @@
 package io.rvi.isr.coordination;
 
+import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.PartitionState;
 import io.rvi.isr.testkit.LocalZooKeeper;
 import java.util.ArrayList;
@@ -41,6 +43,14 @@ public final class StoredCluster {
       }
     }
     return List.of();
+  }
+
+  /** The offsets up to which a node has reported its logs to be committed. */
+  public List<Long> reportedCommits(NodeId node) {
+    ZNode report = read(paths.committed() + node.value());
+    return report == null
+        ? List.of()
+        : CommitReports.read(report).values().stream().map(OffsetAndEpoch::offset).toList();
   }
 
   private @Nullable ZNode read(String path) {

@@ -145,6 +145,30 @@ class LostTailTest {
     }
   }
 
+  @Test
+  void shouldWithdrawItsReportOfRecordsThatAPowerLossDestroyed(@TempDir Path machine)
+      throws Exception {
+    Path token = Files.writeString(machine.resolve("boot"), "first");
+    given.putAll(Map.of("flush", "none", "storage.boot.token", token.toString()));
+    try (TestCluster cluster = cluster()) {
+      fillAndCrash(cluster);
+      restartAll(cluster, "false");
+      assertContinuesAt(cluster, 60, 3);
+      cluster.stop(N3);
+      Eventually.until(
+          () -> "a report", () -> cluster.reportedCommits(N1).stream().anyMatch(end -> end >= 60));
+      cluster.killAll();
+      Files.writeString(token, "second");
+      truncate(cluster, N1, 20, 0);
+
+      cluster.start(N1);
+
+      Eventually.until(
+          () -> "a lower report",
+          () -> cluster.reportedCommits(N1).stream().allMatch(end -> end <= 20));
+    }
+  }
+
   private TestCluster cluster() throws StartException {
     return new TestCluster(3, ResolvedSettings.of(given));
   }

@@ -4,6 +4,7 @@ import static io.rvi.isr.node.ReportedFaultsTest.append;
 import static io.rvi.isr.node.ReportedFaultsTest.readAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
@@ -21,11 +22,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes, one of whose disks, or whose ZooKeeper, returns as an older version of itself. */
@@ -35,6 +38,7 @@ final class RestoredStateTest {
   private static final NodeId N2 = new NodeId(2);
   private static final NodeId N3 = new NodeId(3);
   private static final NodeId N4 = new NodeId(4);
+  private static final String UNACKNOWLEDGED = "unacknowledged";
 
   private final Map<String, String> given =
       new HashMap<>(
@@ -225,6 +229,191 @@ final class RestoredStateTest {
 
       assertNothingLost(cluster, 3);
     }
+  }
+
+  /** Why the node with the only copy of some committed records cannot supply them. */
+  enum Hindrance {
+    NO_INBOUND,
+    NO_PEERS,
+    NO_ZOOKEEPER,
+    FULL_DISK
+  }
+
+  @ParameterizedTest
+  @EnumSource(Hindrance.class)
+  void shouldNotGiveUpRecordsThatARunningNodeKnowsToBeCommitted(Hindrance hindrance)
+      throws Exception {
+    StallingDisk disk = new StallingDisk();
+    try (TestCluster cluster = impatientCluster(disk)) {
+      rollBackTheOnlyFollower(cluster);
+      hinder(cluster, hindrance, disk);
+      start(cluster, N3, N2);
+
+      switch (hindrance) {
+        // Leadership goes back and forth, and each time n2 could have given the records up.
+        case NO_INBOUND -> assertYields(cluster, 5);
+        case NO_PEERS -> assertYields(cluster, 3);
+        case NO_ZOOKEEPER, FULL_DISK -> {
+          try (LogClient client = cluster.connect("refused", "3s")) {
+            assertThat(catchThrowable(() -> append(client.open("t", 0), UNACKNOWLEDGED)))
+                .as("an append fails for longer than the recovery wait")
+                .isNotNull();
+          }
+          awaitDetail(cluster, N2, "lacks committed records that [n1] reported");
+        }
+      }
+
+      cluster.kill(N1);
+      disk.freeSpace();
+      cluster.heal(N1);
+      cluster.zooKeeperLink(N1).heal();
+      cluster.start(N1);
+      write(cluster, 1);
+      cluster.awaitInSync(topic, 0, 3);
+      with(
+          cluster,
+          client ->
+              assertThat(readAll(client.open("t", 0)))
+                  .filteredOn(record -> !record.equals(UNACKNOWLEDGED))
+                  .isEqualTo(acknowledged));
+    }
+  }
+
+  @Test
+  void shouldSayWhatItGaveUpWhileNoNodeKnewAndThenNotBeBlockedByALateReport() throws Exception {
+    try (TestCluster cluster = impatientCluster(new StallingDisk())) {
+      rollBackTheOnlyFollower(cluster);
+      awaitCheckpoint(cluster);
+      cluster.kill(N1);
+      cluster.zooKeeperLink(N1).heal();
+
+      start(cluster, N3, N2);
+      awaitDetail(cluster, N2, "t-0 resumed at offset 10 without the logs of [n1]");
+      acknowledged.subList(10, acknowledged.size()).clear();
+      write(cluster, 1);
+      cluster.start(N1);
+      awaitDetail(cluster, N1, "committed records would be lost");
+      List.of(N2, N3).forEach(cluster::kill);
+      start(cluster, N2, N3);
+
+      assertNothingLost(cluster, 2);
+    }
+  }
+
+  @Test
+  void shouldGiveUpReportedRecordsForGoodIfUncleanElectionsAreEnabled() throws Exception {
+    try (TestCluster cluster = impatientCluster(new StallingDisk())) {
+      rollBackTheOnlyFollower(cluster);
+      cluster.stop(N1);
+      cluster.zooKeeperLink(N1).heal();
+      cluster.start(N1);
+      Eventually.until(() -> "a report", () -> cluster.reportedCommits(N1).contains(60L));
+      cluster.kill(N1);
+      start(cluster, N3, N2);
+      awaitDetail(cluster, N2, "lacks committed records that [n1] reported");
+
+      for (String unclean : List.of("true", "false")) {
+        List.of(N2, N3).forEach(cluster::kill);
+        given.put("unclean.leader.election.enable", unclean);
+        cluster.configure(ResolvedSettings.of(given));
+        start(cluster, N2, N3);
+        cluster.awaitInSync(topic, 0, 2);
+        Eventually.until(() -> "no report", () -> cluster.reportedCommits(N1).isEmpty());
+      }
+
+      acknowledged.subList(10, acknowledged.size()).clear();
+      assertNothingLost(cluster, 2);
+    }
+  }
+
+  private void hinder(TestCluster cluster, Hindrance hindrance, StallingDisk disk)
+      throws StartException {
+    switch (hindrance) {
+      case NO_INBOUND -> {
+        List.of(N2, N3).forEach(node -> cluster.linkBetween(node, N1).cut());
+        awaitCheckpoint(cluster);
+        cluster.kill(N1);
+        cluster.zooKeeperLink(N1).heal();
+        cluster.start(N1);
+      }
+      case NO_PEERS -> {
+        cluster.isolate(N1);
+        cluster.zooKeeperLink(N1).heal();
+        Eventually.until(
+            () -> "n1 is elected again", () -> cluster.reports(N1, topic).get(0).epoch() > 0);
+      }
+      case NO_ZOOKEEPER -> {
+        // Until a new epoch begins, n1 would still serve its records.
+        List.of(N2, N3).forEach(node -> cluster.linkBetween(node, N1).cut());
+        cluster.start(N2);
+        awaitDetail(cluster, N2, "t-0 is waiting to compare logs");
+        cluster.kill(N2);
+        cluster.heal(N1);
+      }
+      case FULL_DISK -> {
+        cluster.isolate(N1);
+        disk.fillUpAfter(0);
+        sendUntil(cluster, () -> cluster.status(N1).detail().contains("No space left"));
+        cluster.zooKeeperLink(N1).heal();
+      }
+    }
+  }
+
+  private TestCluster impatientCluster(StallingDisk firstDisk) throws StartException {
+    given.put("replica.lag.time.max", "1s");
+    given.putAll(Map.of("min.insync.replicas", "2", "replica.recovery.wait.max", "1500ms"));
+    return new TestCluster(
+        3, ResolvedSettings.of(given), node -> node.equals(N1) ? firstDisk : new StallingDisk());
+  }
+
+  /**
+   * Leaves only n1 running, with 60 committed records and an uncommitted one, and n2 with 10. It
+   * also leaves n1 cut off from ZooKeeper, which therefore knows nothing of the last 50.
+   */
+  private void rollBackTheOnlyFollower(TestCluster cluster) throws Exception {
+    create(cluster, 3);
+    cluster.stop(N3);
+    write(cluster, 10);
+    cluster.stop(N2);
+    Backup old = Backup.of(cluster.directory(N2), backups);
+    cluster.start(N2);
+    cluster.awaitInSync(topic, 0, 2);
+    // Without ZooKeeper, n2 cannot take over when the session of n1 expires.
+    List.of(N1, N2).forEach(node -> cluster.zooKeeperLink(node).cut());
+    write(cluster, 50);
+    cluster.kill(N2);
+    cluster.zooKeeperLink(N2).heal();
+    sendUntil(cluster, () -> cluster.reports(N1, topic).get(0).logEnd() > acknowledged.size());
+    old.restore();
+    Eventually.until(() -> "n1 loses its session", () -> cluster.registration(N1) == null);
+  }
+
+  private static void sendUntil(TestCluster cluster, BooleanSupplier arrived)
+      throws StartException {
+    try (LogClient client = cluster.connect("c-" + UUID.randomUUID(), "300ms")) {
+      Eventually.until(
+          () -> "an append arrives",
+          () ->
+              catchThrowable(() -> append(client.open("t", 0), UNACKNOWLEDGED)) != null
+                  && arrived.getAsBoolean());
+    }
+  }
+
+  private void assertYields(TestCluster cluster, long untilEpoch) {
+    Eventually.until(
+        () -> "epoch " + untilEpoch,
+        () -> {
+          var replica = cluster.reports(N2, topic).get(0);
+          assertThat(replica.leads()).as("n2 leads without committed records").isFalse();
+          return replica.epoch() >= untilEpoch;
+        });
+  }
+
+  private void awaitCheckpoint(TestCluster cluster) {
+    Path file = cluster.directory(N1).resolve("logs/t-0-" + topic + "/checkpoint");
+    Eventually.until(
+        () -> "a checkpoint",
+        () -> contentOf(file.toFile()).contains("high-watermark " + acknowledged.size()));
   }
 
   private TestCluster cluster(int nodes) throws StartException {

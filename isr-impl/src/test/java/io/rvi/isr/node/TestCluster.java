@@ -183,6 +183,10 @@ final class TestCluster implements AutoCloseable {
     Eventually.until(() -> "all sessions expire", () -> stored.live().isEmpty());
   }
 
+  List<Long> reportedCommits(NodeId node) {
+    return stored.reportedCommits(node);
+  }
+
   NodeStatus status(NodeId node) {
     return Objects.requireNonNull(running.get(node)).status();
   }

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.Flush;
 import io.rvi.isr.protocol.Fixtures.Driver;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Node 1 restarts with 50 records of epoch 2 and is elected in epoch 4. */
@@ -201,6 +202,57 @@ final class LogComparisonTest {
     assertThat(same.isr()).containsExactly(M1);
     assertThat(same.elr()).containsExactly(M2);
     assertThat(replica.pass(WAIT_MS).all(ReplicaEffect.ProposeIsr.class)).isEmpty();
+  }
+
+  @Test
+  void shouldPassOverAnUnreachableLogOnlyForOneThatHasItsCommittedRecords() {
+    assertThat(leads(compared(reported(failingToFetch(WAIT_MS), 50), M2, 0))).isTrue();
+    assertThat(proposed(compared(reported(failingToFetch(WAIT_MS), 51), M2, 0)).leader())
+        .isEqualTo(N2);
+    assertThat(proposed(compared(reported(failingToFetch(WAIT_MS), 55), M2, 10)).leader())
+        .isEqualTo(N3);
+  }
+
+  @Test
+  void shouldWaitForReportedRecordsUntilTheirHolderHasLostThem() {
+    Driver replica = reported(elected(1, state(N1, 4, M1, M2), M1), 60).fetchedBy(M3, 1, 50, 2);
+
+    assertThat(replica.pass(100 * WAIT_MS).core.obstacle())
+        .isEqualTo(new Obstacle(Obstacle.Kind.COMMITTED_ELSEWHERE, List.of(N2)));
+    assertThat(leads(replica.fetchedBy(wiped(2, 8), 1, 0, -1))).isTrue();
+  }
+
+  @Test
+  void shouldHandOverToAHolderThatOnlyTheOtherFollowerMayReach() {
+    Driver replica = reported(elected(2, state(N1, 4, M1, M2), M1, M2, M3), 60);
+
+    assertThat(proposed(replica.fetchedBy(M3, 1, 50, 2).pass(WAIT_MS)).leader()).isEqualTo(N2);
+  }
+
+  @Test
+  void shouldNotCountTheTimeWhileRecordsArriveOrReportsCannotBeRead() {
+    Driver replica = elected(1, state(N1, 4, M1, M2), M1).pass(WAIT_MS - 1);
+
+    assertThat(leads(replica.turn(new ReplicaEvent.FetchPending()).pass(WAIT_MS - 1))).isFalse();
+    assertThat(leads(replica.turn(new ReplicaEvent.SessionChanged(false)).pass(WAIT_MS))).isFalse();
+    assertThat(leads(replica.turn(new ReplicaEvent.SessionChanged(true)).pass(WAIT_MS))).isTrue();
+  }
+
+  @Test
+  void shouldReportOnlyRecordsThatItHolds() {
+    assertThat(reported(following(), 51).core.committed().offset()).isZero();
+    ReplicaCore core = reported(following(), 50).core;
+    assertThat(core.committed()).isEqualTo(new OffsetAndEpoch(50, 2));
+
+    core.writesEndAt(40);
+
+    assertThat(core.committed()).isEqualTo(new OffsetAndEpoch(40, 2));
+  }
+
+  /** Node 2 has reported this many committed records in ZooKeeper. */
+  private static Driver reported(Driver replica, long committed) {
+    replica.core.commitsReported(Map.of(N2, new OffsetAndEpoch(committed, 2)));
+    return replica;
   }
 
   /** Node 1 follows node 2 in epoch 3. It hears from node 2, but its fetches fail for this long. */

@@ -62,10 +62,11 @@ final class MutationTest {
   @ParameterizedTest
   @CsvSource({
     "P6, LOST_TAIL ROLLBACK ZOOKEEPER_ROLLBACK, walks: G",
-    "P8, LASTING_CUT ISOLATED_LEADER, walks: Liveness",
+    "P8, LASTING_CUT ISOLATED_LEADER ROLLBACK, walks: Liveness",
     "P9, ROLLBACK ZOOKEEPER_ROLLBACK, walks: G",
     "P10, ZOOKEEPER_ROLLBACK, walks:",
-    "P11, ISOLATED_LEADER LASTING_CUT, walks: Liveness"
+    "P11, ISOLATED_LEADER LASTING_CUT ROLLBACK, walks: Liveness",
+    "P12, ROLLBACK, walks: G"
   })
   void shouldFindAMutationOnlyWithItsFaults(String id, String faults, String violation) {
     Mutation mutation =

@@ -259,7 +259,7 @@ final class Mutations {
               "P6",
               WALKS,
               "a restarted replica leads without comparing logs",
-              edit(CORE, "LogComparison.isNeeded(log, config, state)", "false")),
+              edit(CORE, "comparison.isNeeded()", "false")),
           Mutation.of(
               "P7",
               WALKS,
@@ -278,7 +278,10 @@ final class Mutations {
                   "protocol/Metadata.java",
                   "return current.state().leaderEpoch() == 0 &&",
                   "return true ||"),
-              edit("protocol/LogComparison.java", "return stored != null &&", "return false &&")),
+              edit(
+                  "protocol/LogComparison.java",
+                  "incomplete = prefix != null &&",
+                  "incomplete = false &&")),
           Mutation.of(
               "P10",
               WALKS,
@@ -288,7 +291,25 @@ final class Mutations {
               "P11",
               WALKS,
               "leadership moves away from a running leader only within the ISR",
-              edit("protocol/NextState.java", "election.moveToEligible(state, others)", "null")));
+              edit("protocol/NextState.java", "election.moveToEligible(state, others)", "null")),
+          Mutation.of(
+              "P12",
+              WALKS,
+              "a log comparison ignores what other nodes know to be committed",
+              edit(
+                  "protocol/LogComparison.java",
+                  "boolean binding = ",
+                  "boolean binding = false && ")),
+          Mutation.of(
+              "P13",
+              WALKS,
+              "committed records are reported only through ZooKeeper",
+              edit("protocol/KnownCommits.java", "if (report != null) {", "if (false) {")),
+          Mutation.of(
+              "P14",
+              WALKS,
+              "committed records are reported only in answer to probes",
+              edit("protocol/KnownCommits.java", "stored = reports;", "")));
 
   /** Faults beside those rules, for the checks that the rules do not exercise. */
   static final List<Mutation> OF_CHECKS =

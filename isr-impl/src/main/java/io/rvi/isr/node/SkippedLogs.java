@@ -1,0 +1,59 @@
+package io.rvi.isr.node;
+
+import io.rvi.api.NodeId;
+import io.rvi.isr.protocol.Member;
+import io.rvi.isr.protocol.OffsetAndEpoch;
+import io.rvi.isr.protocol.ReplicaEffect;
+import io.rvi.isr.protocol.TopicPartition;
+import io.rvi.isr.protocol.VersionedState;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The logs that a comparison did without, for the node's status.
+ *
+ * @param during the partition's state at the time, if the node had read it
+ */
+record SkippedLogs(ReplicaEffect.LogsCompared compared, @Nullable VersionedState during) {
+  /** The replicas that were absent, or whose logs were longer than the chosen one. */
+  List<NodeId> nodes() {
+    OffsetAndEpoch chosen = chosenEnd();
+    Stream<NodeId> longer =
+        compared.ends().entrySet().stream()
+            .filter(
+                end ->
+                    end.getValue().epoch() > chosen.epoch()
+                        || (end.getValue().epoch() == chosen.epoch()
+                            && end.getValue().offset() > chosen.offset()))
+            .map(Map.Entry::getKey);
+    return Stream.concat(compared.missed().stream(), longer).toList();
+  }
+
+  private OffsetAndEpoch chosenEnd() {
+    return Objects.requireNonNull(compared.ends().get(compared.leader()));
+  }
+
+  boolean haveRejoined(VersionedState stored, List<Member> live) {
+    List<NodeId> inSync =
+        stored.state().isr().stream()
+            .filter(member -> live.stream().anyMatch(member::sameStorage))
+            .map(Member::node)
+            .toList();
+    return !stored.equals(during)
+        && nodes().stream()
+            .allMatch(node -> inSync.contains(node) || stored.state().excludes(node));
+  }
+
+  String describe(TopicPartition partition) {
+    return partition
+        + " resumed at offset "
+        + chosenEnd().offset()
+        + " without the logs of "
+        + nodes()
+        + ", and gave up any later records there: start"
+        + " and connect those nodes, after copying their data if a disk was rolled back";
+  }
+}

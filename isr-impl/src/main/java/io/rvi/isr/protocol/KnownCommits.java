@@ -1,0 +1,79 @@
+package io.rvi.isr.protocol;
+
+import io.rvi.api.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/**
+ * How far this replica and the others know their logs to be committed (R26). A <em>report</em> is a
+ * high watermark with the epoch of the record before it, and so identifies a prefix of the log.
+ *
+ * <p>Reports arrive by two routes, so that no single cut hides one. Nodes store them in ZooKeeper,
+ * and a replica in any state answers a {@linkplain FetchRequest#isProbe probe} with its own. Only a
+ * node's next report replaces its last one; silence does not.
+ */
+final class KnownCommits {
+  private static final BinaryOperator<OffsetAndEpoch> NEWER =
+      BinaryOperator.maxBy(LogComparison.COMPLETENESS);
+
+  private final ReplicaLog log;
+  private final Map<NodeId, OffsetAndEpoch> answers = new HashMap<>();
+  private Map<NodeId, OffsetAndEpoch> stored = Map.of();
+
+  private long writtenEnd = Long.MAX_VALUE;
+
+  KnownCommits(ReplicaLog log) {
+    this.log = log;
+  }
+
+  /** This replica's report, which covers only records that it holds. */
+  OffsetAndEpoch own() {
+    long end = log.highWatermark();
+    // A stored report can be ahead of the checkpoint from which this replica restarted.
+    for (OffsetAndEpoch report : stored.values()) {
+      if (report.offset() > end && log.holds(report)) {
+        end = report.offset();
+      }
+    }
+    end = Math.min(end, writtenEnd);
+    return new OffsetAndEpoch(end, log.epochs().lastRecordEpoch(end));
+  }
+
+  void writesEndAt(long offset) {
+    writtenEnd = offset;
+  }
+
+  void stored(Map<NodeId, OffsetAndEpoch> reports) {
+    stored = reports;
+  }
+
+  /** The newest report of each of the given nodes that has made one. */
+  Map<NodeId, OffsetAndEpoch> of(List<NodeId> nodes) {
+    Map<NodeId, OffsetAndEpoch> reports = new TreeMap<>(stored);
+    answers.forEach((node, answer) -> reports.merge(node, answer, NEWER));
+    reports.keySet().retainAll(nodes);
+    return reports;
+  }
+
+  void answer(ReplicaEvent.FetchReceived probe, Replica replica, Effects out) {
+    FetchRequest request = probe.request();
+    replica.answer(
+        probe.requestId(), request, FetchError.NOT_LEADER, request.leaderEpoch(), own(), out);
+  }
+
+  /** Takes the event if it is the outcome of a probe, and returns whether it was. */
+  boolean takes(ReplicaEvent event) {
+    if (event instanceof ReplicaEvent.FetchAnswered answered
+        && answered.response().correlationId() < 0) {
+      OffsetAndEpoch report = answered.response().diverging();
+      if (report != null) {
+        answers.put(new NodeId((int) -answered.response().correlationId()), report);
+      }
+      return true;
+    }
+    return event instanceof ReplicaEvent.FetchFailed failed && failed.correlationId() < 0;
+  }
+}
