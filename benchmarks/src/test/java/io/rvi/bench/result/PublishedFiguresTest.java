@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,9 @@ final class PublishedFiguresTest {
   private static final Pattern LOAD = Pattern.compile("[\\d,]+ appends/s");
   private static final String STANDARD = "rvi:25d3670868ee#";
 
+  /** The one number among the findings that is not a figure. */
+  private static final String KAFKA = "Kafka 4.4.0";
+
   /** A last digit must be at least this share of its figure's interval. */
   private static final double DIGIT_SHARE_MIN = 0.05;
 
@@ -50,7 +54,17 @@ final class PublishedFiguresTest {
     assertThat(check(findings)).isGreaterThan(30);
     String rest =
         TITLED_LINK.matcher(findings).replaceAll("").replaceAll("(?m)^\\|.*|`.*?`|]\\(.*?\\)", "");
-    assertThat(rest).as("text without ids").doesNotContainPattern("(?<![a-z\\d])\\d");
+    assertThat(rest.replace(KAFKA, ""))
+        .as("text without ids")
+        .doesNotContainPattern("(?<![a-z\\d])\\d");
+  }
+
+  @Test
+  void shouldNameTheKafkaVersionThatWasMeasured() throws Exception {
+    Path report = shelf.find("rvi:831fa4dd2a93").directory().resolve("report/report.md");
+
+    assertThat(findings).contains(KAFKA);
+    assertThat(Files.readString(report)).contains(KAFKA);
   }
 
   @Test
