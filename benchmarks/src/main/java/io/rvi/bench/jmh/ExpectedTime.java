@@ -69,7 +69,7 @@ final class ExpectedTime {
     return Duration.ofSeconds(Math.round(seconds));
   }
 
-  private static double fork(JmhOptions options, BenchmarkListEntry entry, Combination one) {
+  static double fork(JmhOptions options, BenchmarkListEntry entry, Combination one) {
     Cell cell = one.cells().get(0);
     int warmUps = options.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(0));
     int measured =
@@ -122,7 +122,7 @@ final class ExpectedTime {
     return Estimates.start(cell, 1) + warmUp(cell, limits) + loads + Estimates.READ_BACK_S;
   }
 
-  private static double warmUp(Cell cell, WarmUpLimits limits) {
+  static double warmUp(Cell cell, WarmUpLimits limits) {
     Shape shape =
         new Shape(1, limits.min(), Duration.ZERO, Duration.ZERO, Duration.ZERO, null)
             .warmingUpTo(limits.max());
@@ -139,7 +139,7 @@ final class ExpectedTime {
     return time.convertTo(TimeUnit.MILLISECONDS) / 1e3;
   }
 
-  private static int number(Combination one, String parameter) {
+  static int number(Combination one, String parameter) {
     return Integer.parseInt(one.params().getOrDefault(parameter, "0"));
   }
 }

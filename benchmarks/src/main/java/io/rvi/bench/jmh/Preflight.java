@@ -70,6 +70,7 @@ final class Preflight {
     preflight.checkOpenLoop();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
+    HeapCheck.warning(options, selection).ifPresent(preflight.warnings::add);
     if (options.ignoresJvmOptions()) {
       preflight.warnings.add("-jvm and -jvmArgs have no effect with -f 0, which runs in this JVM");
     }

@@ -266,7 +266,8 @@ final class JmhOptionsTest {
   void shouldSetParametersFromAWorkloadFileUnlessTheyAreExplicit() throws Exception {
     String workload = "-p workload=src/main/resources/examples/workload.yaml";
 
-    JmhOptions options = options("producers: 3", Map.of(), workload + " -p ratePerSecond=30000");
+    JmhOptions options =
+        options("backend: isr\nproducers: 3", Map.of(), workload + " -p ratePerSecond=30000");
 
     assertThat(
             List.of(
@@ -287,6 +288,38 @@ final class JmhOptionsTest {
         .hasMessageContaining("2 exceeds partitions, 1");
     assertThatThrownBy(() -> options("", Map.of(), "-p partitions=4 -p operation=read"))
         .hasMessageContaining("apply only to append");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OpenLoopLatency -p ratePerSecond=1000 -p seconds=1000, lower ratePerSecond",
+    "OpenLoopLatency -p ratePerSecond=1000 -p warmUpSeconds=1000, lower ratePerSecond",
+    "OpenLoopLatency -p ratePerSecond=10000 -p partitions=10, lower ratePerSecond",
+    "OpenLoopLatency -p ratePerSecond=10000 -p settings=batchBytes=1KiB, lower ratePerSecond",
+    "'LatencyByReplicas -p replicas=1,3,5 -p ratePerSecond=1000 -p seconds=400', raise nodeHeap",
+    "SaturationAgainstFloor -p seconds=1000, lower seconds",
+    "AppendThroughput -i 20 -r 60, lower -i",
+    "AppendLatency -i 100000 -r 60 -p topology=embedded, -jvmArgs"
+  })
+  void shouldWarnOfALoadThatWouldFillTheHeapOfRaft(String line, String remedy) throws Exception {
+    options("", Map.of(), line);
+
+    assertThat(warnings).singleElement().asString().contains("raft would exhaust the heap", remedy);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-p backend=raft",
+        "OpenLoopLatency -p ratePerSecond=10000",
+        "OpenLoopLatency -p ratePerSecond=1000 -p seconds=1000 -p backend=isr",
+        "OpenLoopLatency -p ratePerSecond=1000 -p seconds=1000 -p operation=read",
+        "ReadThroughput -i 20 -r 60"
+      })
+  void shouldNotWarnOfALoadThatFitsTheHeap(String line) throws Exception {
+    options("", Map.of(), line);
+
+    assertThat(warnings).isEmpty();
   }
 
   private JmhOptions options(String yaml, Map<String, String> environment, String line)

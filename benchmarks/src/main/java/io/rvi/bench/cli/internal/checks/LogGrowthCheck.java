@@ -9,8 +9,8 @@ import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.LogHeap;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -19,7 +19,6 @@ import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.BundleWriter;
-import io.rvi.spi.CommonSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,12 +32,6 @@ import java.util.stream.Stream;
  * sweep may stop early.
  */
 public record LogGrowthCheck(PlannedRun run) {
-  /** About what a client sends to a partition on two cores. Higher rates make batches larger. */
-  private static final double BATCHES_PER_SECOND_MAX = 1_000;
-
-  /** The old generation's share of the heap, where everything that is kept ends up. */
-  private static final double USABLE_HEAP_SHARE = 2.0 / 3;
-
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
 
   /** The warnings for this machine. The disks of other hosts are unknown here. */
@@ -55,27 +48,21 @@ public record LogGrowthCheck(PlannedRun run) {
   /** Empty if every load fits. Embedded nodes share {@code ownHeapBytes}. */
   Optional<Result> heap(long ownHeapBytes) {
     return loads()
-        .filter(
-            load ->
-                heapNeeded(load) > (load.isEmbedded() ? ownHeapBytes : run.config().heapBytes()))
-        .max(Comparator.comparingDouble(this::heapNeeded))
         .map(
             load ->
-                warning(
-                    String.format(
-                        Locale.ROOT,
-                        "%s would exhaust the heap: it keeps up to %d bytes for each log entry and"
-                            + " never truncates its log, so about %,d entries need %s of %d MiB; %s,"
-                            + " or lower %s",
-                        load.backend(),
-                        bytesPerEntry(load.backend()),
-                        Math.round(entries(load)),
-                        load.isEmbedded() ? "a heap in this JVM" : "a nodeHeap",
-                        mebibytes(heapNeeded(load)),
-                        load.isEmbedded()
-                            ? "set topology=processes and latencyInOneJvm=false"
-                            : "raise nodeHeap",
-                        load.keys())));
+                new LogHeap(
+                    load, Layouts.of(run.plan().shape()), run.config().settingsOf(load.backend())))
+        .filter(
+            heap ->
+                heap.bytes() > (heap.load().isEmbedded() ? ownHeapBytes : run.config().heapBytes()))
+        .max(Comparator.comparingDouble(LogHeap::bytes))
+        .map(
+            heap ->
+                heap.warning(
+                    heap.load().isEmbedded()
+                        ? "set topology=processes and latencyInOneJvm=false"
+                        : "raise nodeHeap"))
+        .map(LogGrowthCheck::warning);
   }
 
   /** Empty if every load fits. Each cluster is deleted before the next step starts. */
@@ -102,7 +89,7 @@ public record LogGrowthCheck(PlannedRun run) {
     return Stream.concat(
             run.trials().stream().flatMap(this::loadsOf),
             Experiments.collect(one -> one.loadsAtOwnRates(run.plan())).stream())
-        .filter(load -> bytesPerEntry(load.backend()) > 0);
+        .filter(load -> Lab.backend(load.backend()).heapBytesPerEntry() > 0);
   }
 
   private Stream<PlannedLoad> loadsOf(Trial trial) {
@@ -131,33 +118,10 @@ public record LogGrowthCheck(PlannedRun run) {
         LOAD_KEYS);
   }
 
-  /** The entries in the fullest JVM, whose node has a replica of every topic. */
-  private double entries(PlannedLoad load) {
-    Workload.Layout layout = Layouts.of(run.plan().shape());
-    double batchesMax = BATCHES_PER_SECOND_MAX * layout.producers() * layout.partitions();
-    int batchBytes = run.config().settingsOf(load.backend()).get(CommonSettings.BATCH_BYTES);
-    int recordsPerBatchMax = Math.max(1, batchBytes / load.cells().get(0).recordBytes());
-    double perReplica = 0;
-    for (Phase phase : load.phases()) {
-      double rate = phase.ratePerSecond();
-      perReplica +=
-          phase.seconds() * Math.max(Math.min(rate, batchesMax), rate / recordsPerBatchMax);
-    }
-    return perReplica * (load.isEmbedded() ? load.replicas() : load.cells().size());
-  }
-
-  private double heapNeeded(PlannedLoad load) {
-    return entries(load) * bytesPerEntry(load.backend()) / USABLE_HEAP_SHARE;
-  }
-
   private static double diskNeeded(PlannedLoad load) {
     double records =
         load.phases().stream().mapToDouble(phase -> phase.ratePerSecond() * phase.seconds()).sum();
     return records * load.cells().get(0).recordBytes() * load.replicas();
-  }
-
-  private static int bytesPerEntry(String backend) {
-    return Lab.backend(backend).heapBytesPerEntry();
   }
 
   private static long mebibytes(double bytes) {

@@ -1,0 +1,54 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.lab.Lab;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Settings;
+import java.util.Locale;
+
+/** Estimates the heap that a load takes from a backend that never truncates its log. */
+public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings settings) {
+  /** About what a client sends to a partition on two cores. Higher rates make batches larger. */
+  public static final double BATCHES_PER_SECOND_MAX = 1_000;
+
+  /** The old generation's share of the heap, where everything that is kept ends up. */
+  private static final double USABLE_HEAP_SHARE = 2.0 / 3;
+
+  /** The heap that the fullest JVM needs; 0 for a backend that keeps no entries there. */
+  public double bytes() {
+    return entries() * bytesPerEntry() / USABLE_HEAP_SHARE;
+  }
+
+  /** Says that the load does not fit, and offers the remedy as an alternative to lowering it. */
+  public String warning(String remedy) {
+    return String.format(
+        Locale.ROOT,
+        "%s would exhaust the heap: it keeps up to %d bytes for each log entry and never truncates"
+            + " its log, so about %,d entries need %s of %d MiB; %s, or lower %s",
+        load.backend(),
+        bytesPerEntry(),
+        Math.round(entries()),
+        load.isEmbedded() ? "a heap in this JVM" : "a nodeHeap",
+        (long) Math.ceil(bytes() / (1 << 20)),
+        remedy,
+        load.keys());
+  }
+
+  /** The entries in the fullest JVM, whose node has a replica of every topic. */
+  private double entries() {
+    double batchesMax = BATCHES_PER_SECOND_MAX * layout.producers() * layout.partitions();
+    int batchBytes = settings.get(CommonSettings.BATCH_BYTES);
+    int recordsPerBatchMax = Math.max(1, batchBytes / load.cells().get(0).recordBytes());
+    double perReplica = 0;
+    for (PlannedLoad.Phase phase : load.phases()) {
+      double rate = phase.ratePerSecond();
+      perReplica +=
+          phase.seconds() * Math.max(Math.min(rate, batchesMax), rate / recordsPerBatchMax);
+    }
+    return perReplica * (load.isEmbedded() ? load.replicas() : load.cells().size());
+  }
+
+  private int bytesPerEntry() {
+    return Lab.backend(load.backend()).heapBytesPerEntry();
+  }
+}

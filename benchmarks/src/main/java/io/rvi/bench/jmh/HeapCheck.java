@@ -1,0 +1,79 @@
+package io.rvi.bench.jmh;
+
+import static io.rvi.bench.jmh.ExpectedTime.number;
+
+import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.engine.LogHeap;
+import io.rvi.bench.internal.engine.PlannedLoad;
+import io.rvi.bench.internal.engine.PlannedLoad.Phase;
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.Settings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+
+/** Warns of benchmarks that would exhaust the heap of a backend that never truncates its log. */
+final class HeapCheck {
+  private HeapCheck() {}
+
+  /** The warning for the largest such load. A fork is assumed to have this JVM's heap. */
+  static Optional<String> warning(JmhOptions options, Selection selection) {
+    List<LogHeap> heaps = new ArrayList<>();
+    for (BenchmarkListEntry entry : selection.entries()) {
+      for (Combination one : Combinations.of(options, entry)) {
+        for (List<Cell> cells : Groups.by(one.cells(), Cell::backend)) {
+          load(options, entry, one, cells).ifPresent(load -> heaps.add(heap(load, one)));
+        }
+      }
+    }
+    long ownBytes = Runtime.getRuntime().maxMemory();
+    long nodeBytes = (long) JvmSpec.DEFAULT.heapMiB() << 20;
+    return heaps.stream()
+        .filter(heap -> heap.bytes() > (heap.load().isEmbedded() ? ownBytes : nodeBytes))
+        .max(Comparator.comparingDouble(LogHeap::bytes))
+        .map(
+            heap ->
+                heap.warning(
+                    heap.load().isEmbedded()
+                        ? "give the forks that much with -jvmArgs"
+                        : "use rvi run, which can raise nodeHeap"));
+  }
+
+  /** Empty for the benchmarks that read or inject faults. */
+  private static Optional<PlannedLoad> load(
+      JmhOptions options, BenchmarkListEntry entry, Combination one, List<Cell> cells) {
+    boolean isEmbedded = cells.get(0).topology() == Topology.EMBEDDED;
+    if (List.of(AppendLatency.class.getName(), AppendThroughput.class.getName())
+        .contains(entry.getUserClassQName())) {
+      Phase all = new Phase(LogHeap.BATCHES_PER_SECOND_MAX, ExpectedTime.fork(options, entry, one));
+      return Optional.of(new PlannedLoad(cells, List.of(all), isEmbedded, "-i, -r, -wi or -w"));
+    }
+    if (number(one, "seconds") == 0 || "read".equals(one.params().get("operation"))) {
+      return Optional.empty();
+    }
+    int rate = number(one, "ratePerSecond");
+    double warmUp =
+        ExpectedTime.warmUp(cells.get(0), JmhWarmUp.limits(number(one, "warmUpSeconds")));
+    Phase all =
+        new Phase(
+            rate > 0 ? rate : LogHeap.BATCHES_PER_SECOND_MAX,
+            warmUp / cells.size() + number(one, "seconds"));
+    String keys = (rate > 0 ? "ratePerSecond, " : "") + "seconds or warmUpSeconds";
+    return Optional.of(new PlannedLoad(cells, List.of(all), isEmbedded, keys));
+  }
+
+  private static LogHeap heap(PlannedLoad load, Combination one) {
+    return new LogHeap(
+        load,
+        new Workload.Layout(
+            Math.max(1, number(one, "partitions")), Math.max(1, number(one, "producers")), 0),
+        Settings.resolve(Lab.backend(load.backend()).settings(), load.cells().get(0).settings()));
+  }
+}
