@@ -19,7 +19,7 @@ import java.util.Optional;
 /**
  * Append latency on other networks and disks: what theory expects there, plus the {@link Overhead}
  * that each implementation had in one bundle. No parameter comes from a run over delayed links, so
- * such runs can {@linkplain #errors check} the model.
+ * such runs can check the model.
  *
  * <p>Estimates hold for the bundle's rate, record size and processors, with one partition, all
  * replicas healthy and the client beside the leader. The model leaves out:
@@ -136,23 +136,7 @@ public final class LatencyModel {
         .flatMap(one -> one.addedTo(load(one, ratePerSecond), delays(one, roundTripMs, fsyncMs)));
   }
 
-  /**
-   * The model beside each observation of a design that it covers, at the observation's rate and
-   * with the fsync time of this model's bundle.
-   */
-  public List<ModelError> errors(List<Observation> observations) {
-    List<ModelError> errors = new ArrayList<>();
-    for (Observation seen : observations) {
-      overhead(Design.of(seen.cell()))
-          .flatMap(
-              one ->
-                  one.addedTo(
-                      load(one, seen.ratePerSecond()),
-                      delays(one, seen.roundTripMs(), measuredFsyncMs())))
-          .ifPresent(estimate -> errors.add(new ModelError(seen, estimate)));
-    }
-    return List.copyOf(errors);
-  }
+  
 
   private static Load load(Overhead overhead, double ratePerSecond) {
     return new Load(

@@ -50,7 +50,8 @@ final class LatencyModelTest {
                 measured(figures, cell, ms + "ms.p99")));
       }
     }
-    errors = model.errors(observations);
+    assertThat(observations).allMatch(seen -> seen.ratePerSecond() == model.ratePerSecond());
+errors = observations.stream().map(seen -> new ModelError(seen, model.latency(Design.of(seen.cell()), seen.roundTripMs(), model.measuredFsyncMs()).orElseThrow())).toList();
   }
 
   private static double measured(FigureIndex figures, Cell cell, String metric) {

@@ -1,7 +1,7 @@
 package io.rvi.bench.analysis.internal.model;
 
 /** A modelled latency beside the measured one. An error of -0.2 means that it is 20% too low. */
-public record ModelError(Observation measured, Estimate modelled) {
+record ModelError(Observation measured, Estimate modelled) {
   /** The relative error of the median. */
   public double ofP50() {
     return modelled.p50Ms() / measured.p50Ms() - 1;
