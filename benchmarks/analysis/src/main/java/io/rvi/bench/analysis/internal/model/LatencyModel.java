@@ -11,7 +11,6 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.internal.stored.RunFiles;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -135,8 +134,6 @@ public final class LatencyModel {
     return overhead(design)
         .flatMap(one -> one.addedTo(load(one, ratePerSecond), delays(one, roundTripMs, fsyncMs)));
   }
-
-  
 
   private static Load load(Overhead overhead, double ratePerSecond) {
     return new Load(

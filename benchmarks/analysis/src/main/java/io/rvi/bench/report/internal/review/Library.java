@@ -2,6 +2,7 @@ package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
 import java.util.Comparator;
@@ -27,6 +28,10 @@ final class Library {
   final List<Network> networks;
   final List<Loss> losses;
   final List<ExistingCluster> existing;
+
+  /** A page asks for the nearest measurement of the same size under many requirements. */
+  final Map<List<Object>, Sentence> nearestLatencies = new HashMap<>();
+
   private final Map<List<Object>, List<Network>> byDistance = new HashMap<>();
 
   /** Equally good sources keep their order, which should be the newest first. */

@@ -2,6 +2,7 @@ package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.Json;
@@ -19,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 record Recommendation(Sizing sizing, Evidence evidence) {
   private static final String TWO_ZONES =
       "Neither protocol can do this: one of two zones holds at least half of the votes, and its loss"
-          + " leaves no majority. A third site must vote. With a replica there, this is the design for three zones."
+          + " leaves no majority. A third site must vote. With a replica there, the answer for three zones applies."
           + " With only a Kafka controller there, 2 + 2 replicas at min.insync.replicas=2 keep writing, but a"
           + " record may be in one zone only; min.insync.replicas=3 keeps every record, but writes stop until an operator lowers it.";
 
@@ -105,7 +106,8 @@ record Recommendation(Sizing sizing, Evidence evidence) {
                 + " disk or power losses can lose records, and in Kafka so can 1 power loss if all replicas go down";
     return risk
         + (wanted.disks() > sizing.machineFailures()
-            ? "; after " + (sizing.machineFailures() + 1) + " lost, recovery needs an operator"
+            ? "; writes stop after "
+                + Figures.count(sizing.machineFailures() + 1, "disk loss", "disk losses")
             : "");
   }
 

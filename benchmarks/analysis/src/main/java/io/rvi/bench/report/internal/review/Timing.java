@@ -33,9 +33,12 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     p99.put(
         writeMs,
         Verdict.open("The p99 limit is unconfirmed" + (writeMs == 0 ? "." : "; " + bound + ".")));
+    Sentence nearest =
+        library.nearestLatencies.computeIfAbsent(
+            List.of(sizing, wanted.roundTripMs(), wanted.isZoned()), absent -> nearest());
     return new Times(
-        new Sentence().strong(Family.of(sizing).title + ":").say(" ").append(nearest()),
-        Limit.of(p99, library.networks.stream().flatMap(this::ownLatencies).toList()),
+        new Sentence().strong(Family.of(sizing).title + ":").say(" ").append(nearest),
+        Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
             Timers.verdicts(sizing, writeMs, nearestStall()),
             stallNetworks().flatMap(this::ownStalls).toList()));
@@ -44,9 +47,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   /** Whether a run has a time that can decide some limit. */
   boolean uses(Source source) {
     return Stream.concat(
-            library.networks.stream()
-                .filter(one -> one.source().equals(source))
-                .flatMap(this::ownLatencies),
+            ownNetworks().filter(one -> one.source().equals(source)).flatMap(this::ownLatencies),
             stallNetworks().filter(one -> one.source().equals(source)).flatMap(this::ownStalls))
         .anyMatch(one -> one.canAdmit() || one.canReject());
   }
@@ -154,9 +155,13 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
                         one.source(), one.figure(), inRun(one, " had a p99 of ", atRate(one)))));
   }
 
+  private Stream<Network> ownNetworks() {
+    return library.networks.stream().filter(one -> one.source().decides());
+  }
+
   private Stream<Network> stallNetworks() {
     return Stream.concat(
-        library.networks.stream().filter(one -> one.subject() == Subject.ZONES),
+        ownNetworks().filter(one -> one.subject() == Subject.ZONES),
         library.sources.stream().filter(Source::decides).map(Network::ofCrashes));
   }
 
@@ -188,7 +193,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   private Stream<Reading> own(List<Reading> readings) {
     List<Reading> all =
         readings.stream()
-            .filter(one -> one.source().decides() && one.hasValue())
+            .filter(Reading::hasValue)
             .filter(
                 one ->
                     Family.hasSize(one.cell(), sizing)

@@ -51,7 +51,17 @@ final class LatencyModelTest {
       }
     }
     assertThat(observations).allMatch(seen -> seen.ratePerSecond() == model.ratePerSecond());
-errors = observations.stream().map(seen -> new ModelError(seen, model.latency(Design.of(seen.cell()), seen.roundTripMs(), model.measuredFsyncMs()).orElseThrow())).toList();
+    errors =
+        observations.stream()
+            .map(
+                seen ->
+                    new ModelError(
+                        seen,
+                        model
+                            .latency(
+                                Design.of(seen.cell()), seen.roundTripMs(), model.measuredFsyncMs())
+                            .orElseThrow()))
+            .toList();
   }
 
   private static double measured(FigureIndex figures, Cell cell, String metric) {

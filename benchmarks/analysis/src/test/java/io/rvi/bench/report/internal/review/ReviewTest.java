@@ -183,6 +183,19 @@ final class ReviewTest {
   }
 
   @Test
+  void shouldJudgeAnExistingClusterAsItIsDeployed() {
+    run.total(KAFKA, "attach", "records.lost", 0, "records")
+        .total(KAFKA, "attach", "fault.stall.max", 900, "ms")
+        .time(KAFKA, "attach", "append.p99", 4);
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 10, 500);
+
+    assertThat(text(wanted, run.own()))
+        .contains("Within the limit: a p99 of 4 ms", "Ruled out: a stall of 900 ms");
+    assertThat(text(wanted, run.problem(Severity.DEGRADED, ISR).own()))
+        .contains("This run does not decide the p99 limit.", "Ruled out: a stall of 900 ms");
+  }
+
+  @Test
   void shouldAdviseATimerThatCanReachTheLimit() {
     Source source = run.planning(RAFT).published();
 
