@@ -316,7 +316,7 @@ final class EffectExecutor {
   private void logComparison(ReplicaEffect.LogsCompared compared) {
     if (!compared.missed().isEmpty()) {
       LOG.warn(
-          "{}: {} did not appear within replica.recovery.wait.max, so {} leads with an unconfirmed"
+          "{}: {} did not report their logs in time, so {} leads with an unconfirmed"
               + " log; any records that it lost on disk stay lost. Logs end at (offset@epoch) {}",
           partition,
           compared.missed(),

@@ -122,6 +122,18 @@ final class OpenedLog implements LogListener {
         Math.max(departedIn, log.recovery().acceptedEpoch()));
   }
 
+  /** The stored high watermark, with the epoch of the record before it. */
+  OffsetAndEpoch committed() {
+    long end = Math.min(log.recovery().highWatermark(), log.endOffset());
+    long epoch =
+        log.epochs().stream()
+            .filter(start -> start.startOffset() < end)
+            .mapToLong(EpochStart::epoch)
+            .max()
+            .orElse(EpochHistory.NO_EPOCH);
+    return new OffsetAndEpoch(end, epoch);
+  }
+
   private ProducerState producers(ReplicaConfig config) throws LogFailure {
     ProducerState recent = new ProducerState(config.dedupBatchesMax(), config.producersMax());
     long from = log.tailOffset(PRODUCER_BYTES);

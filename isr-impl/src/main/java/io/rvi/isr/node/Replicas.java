@@ -136,6 +136,15 @@ final class Replicas {
     return ends;
   }
 
+  /** The report of a log that has no replica yet, because the node has not reached ZooKeeper. */
+  @Nullable OffsetAndEpoch committedOnDisk(ReplicaKey key) {
+    return storage.found().entrySet().stream()
+        .filter(found -> found.getKey().key().equals(key))
+        .map(found -> found.getValue().committed())
+        .findFirst()
+        .orElse(null);
+  }
+
   /** The replicas with records whose topic ZooKeeper lacks, as it does after a restore. */
   List<ReplicaName> ofUnknownTopics() {
     unclaimed.removeIf(name -> context.view().topic(name.topicId()) != null);

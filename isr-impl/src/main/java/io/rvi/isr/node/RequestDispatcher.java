@@ -163,7 +163,11 @@ final class RequestDispatcher implements RequestHandler {
             request.correlationId(),
             request.fetchOffset(),
             FetchError.UNKNOWN_TOPIC,
-            null,
+            request.isProbe()
+                ? targets
+                    .replicas()
+                    .committedOnDisk(new ReplicaKey(request.topicId(), request.partition()))
+                : null,
             0,
             0,
             List.of());

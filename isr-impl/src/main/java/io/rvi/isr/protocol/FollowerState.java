@@ -237,7 +237,7 @@ final class FollowerState {
         config.truncation().cutsToHighWatermark()
             ? Math.min(diverging.offset(), log.logEnd())
             : config.rules().truncationPoint(log.epochs(), diverging, log.logEnd());
-    long committed = log.highWatermark();
+    long committed = log.committedEnd();
     if (point < committed && !config.uncleanElection()) {
       return "leader "
           + leader
@@ -270,7 +270,7 @@ final class FollowerState {
    * discarding the log would lose committed records and unclean elections are disabled.
    */
   private @Nullable String restart(OffsetAndEpoch start, Effects out) {
-    if (start.offset() < log.highWatermark() && !config.uncleanElection()) {
+    if (start.offset() < log.committedEnd() && !config.uncleanElection()) {
       return "the log of leader "
           + leader
           + " of epoch "
@@ -278,7 +278,7 @@ final class FollowerState {
           + " begins at offset "
           + start.offset()
           + " and diverges earlier, below the high watermark "
-          + log.highWatermark()
+          + log.committedEnd()
           + ": committed records would be lost";
     }
     if (config.uncleanElection() && start.offset() < log.logEnd()) {

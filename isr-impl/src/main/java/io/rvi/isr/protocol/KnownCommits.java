@@ -2,8 +2,10 @@ package io.rvi.isr.protocol;
 
 import io.rvi.api.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
@@ -21,6 +23,7 @@ final class KnownCommits {
 
   private final ReplicaLog log;
   private final Map<NodeId, OffsetAndEpoch> answers = new HashMap<>();
+  private final Set<NodeId> probed = new HashSet<>();
   private Map<NodeId, OffsetAndEpoch> stored = Map.of();
 
   private long writtenEnd = Long.MAX_VALUE;
@@ -31,14 +34,7 @@ final class KnownCommits {
 
   /** This replica's report, which covers only records that it holds. */
   OffsetAndEpoch own() {
-    long end = log.highWatermark();
-    // A stored report can be ahead of the checkpoint from which this replica restarted.
-    for (OffsetAndEpoch report : stored.values()) {
-      if (report.offset() > end && log.holds(report)) {
-        end = report.offset();
-      }
-    }
-    end = Math.min(end, writtenEnd);
+    long end = Math.min(log.committedEnd(), writtenEnd);
     return new OffsetAndEpoch(end, log.epochs().lastRecordEpoch(end));
   }
 
@@ -47,7 +43,30 @@ final class KnownCommits {
   }
 
   void stored(Map<NodeId, OffsetAndEpoch> reports) {
+    stored.forEach(
+        (node, before) -> {
+          OffsetAndEpoch now = reports.get(node);
+          if (now == null || LogComparison.COMPLETENESS.compare(now, before) < 0) {
+            answers.remove(node); // That node has lost records.
+          }
+        });
     stored = reports;
+    reports.values().forEach(log::reportedCommitted);
+  }
+
+  /** Forgets a node's answer if its log no longer reaches that far. */
+  void logEndsAt(NodeId node, OffsetAndEpoch end) {
+    answers.computeIfPresent(
+        node, (same, answer) -> NEWER.apply(end, answer).equals(end) ? answer : null);
+  }
+
+  void beginProbing() {
+    probed.clear();
+  }
+
+  /** Whether a probe to each of these nodes has been answered or has failed since probing began. */
+  boolean hasProbed(List<NodeId> nodes) {
+    return probed.containsAll(nodes);
   }
 
   /** The newest report of each of the given nodes that has made one. */
@@ -68,12 +87,18 @@ final class KnownCommits {
   boolean takes(ReplicaEvent event) {
     if (event instanceof ReplicaEvent.FetchAnswered answered
         && answered.response().correlationId() < 0) {
+      NodeId node = new NodeId((int) -answered.response().correlationId());
       OffsetAndEpoch report = answered.response().diverging();
       if (report != null) {
-        answers.put(new NodeId((int) -answered.response().correlationId()), report);
+        answers.put(node, report);
       }
+      probed.add(node);
       return true;
     }
-    return event instanceof ReplicaEvent.FetchFailed failed && failed.correlationId() < 0;
+    if (event instanceof ReplicaEvent.FetchFailed failed && failed.correlationId() < 0) {
+      probed.add(new NodeId((int) -failed.correlationId()));
+      return true;
+    }
+    return false;
   }
 }

@@ -69,6 +69,7 @@ final class LogComparison {
     this.unreachable = unreachable;
     this.log = log;
     this.commits = commits;
+    commits.beginProbing();
     probeAtMs = nowMs + config.times().fetchBackoffMs();
     this.config = config;
     this.metadata = metadata;
@@ -117,6 +118,7 @@ final class LogComparison {
     if (current && (flushed || state.isElectable(from))) {
       changedMs = known == null ? nowMs : changedMs;
       fetches.put(from.node(), fetch);
+      commits.logEndsAt(from.node(), end(fetch));
     }
   }
 
@@ -200,9 +202,10 @@ final class LogComparison {
         (node, fetch) ->
             reports.computeIfPresent(
                 node, (same, report) -> reaches(fetch, report) ? report : null));
-    // The prefix has all that remains of earlier epochs. The rest was lost while nobody reported
-    // it.
-    long firstEpoch = prefix == null ? 0 : prefix.leaderEpoch();
+    // A later leader has kept all that remains of earlier epochs. The rest was given up while
+    // nobody
+    // reported it, and its holder halts.
+    long firstEpoch = Math.max(log.lastEpoch(), prefix == null ? 0 : prefix.leaderEpoch());
     reports.values().removeIf(report -> report.epoch() < firstEpoch);
     return reports;
   }
@@ -242,7 +245,13 @@ final class LogComparison {
         silent().isEmpty()
             || nowMs - changedMs >= times.lagTimeMaxMs()
             || fetches.values().stream().allMatch(one -> metadata.live().contains(one.follower()));
-    return waited || (listIsCurrent && metadata.live().stream().noneMatch(this::isSilent));
+    // A replica that has lost only ZooKeeper is not listed, and may know more than all the others.
+    boolean probed =
+        !log.isInDoubt()
+            || commits.hasProbed(silent())
+            || nowMs - changedMs >= times.lagTimeMaxMs();
+    return waited
+        || (probed && listIsCurrent && metadata.live().stream().noneMatch(this::isSilent));
   }
 
   /**

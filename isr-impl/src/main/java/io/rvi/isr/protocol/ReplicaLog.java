@@ -23,6 +23,8 @@ final class ReplicaLog {
   // Decreases only after an unclean election. At startup it comes from the checkpoint, which is
   // only a lower bound.
   private long highWatermark;
+  // The longest prefix of this log that any node has reported as committed (R26).
+  private long reportedEnd;
   // Increases with each truncation, which invalidates the fsyncs that started before it.
   private long flushGeneration;
   // The latest epoch that this replica will remember after a restart; at least the last epoch of
@@ -121,6 +123,20 @@ final class ReplicaLog {
   boolean holds(OffsetAndEpoch end) {
     return end.offset() <= start
         || (end.offset() <= logEnd && epochs.lastRecordEpoch(end.offset()) == end.epoch());
+  }
+
+  /**
+   * Takes a report into account. It can be ahead of the checkpoint that this log restarted from.
+   */
+  void reportedCommitted(OffsetAndEpoch report) {
+    if (report.offset() > reportedEnd && PrefixRule.appliesTo(config) && holds(report)) {
+      reportedEnd = report.offset();
+    }
+  }
+
+  /** The end of the records known to be committed, which only an unclean election may truncate. */
+  long committedEnd() {
+    return Math.max(highWatermark, Math.min(reportedEnd, logEnd));
   }
 
   long lastAppendedEpoch() {

@@ -280,6 +280,30 @@ final class RestoredStateTest {
   }
 
   @Test
+  void shouldHearFromANodeThatIsStillWaitingForZooKeeperAtItsStart() throws Exception {
+    try (TestCluster cluster = impatientCluster(new StallingDisk())) {
+      rollBackTheOnlyFollower(cluster);
+      awaitCheckpoint(cluster);
+      cluster.kill(N1);
+      // If this start times out, the node's answer to a probe still stands.
+      Thread starting =
+          new Thread(
+              () -> {
+                var unused = catchThrowable(() -> cluster.start(N1));
+              });
+      starting.start();
+      try {
+        start(cluster, N3, N2);
+
+        awaitDetail(cluster, N2, "lacks committed records that [n1] reported");
+      } finally {
+        cluster.zooKeeperLink(N1).heal();
+        starting.join();
+      }
+    }
+  }
+
+  @Test
   void shouldSayWhatItGaveUpWhileNoNodeKnewAndThenNotBeBlockedByALateReport() throws Exception {
     try (TestCluster cluster = impatientCluster(new StallingDisk())) {
       rollBackTheOnlyFollower(cluster);

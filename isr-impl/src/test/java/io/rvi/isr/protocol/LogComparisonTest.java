@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 final class LogComparisonTest {
   private static final long WAIT_MS = ReplicaConfig.Times.RECOVERY_WAIT_MS;
 
+  private static final ReplicaEvent PROBE_OF_3_FAILED = new ReplicaEvent.FetchFailed(-3);
+
   private static Driver elected(int minInsync, PartitionState state, Member... live) {
     EpochHistory epochs = EpochHistory.recover(List.of(new OffsetAndEpoch(0, 2)), List.of(), 50);
     RecoveredLog log = new RecoveredLog(0, 50, 50, 0, epochs, new ProducerState(1, 1), 2);
@@ -56,13 +58,14 @@ final class LogComparisonTest {
   void shouldLeadOnceOneElectableReplicaConfirmsItsLog() {
     Driver replica = elected(2, withElr(state(N1, 4, M1), M2, M3), M1, M2);
     assertThat(leads(replica)).isFalse();
-    assertThat(leads(replica.fetchedBy(M2, 1, 50, 2))).isTrue();
+    assertThat(leads(replica.fetchedBy(M2, 1, 50, 2))).as("before node 3 is probed").isFalse();
+    assertThat(leads(replica.turn(PROBE_OF_3_FAILED))).isTrue();
   }
 
   @Test
   void shouldAskWhoIsRunningAfterAFetchFromANodeThatWasNot() {
     PartitionState state = state(N1, 4, M1, M2);
-    Driver replica = elected(1, state, M1).fetchedBy(M2, 1, 50, 2);
+    Driver replica = elected(1, state, M1).fetchedBy(M2, 1, 50, 2).turn(PROBE_OF_3_FAILED);
     assertThat(leads(replica)).isFalse();
 
     replica.turn(
@@ -122,7 +125,8 @@ final class LogComparisonTest {
 
   @Test
   void shouldRepeatAHandoverWhoseResponseIsLost() {
-    Driver replica = elected(1, state(N1, 4, M1, M2), M1, M2).fetchedBy(M2, 1, 60, 2);
+    Driver replica =
+        elected(1, state(N1, 4, M1, M2), M1, M2).turn(PROBE_OF_3_FAILED).fetchedBy(M2, 1, 60, 2);
 
     replica.turn(
         new ReplicaEvent.ProposalAnswered(proposed(replica).nonce(), new WriteOutcome.Unknown()));
@@ -194,7 +198,10 @@ final class LogComparisonTest {
 
   @Test
   void shouldShowTheControllerOnceThatItLeadsWithTooFewReplicas() {
-    Driver replica = elected(2, withElr(state(N1, 4, M1), M2), M1, M2).fetchedBy(M2, 1, 40, 2);
+    Driver replica =
+        elected(2, withElr(state(N1, 4, M1), M2), M1, M2)
+            .turn(PROBE_OF_3_FAILED)
+            .fetchedBy(M2, 1, 40, 2);
 
     PartitionState same = proposed(replica.pass(Fixtures.LAG_MAX_MS));
     replica.turn(new ReplicaEvent.ProposalAnswered(same.nonce(), new WriteOutcome.Committed(2)));
@@ -247,6 +254,37 @@ final class LogComparisonTest {
     core.writesEndAt(40);
 
     assertThat(core.committed()).isEqualTo(new OffsetAndEpoch(40, 2));
+  }
+
+  @Test
+  void shouldHaltRatherThanTruncateRecordsThatOnlyAReportShowedToBeCommitted() {
+    Driver replica = reported(following(), 50);
+    replica.core.commitsReported(Map.of());
+    FetchResponse diverging =
+        new FetchResponse(
+            Fixtures.TOPIC_ID,
+            0,
+            3,
+            1,
+            50,
+            FetchError.NONE,
+            new OffsetAndEpoch(10, 2),
+            -1,
+            0,
+            List.of());
+
+    replica.turn(new ReplicaEvent.FetchAnswered(diverging));
+
+    assertThat(replica.all(ReplicaEffect.TruncateTo.class)).isEmpty();
+    assertThat(replica.all(ReplicaEffect.Halted.class)).hasSize(1);
+  }
+
+  @Test
+  void shouldNotWaitForReportedRecordsThatALaterEpochHasAlreadyReplaced() {
+    Driver replica = elected(2, state(N1, 4, M1, M2), M1, M2, M3);
+    replica.core.commitsReported(Map.of(N2, new OffsetAndEpoch(60, 0)));
+
+    assertThat(leads(replica.fetchedBy(M2, 1, 60, 0).fetchedBy(M3, 1, 50, 2))).isTrue();
   }
 
   /** Node 2 has reported this many committed records in ZooKeeper. */
