@@ -24,7 +24,6 @@ final class Backups {
   private final Cluster cluster;
   private final Path directory;
   private final Journal journal;
-  private long effectiveRestores;
 
   Backups(Cluster cluster, Path directory, Journal journal) {
     this.cluster = cluster;
@@ -59,21 +58,15 @@ final class Backups {
     }
   }
 
-  /** The node must be down. The backup is kept as evidence. */
-  void restore(NodeId node) throws IOException {
+  /** The node must be down. Keeps the backup as evidence, and returns whether a file changed. */
+  boolean restore(NodeId node) throws IOException {
     long changed = changedFiles(node);
     Directories.delete(cluster.dataDir(node));
     Directories.copy(backup(node), cluster.dataDir(node));
     // The node's files were durable, and a later power loss must not empty their copies.
     cluster.volume(node).ifPresent(LoopVolume::writeBack);
-    if (changed > 0) {
-      effectiveRestores++;
-    }
     journal.note("restored " + node + ", undoing changes to " + changed + " files");
-  }
-
-  long effectiveRestores() {
-    return effectiveRestores;
+    return changed > 0;
   }
 
   private long changedFiles(NodeId node) throws IOException {

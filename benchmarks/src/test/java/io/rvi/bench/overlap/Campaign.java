@@ -39,6 +39,7 @@ final class Campaign {
   private final Cluster cluster;
   private final List<List<Step>> rounds;
   private final List<List<Step>> absences;
+  private final List<Step> rollbacks;
   private final Path directory;
   private final Journal journal;
   private final Replication replication;
@@ -51,9 +52,14 @@ final class Campaign {
   private final Progress progress;
 
   private Campaign(
-      Cluster cluster, List<List<Step>> rounds, List<List<Step>> absences, Path directory)
+      Cluster cluster,
+      List<Step> rollbacks,
+      List<List<Step>> rounds,
+      List<List<Step>> absences,
+      Path directory)
       throws StartException {
     this.cluster = cluster;
+    this.rollbacks = rollbacks;
     this.rounds = rounds;
     this.absences = absences;
     this.quorums = new Quorums(cluster.zooKeeper().isPresent());
@@ -72,21 +78,27 @@ final class Campaign {
   /**
    * Returns a summary. The directory is deleted on success and keeps the evidence otherwise.
    *
+   * @param rollbacks from {@link RollbackSchedule}; they come first, while backups are small
    * @param absences from {@link AbsenceSchedule}; the nth follows round n * {@link
    *     AbsenceSchedule#ROUNDS_APART}
    */
   static List<String> run(
-      ClusterSpec spec, List<List<Step>> rounds, List<List<Step>> absences, Path directory)
+      ClusterSpec spec,
+      List<Step> rollbacks,
+      List<List<Step>> rounds,
+      List<List<Step>> absences,
+      Path directory)
       throws IOException {
     Files.write(
         directory.resolve("schedule.txt"),
-        Stream.concat(rounds.stream(), absences.stream())
+        Stream.of(List.of(rollbacks), rounds, absences)
+            .flatMap(List::stream)
             .map(round -> round.stream().map(step -> step + "\n").collect(Collectors.joining()))
             .toList());
     List<String> summary;
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(spec)) {
-      summary = new Campaign(cluster, rounds, absences, directory).runKeepingEvidence();
+      summary = new Campaign(cluster, rollbacks, rounds, absences, directory).runKeepingEvidence();
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
           e + "\nThe schedule and node logs are in " + directory.toAbsolutePath(), e);
@@ -115,6 +127,10 @@ final class Campaign {
                 backups,
                 new BitFlips(cluster, prober, leaders, load, journal))) {
       awaitRecovery(load);
+      if (!rollbacks.isEmpty()) {
+        journal.note("rollbacks");
+        playScenes(rollbacks, outages, load);
+      }
       for (int round = 0; round < rounds.size() || needsAnother(round); round++) {
         journal.note("round " + (round + 1) + " of " + rounds.size());
         play(rounds.get(round % rounds.size()), outages, load);
@@ -123,10 +139,10 @@ final class Campaign {
         int absence = round / AbsenceSchedule.ROUNDS_APART;
         if (round % AbsenceSchedule.ROUNDS_APART == 0 && absence < absences.size()) {
           journal.note("absence " + (absence + 1) + " of " + absences.size());
-          playAbsence(absences.get(absence), outages, load);
+          playScenes(absences.get(absence), outages, load);
         }
       }
-      return judge(load);
+      return judge(load, outages);
     }
   }
 
@@ -155,14 +171,15 @@ final class Campaign {
     }
   }
 
-  /** Its traffic and moves do not count towards the minimums of the other rounds. */
-  private void playAbsence(List<Step> round, Outages outages, Load load) throws Exception {
+  /** Their traffic and moves do not count towards the minimums of the other rounds. */
+  private void playScenes(List<Step> round, Outages outages, Load load) throws Exception {
     // A late move would undo the round's placement.
     moves.awaitTransfers();
     moves.awaitReassignments();
     for (Step step : round) {
       take(step, outages, load);
       hold(step);
+      load.requireNoReusedOffset();
     }
     outages.awaitRestarts();
     moves.forgetPlacement();
@@ -179,6 +196,11 @@ final class Campaign {
       inject(inject.fault(), outages);
     } else if (step instanceof Step.Backup backup) {
       outages.backUp(backup.node());
+    } else if (step instanceof Step.Restore restore) {
+      quorums.damaged(restore.node());
+      assertThat(backups.restore(restore.node())).as("%s changed a file", restore).isTrue();
+    } else if (step instanceof Step.AwaitRestarts) {
+      outages.awaitRestarts();
     } else if (step instanceof Step.Heal heal) {
       outages.heal(heal.outage());
     } else if (step instanceof Step.Place place) {
@@ -199,6 +221,19 @@ final class Campaign {
       replication.awaitFullWithout(Quorums.down(outages.inEffect()));
       quorums.repaired();
       load.diskIsFull(false);
+    } else {
+      drive(step, load);
+    }
+  }
+
+  private static void drive(Step step, Load load) throws Exception {
+    if (step instanceof Step.SuspendLoad) {
+      load.suspend();
+    } else if (step instanceof Step.ResumeLoad) {
+      load.resume();
+    } else if (step instanceof Step.AppendLarge append) {
+      long sinceNs = System.nanoTime();
+      Polls.until(append.toString(), () -> load.probe(append.partition(), sinceNs, true));
     }
   }
 
@@ -235,7 +270,7 @@ final class Campaign {
     topic.partitions().forEach(partition -> journal.note(state + " " + partition));
   }
 
-  private List<String> judge(Load load) throws Exception {
+  private List<String> judge(Load load, Outages outages) throws Exception {
     long transfers = moves.awaitTransfers();
     long reassignments = moves.awaitReassignments();
     load.stop();
@@ -256,7 +291,7 @@ final class Campaign {
         "completed reassignments", reassignments, COMPLETED_MOVES_MIN, Fault.Reassign.class);
     requireEnough(
         "rollbacks that changed a file",
-        backups.effectiveRestores(),
+        outages.effectiveRollbacks(),
         EFFECTIVE_ROLLBACKS_MIN,
         Fault.Rollback.class);
     load.successesDuringFaults()

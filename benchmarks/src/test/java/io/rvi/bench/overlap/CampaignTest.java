@@ -52,6 +52,7 @@ final class CampaignTest {
   private void run(String backend, List<Step> round) throws IOException {
     Campaign.run(
         ClusterSpec.of(backend, Layout.NODES.size(), Topology.EMBEDDED),
+        List.of(),
         List.of(round),
         List.of(),
         directory);

@@ -33,6 +33,7 @@ final class Load implements AutoCloseable {
   private final List<Future<?>> ticks = new ArrayList<>();
   private final Map<String, Long> successesDuringFaults = new TreeMap<>();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private boolean isSuspended;
 
   Load(Cluster cluster, Path directory) throws IOException, StartException {
     List<LogClient> producers = connect(cluster, Layout.PRODUCERS);
@@ -46,7 +47,10 @@ final class Load implements AutoCloseable {
       clientsAndProbes.addAll(load.probes());
       ticks.add(
           timer.scheduleWithFixedDelay(
-              load::tick, partition * TICK_MS / Layout.PARTITIONS, TICK_MS, TimeUnit.MILLISECONDS));
+              () -> tick(load),
+              partition * TICK_MS / Layout.PARTITIONS,
+              TICK_MS,
+              TimeUnit.MILLISECONDS));
     }
   }
 
@@ -57,6 +61,29 @@ final class Load implements AutoCloseable {
       connected.add(cluster.connect(party.name(), SETTINGS));
     }
     return connected;
+  }
+
+  private synchronized void tick(PartitionLoad load) {
+    if (!isSuspended) {
+      load.tick();
+    }
+  }
+
+  /** Once this returns, only a new probe can be acknowledged until {@link #resume}. */
+  void suspend() throws Exception {
+    synchronized (this) {
+      isSuspended = true;
+    }
+    awaitIdle();
+  }
+
+  synchronized void resume() {
+    isSuspended = false;
+  }
+
+  /** Names a loss at once, since it may keep the cluster from ever reaching the final check. */
+  void requireNoReusedOffset() {
+    partitions.forEach(PartitionLoad::requireNoReusedOffset);
   }
 
   void faultsBegan() {
@@ -100,6 +127,7 @@ final class Load implements AutoCloseable {
   }
 
   private void requireNoUnexpectedFailure() throws Exception {
+    requireNoReusedOffset();
     clientsAndProbes.forEach(Client::requireNoUnexpectedFailure);
     for (Future<?> tick : ticks) {
       if (tick.isDone() && !tick.isCancelled()) {
@@ -112,6 +140,10 @@ final class Load implements AutoCloseable {
   void stop() throws Exception {
     timer.shutdown();
     Waits.until("the load to stop", timer::isTerminated);
+    awaitIdle();
+  }
+
+  private void awaitIdle() throws Exception {
     for (Client client : clientsAndProbes) {
       Waits.until("the last request of " + client.name(), client::isIdle);
     }

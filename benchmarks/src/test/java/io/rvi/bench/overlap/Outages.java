@@ -40,6 +40,8 @@ final class Outages implements AutoCloseable {
   /** When each active outage had been injected, by {@link System#nanoTime}. */
   private final Map<Fault.Outage, Long> active = new LinkedHashMap<>();
 
+  private long effectiveRollbacks;
+
   Outages(Cluster cluster, Journal journal, Leaders leaders, Backups backups, BitFlips bitFlips) {
     this.cluster = cluster;
     this.journal = journal;
@@ -121,7 +123,13 @@ final class Outages implements AutoCloseable {
       leaders.partitionLedBy(rollback.node());
     }
     kill(rollback.node());
-    backups.restore(rollback.node());
+    if (backups.restore(rollback.node())) {
+      effectiveRollbacks++;
+    }
+  }
+
+  long effectiveRollbacks() {
+    return effectiveRollbacks;
   }
 
   /** Does what the manual tells the operator of a node with a damaged log. */

@@ -34,7 +34,7 @@ final class OverlappingFaultsTest {
   @Tag("clusters")
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   void shouldSurviveAShortCampaign(String backend) throws IOException {
-    assertSurvives(backend, 40);
+    assertSurvives(backend, 40, 3);
   }
 
   @ParameterizedTest
@@ -42,31 +42,36 @@ final class OverlappingFaultsTest {
   @Tag("nightly")
   @Timeout(value = 4, unit = TimeUnit.HOURS)
   void shouldSurviveALongCampaign(String backend) throws IOException {
-    assertSurvives(backend, 200);
+    assertSurvives(backend, 200, 6);
   }
 
-  private static void assertSurvives(String backend, int defaultFaults) throws IOException {
+  private static void assertSurvives(String backend, int defaultFaults, int defaultRollbacks)
+      throws IOException {
     int seed = property("campaign.seed", 1);
     int faults = property("campaign.faults", defaultFaults);
+    int rollbacks = property("campaign.rollbacks", defaultRollbacks);
     String flush = System.getProperty("campaign.flush", "group");
     boolean zooKeeper = Lab.backend(backend).services().contains(Service.ZOOKEEPER);
-    List<List<Step>> rounds = Schedule.generate(seed, faults, zooKeeper);
+    List<List<Step>> rounds =
+        faults == 0 && rollbacks > 0 ? List.of() : Schedule.generate(seed, faults, zooKeeper);
     Path directory =
         Files.createTempDirectory(
             Files.createDirectories(Path.of("target", "campaign").toAbsolutePath()),
             backend + "-seed" + seed + "-");
     System.out.printf(
-        "-Dcampaign.backend=%s -Dcampaign.seed=%d -Dcampaign.faults=%d -Dcampaign.flush=%s%n",
-        backend, seed, faults, flush);
+        "-Dcampaign.backend=%s -Dcampaign.seed=%d -Dcampaign.faults=%d -Dcampaign.rollbacks=%d"
+            + " -Dcampaign.flush=%s%n",
+        backend, seed, faults, rollbacks, flush);
 
     Optional<String> noVolumes = LoopVolume.unavailable(directory);
     List<List<Step>> absences =
         AbsenceSchedule.generate(seed, rounds.size(), zooKeeper, noVolumes.isEmpty());
+    List<Step> scenes = RollbackSchedule.generate(seed, rollbacks, zooKeeper, noVolumes.isEmpty());
     ClusterSpec spec =
         cluster(backend, flush)
             .withVolumes(noVolumes.isEmpty() ? Volumes.LOOP_MOUNTS : Volumes.DIRECTORIES);
 
-    Campaign.run(spec, rounds, absences, directory).forEach(System.out::println);
+    Campaign.run(spec, scenes, rounds, absences, directory).forEach(System.out::println);
     noVolumes.ifPresent(
         why -> System.out.println("left out full disks, hung disks and power losses: " + why));
   }

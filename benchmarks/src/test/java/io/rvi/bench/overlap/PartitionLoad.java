@@ -16,7 +16,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -30,6 +33,8 @@ final class PartitionLoad implements AutoCloseable {
   private final List<Client> producers = new ArrayList<>();
   private final List<Client> readers = new ArrayList<>();
   private final List<AtomicLong> positions = new ArrayList<>();
+  private final Set<Long> acknowledged = new HashSet<>();
+  private final Set<Long> reused = new TreeSet<>();
   private final Client probe;
   private final Client largeProbe;
 
@@ -73,7 +78,22 @@ final class PartitionLoad implements AutoCloseable {
         new RecordedProducer(
             client.open(Layout.TOPIC, partition), id, recordBytes, history, HistoryClock::nowNs);
     return new Client(
-        "producer " + id + " of " + name, () -> producer.append(HistoryClock.nowNs()));
+        "producer " + id + " of " + name,
+        () -> producer.append(HistoryClock.nowNs()).thenAccept(ack -> acknowledge(ack.offset())));
+  }
+
+  private synchronized void acknowledge(long offset) {
+    if (!acknowledged.add(offset)) {
+      reused.add(offset);
+    }
+  }
+
+  synchronized void requireNoReusedOffset() {
+    assertThat(reused)
+        .withFailMessage(
+            "partition %d lost acknowledged records, and gave out their offsets again: %s",
+            partition, reused)
+        .isEmpty();
   }
 
   /**

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  *
  * <p>A rolled-back node returns after all other outages between servers. It may have forgotten a
  * record that only one other replica holds, and no protocol can protect that record while this
- * replica is unreachable.
+ * replica is unreachable. {@link RollbackSchedule} has the outages that such a record must survive.
  */
 final class Schedule {
   static final int FAULTS_PER_ROUND = 20;

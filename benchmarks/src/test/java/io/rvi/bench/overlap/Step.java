@@ -8,8 +8,23 @@ sealed interface Step {
   /** Injects a fault and lets it act for a while before the next step. */
   record Inject(Fault fault, int holdMs) implements Step {}
 
-  /** Copies a node's data directory for a later {@link Fault.Rollback}. */
+  /** Copies a node's data directory for a later {@link Fault.Rollback} or {@link Restore}. */
   record Backup(NodeId node) implements Step {}
+
+  /** Returns the data directory of a node that is down to its {@link Backup}. */
+  record Restore(NodeId node) implements Step {}
+
+  /** Stops the producers and readers, and waits for their requests in flight. */
+  record SuspendLoad() implements Step {}
+
+  /** Ends a {@link SuspendLoad}. */
+  record ResumeLoad() implements Step {}
+
+  /** Waits until the partition acknowledges a record of {@link Layout#LARGE_RECORD_BYTES}. */
+  record AppendLarge(int partition) implements Step {}
+
+  /** Waits until the nodes of all healed outages have started. */
+  record AwaitRestarts() implements Step {}
 
   /** Gives each partition these replicas. All servers must be reachable. */
   record Place(List<List<NodeId>> replicas) implements Step {}

@@ -1,0 +1,242 @@
+package io.rvi.bench.overlap;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.lab.Party;
+import io.rvi.bench.overlap.Fault.Cut.Style;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * Generates, from a seed, scenes in which a rollback leaves acknowledged records on only one node,
+ * the owner, while other faults hinder that node.
+ *
+ * <p>Partitions 0 and 1 are on the owner, the restored node and a lagging node, so the two that
+ * lack the records form a majority. The owner leads the first and follows in the second. Partitions
+ * 2 and 3 keep an intact majority, which no protection of those records may stop.
+ *
+ * <p>A scene stays within what the backends promise. The owner has time to store its commit point.
+ * It runs whenever the restored node does, and one of the two can connect to the other.
+ */
+final class RollbackSchedule {
+  /** A replica learns of a commit and stores it within this time. */
+  private static final int COMMIT_STORED_MS = 1_500;
+
+  /** Longer than either backend waits for a replica that may have a newer log. */
+  private static final int TIMERS_MS = 8_000;
+
+  /** ISR's timers start only once its controller has replaced a leader that nobody can dial. */
+  private static final int REPLACEMENT_MS = 10_000;
+
+  /** Every producer appends in this time. */
+  private static final int APPENDS_MS = 500;
+
+  /** Copying these large records over a slow link also outlasts the timers. */
+  private static final int BACKLOG_RECORDS = 5;
+
+  /** What hinders the owner. */
+  private enum Handicap {
+    RESTART,
+    SLOW_LINKS,
+    FULL_DISK,
+    INBOUND_REFUSED,
+    OUTBOUND_REFUSED,
+    /** Towards the lagging node only, because no request is answered across such a cut. */
+    ONE_WAY_CUT
+  }
+
+  /** A scene has at most one of these, since two could isolate the owner. */
+  private static final List<Handicap> CUTS =
+      List.of(Handicap.INBOUND_REFUSED, Handicap.OUTBOUND_REFUSED, Handicap.ONE_WAY_CUT);
+
+  /** Every schedule starts with these. Three consecutive seeds put each of them first. */
+  private static final List<Set<Handicap>> FIRST_SCENES =
+      List.of(
+          Set.of(Handicap.RESTART, Handicap.SLOW_LINKS),
+          Set.of(Handicap.FULL_DISK),
+          Set.of(Handicap.RESTART, Handicap.INBOUND_REFUSED));
+
+  private final Random random;
+  private final boolean zooKeeper;
+  private final List<Set<Handicap>> batch = new ArrayList<>(FIRST_SCENES);
+  private final List<Step> steps = new ArrayList<>();
+  private final NodeId owner;
+  private final NodeId restored;
+  private final NodeId lagging;
+  private final NodeId spare;
+
+  private RollbackSchedule(long seed, boolean zooKeeper) {
+    this.zooKeeper = zooKeeper;
+    Collections.rotate(batch, -Math.floorMod(seed, batch.size()));
+    this.random = new Random(new SplittableRandom(seed).split().nextLong());
+    List<NodeId> nodes = shuffled(Layout.NODES);
+    this.owner = nodes.get(0);
+    this.restored = nodes.get(1);
+    this.lagging = nodes.get(2);
+    this.spare = nodes.get(3);
+  }
+
+  /**
+   * A longer schedule starts with the scenes of a shorter one. Six scenes have every handicap.
+   *
+   * @param volumes whether the nodes have loop volumes; without them, no disk fills up
+   */
+  static List<Step> generate(long seed, int scenes, boolean zooKeeper, boolean volumes) {
+    if (scenes < 0) {
+      throw new IllegalArgumentException("campaign.rollbacks must be 0 or more, not " + scenes);
+    }
+    return scenes == 0 ? List.of() : new RollbackSchedule(seed, zooKeeper).round(scenes, volumes);
+  }
+
+  private List<Step> round(int scenes, boolean volumes) {
+    steps.add(
+        new Step.Place(
+            List.of(
+                List.of(owner, restored, lagging),
+                List.of(restored, owner, lagging),
+                List.of(owner, lagging, spare),
+                List.of(restored, lagging, spare))));
+    for (int scene = 0; scene < scenes; scene++) {
+      if (batch.isEmpty()) {
+        batch.addAll(combinations());
+      }
+      Set<Handicap> handicaps = EnumSet.copyOf(batch.remove(0));
+      if (!volumes) {
+        handicaps.remove(Handicap.FULL_DISK);
+      }
+      scene(handicaps);
+    }
+    return List.copyOf(steps);
+  }
+
+  /** One scene for each kind of cut. Each other handicap joins one or two of them. */
+  private List<Set<Handicap>> combinations() {
+    List<Set<Handicap>> scenes = shuffled(CUTS).stream().<Set<Handicap>>map(EnumSet::of).toList();
+    for (Handicap other : List.of(Handicap.RESTART, Handicap.SLOW_LINKS, Handicap.FULL_DISK)) {
+      shuffled(scenes).subList(0, random.nextInt(1, 3)).forEach(scene -> scene.add(other));
+    }
+    return scenes;
+  }
+
+  private void scene(Set<Handicap> handicaps) {
+    Fault.Kill lag = inject(new Fault.Kill(lagging));
+    commitBeyondBackup(lag, handicaps.contains(Handicap.SLOW_LINKS));
+    // If the owner could shrink the ISR, ZooKeeper would learn of the records and protect them.
+    List<Fault.Cut> fromZooKeeper =
+        zooKeeper
+            ? List.of(
+                new Fault.Cut(List.of(Party.node(owner)), List.of(Party.zooKeeper(1)), Style.RESET))
+            : List.of();
+    fromZooKeeper.forEach(this::inject);
+    Fault.Kill rollback = rollBack();
+    List<Fault.Outage> outages = new ArrayList<>();
+    handicaps.forEach(handicap -> outages.addAll(linkOutages(handicap)));
+    outages.forEach(this::inject);
+    List<Fault.Outage> brief = new ArrayList<>(fromZooKeeper);
+    if (handicaps.contains(Handicap.RESTART)) {
+      brief.add(inject(new Fault.Kill(owner)));
+    }
+    brief.forEach(this::heal);
+    if (handicaps.contains(Handicap.FULL_DISK)) {
+      outages.add(inject(new Fault.FullDisk(owner)));
+    }
+    heal(lag);
+    startLast(rollback);
+    steps.add(
+        new Step.Wait(
+            TIMERS_MS
+                + (zooKeeper && handicaps.contains(Handicap.INBOUND_REFUSED)
+                    ? REPLACEMENT_MS
+                    : 0)));
+    check(outages.isEmpty() ? rollback : outages.get(0));
+    for (Fault.Outage outage : outages) {
+      if (outage instanceof Fault.FullDisk) {
+        // The repair restarts the owner, and a timer may give up its records while it is down.
+        Fault.Kill kill = inject(new Fault.Kill(restored));
+        heal(outage);
+        startLast(kill);
+      } else {
+        heal(outage);
+      }
+    }
+    steps.add(new Step.Settle());
+  }
+
+  private void commitBeyondBackup(Fault.Kill lag, boolean backlog) {
+    check(lag);
+    // Under load, a failover during the copy would tell ZooKeeper of records that the copy lacks.
+    steps.add(new Step.SuspendLoad());
+    steps.add(new Step.Backup(restored));
+    steps.add(new Step.Lead(0, owner));
+    steps.add(new Step.Lead(1, restored));
+    if (backlog) {
+      steps.addAll(Collections.nCopies(BACKLOG_RECORDS, new Step.AppendLarge(0)));
+    }
+    steps.add(new Step.ResumeLoad());
+    steps.add(new Step.Wait(APPENDS_MS));
+    check(lag);
+    steps.add(new Step.SuspendLoad());
+    steps.add(new Step.Wait(COMMIT_STORED_MS));
+  }
+
+  /** Returns the outage of the restored node. */
+  private Fault.Kill rollBack() {
+    Fault.Kill kill = inject(new Fault.Kill(restored));
+    // The owner's log gets a tail that is not committed.
+    steps.add(new Step.ResumeLoad());
+    steps.add(new Step.Wait(APPENDS_MS));
+    steps.add(new Step.Restore(restored));
+    return kill;
+  }
+
+  private List<Fault.Outage> linkOutages(Handicap handicap) {
+    List<Party> self = List.of(Party.node(owner));
+    List<Party> behind = List.of(Party.node(lagging));
+    List<Party> others = List.of(Party.node(restored), Party.node(lagging), Party.node(spare));
+    return switch (handicap) {
+      case RESTART, FULL_DISK -> List.of();
+      case SLOW_LINKS -> List.of(slowLinks(restored), slowLinks(lagging));
+      case INBOUND_REFUSED -> List.of(new Fault.Cut(others, self, Style.OUTBOUND_REFUSED));
+      case OUTBOUND_REFUSED -> List.of(new Fault.Cut(self, others, Style.OUTBOUND_REFUSED));
+      case ONE_WAY_CUT ->
+          List.of(
+              random.nextBoolean()
+                  ? new Fault.Cut(self, behind, Style.ONE_WAY)
+                  : new Fault.Cut(behind, self, Style.ONE_WAY));
+    };
+  }
+
+  private static Fault.SlowLinks slowLinks(NodeId node) {
+    return new Fault.SlowLinks(node, Layout.LARGE_RECORD_BYTES / 2);
+  }
+
+  /** The manual asks that a restored node start after the intact ones. */
+  private void startLast(Fault.Kill kill) {
+    steps.add(new Step.AwaitRestarts());
+    heal(kill);
+    steps.add(new Step.AwaitRestarts());
+  }
+
+  private <T extends Fault.Outage> T inject(T outage) {
+    steps.add(new Step.Inject(outage, 0));
+    return outage;
+  }
+
+  private void check(Fault.Outage outage) {
+    steps.add(new Step.Check(outage, false));
+  }
+
+  private void heal(Fault.Outage outage) {
+    steps.add(new Step.Heal(outage));
+  }
+
+  private <T> List<T> shuffled(List<T> items) {
+    List<T> copy = new ArrayList<>(items);
+    Collections.shuffle(copy, random);
+    return copy;
+  }
+}
