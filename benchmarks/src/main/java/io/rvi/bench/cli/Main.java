@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
 
 /** Entry point of {@code rvi}. */
@@ -21,6 +22,13 @@ public final class Main {
    * @param arguments the command and its arguments
    */
   public static void main(String[] arguments) {
+    String command =
+        Stream.of(arguments).filter(word -> !word.startsWith("-")).findFirst().orElse("");
+    if (command.equals("node") || command.equals("zookeeper")) {
+      // The harness hides warnings. Logback reads this once, when the first logger is created.
+      System.getProperties()
+          .putIfAbsent("logback.configurationFile", "io/rvi/bench/lab/server-logback.xml");
+    }
     if (!Path.of(System.getProperty("user.home", "")).isAbsolute()) {
       // A user id without a passwd entry has the home "?", which JNA would create here.
       NativeLibraries.unpackIn(Path.of(System.getProperty("java.io.tmpdir")));
