@@ -133,7 +133,7 @@ final class ReviewCommand implements Callable<Integer> {
                 + " by rvi "
                 + VersionProvider.version()
                 + " with ")
-        .code(ShellCommand.of(arguments))
+        .code(ShellCommand.portable(arguments))
         .say(".");
   }
 

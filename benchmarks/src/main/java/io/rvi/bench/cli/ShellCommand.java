@@ -12,7 +12,16 @@ final class ShellCommand {
 
   /** The line that runs rvi with these arguments in this process's working directory. */
   static String of(List<String> arguments) {
-    return Stream.concat(program().stream(), arguments.stream())
+    return line(program(), arguments);
+  }
+
+  /** The line for readers on other machines, which does not say where rvi is installed. */
+  static String portable(List<String> arguments) {
+    return line(List.of("rvi"), arguments);
+  }
+
+  private static String line(List<String> program, List<String> arguments) {
+    return Stream.concat(program.stream(), arguments.stream())
         .map(ShellWords::quoted)
         .collect(Collectors.joining(" "));
   }

@@ -9,6 +9,7 @@ import io.rvi.bench.report.internal.review.Requirements;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +48,8 @@ final class ReviewAnswersTest {
           --p99 10ms --round-trip 20ms                  | ''
           --p99 3ms --fsync 5ms                         | isr 3 2 false 3 3
           --stall 100ms                                 | ''
+          --survive zone,disks=2,power=all --stall 2s --p99 50ms --round-trip 20ms | raft 5 null true 0 5, isr 5 3 true 3 5
+          --survive power=all,disks=2                   | raft 4 null true 0 4, isr 4 3 true 3 4
           """)
   void shouldSizeTheClusterInThirtyLines(String options, String expected) throws IOException {
     Answer answer = answer(options);
@@ -80,7 +83,7 @@ final class ReviewAnswersTest {
       textBlock =
           """
           --survive zone,crashes=1      | one of 3 zones or any 1 machine is down
-          --survive zone+1              | 2 + 2 + 2, coordinators 3 + 3 + 3
+          --survive zone+1              | 2 + 2 + 2 (broker.rack), coordinators 3 + 3 + 3
           --zones 2                     | A third site must vote
           --survive crashes=2           | measured: 2 crashes, 2 disk losses by theory
           --survive crashes=2           | 5, which may share the machines
@@ -90,9 +93,21 @@ final class ReviewAnswersTest {
           --survive power=one           | when all replicas were down and one lost power
           --survive power=one           | log.flush.interval.messages=1
           --survive crashes=1           | rvi's ISR without fsync lost 3317 records
-          --stall 2s                    | broker.session.timeout.ms=600
+          --stall 2s                    | broker.session.timeout.ms=500, broker.heartbeat.interval.ms=100
+          --stall 2s                    | (controllers spared)
+          --stall 2s                    | risks false failovers
+          --stall 12s                   | controller.quorum.fetch.timeout.ms
+          --survive zone --stall 2s     | election timeout of about 500 ms
+          --survive zone --stall 15s    | 30 to 45 s when a zone falls silent
+          --survive zone --stall 1s     | kafka.producer.request.timeout.ms=416
+          --survive zone+1              | 9, or 5 in five zones
+          --survive disks=2             | forced recovery (5 replicas keep writing)
+          --p99 3ms --fsync 5ms         | Only ISR without fsync remains, but it is not confirmed
+          --round-trip 70ms --stall 400ms | Neither protocol
+          --round-trip 70ms --stall 900ms | election timeout of about 210 ms
+          --survive power=all --round-trip 20ms | The p99 of Kafka without fsync was 172 ms
           --stall 15s                   | request.timeout.ms
-          --stall 100ms                 | leader's crash can stall writes for 300 ms
+          --stall 100ms                 | leader's crash can stall writes for 400 ms
           --p99 10ms                    | 7.06 ms at 100 appends/s and 32.6 ms
           --p99 10ms                    | fsync 0.36 ms
           --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1
@@ -109,8 +124,8 @@ final class ReviewAnswersTest {
         "--survive zone,crashes=2",
         "--survive crashes=2,power=all",
         "--survive crashes=2,power=one --p99 5ms",
-        "--survive crashes=2 --stall 300ms --p99 5ms",
-        "--survive zone --stall 300ms",
+        "--survive crashes=2 --stall 400ms --p99 5ms",
+        "--survive zone --stall 400ms",
         "--survive zone+1 --stall 5s"
       })
   void shouldAdviseAtMostTwoRunsThatCanBePlanned(String options) throws IOException {
@@ -125,6 +140,12 @@ final class ReviewAnswersTest {
                         rvi.run(
                             0, (Object[]) line.strip().replace("./rvi run", "plan").split(" ", -1)))
                     .doesNotStartWith("0 steps"));
+  }
+
+  @Test
+  void shouldAdviseNoRunForASizeThatNoTrialCanConfirm() throws IOException {
+    assertThat(lines(answer("--survive zone+1"), 120))
+        .noneMatch(line -> line.contains("./rvi run"));
   }
 
   private static Answer answer(String options) throws IOException {

@@ -43,7 +43,7 @@ final class ReviewCommandTest {
         .contains(
             "`rvi:79a82609004f#deployment/raft-n3-group-1024/append.p99`",
             "--survive zone --p99 10ms")
-        .containsPattern("Written on \\d{4}-\\d\\d-\\d\\d by rvi ");
+        .containsPattern("Written on \\d{4}-\\d\\d-\\d\\d by rvi .* with `rvi review ");
     assertThat(out.resolve("review.html")).content().contains("8.48 ms").doesNotContain("src=\"");
     assertThat(out.resolve("figures/append-latency.svg")).content().contains("rvi:79a82609004f");
   }

@@ -52,7 +52,8 @@ final class PublishedReviewTest {
         .isNotEmpty()
         .allMatch(cell -> cell.is(":has(.fails)"));
     assertThat(page.select(".table th").text())
-        .contains("Machines", "Cross-zone traffic", "slow follower");
+        .contains("Machines", "Cross-zone traffic", "slow follower", "leader falls silent");
+    assertThat(page.expectFirst(".table").text()).contains("no fsync", "min ISR 1");
   }
 
   @Test

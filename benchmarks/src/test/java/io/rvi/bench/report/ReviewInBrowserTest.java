@@ -216,8 +216,16 @@ final class ReviewInBrowserTest {
         .contains(
             "one of 3 zones",
             "min.insync.replicas=2",
-            "Choose ISR, because",
-            "broker.session.timeout.ms=600");
+            "Only ISR without fsync remains",
+            "broker.session.timeout.ms=500");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"reports, runs", "review-changes, recommendation", "review-gaps, recommendation"})
+  void shouldRedirectTheAnchorsOfAnEarlierPage(String earlier, String current) {
+    open("?zones=1#" + earlier);
+
+    assertThat(find(":target").getDomAttribute("id")).isEqualTo(current);
   }
 
   @ParameterizedTest

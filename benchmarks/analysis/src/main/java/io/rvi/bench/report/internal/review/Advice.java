@@ -2,6 +2,7 @@ package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.review.Limit.Status;
 import java.util.ArrayList;
@@ -25,8 +26,9 @@ record Advice(String purpose, List<String> settings) {
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
 
   /** Open limits come first, because theory has already settled the failures. */
-  static Optional<Advice> of(
-      Library library, Recommendation design, Times times, Requirements wanted) {
+  static Optional<Advice> of(Recommendation design, Timing timing) {
+    Times times = timing.times();
+    Requirements wanted = timing.wanted();
     Set<Subject> subjects = EnumSet.noneOf(Subject.class);
     if (isOpen(times.p99(), wanted.p99Ms())) {
       subjects.add(Subject.LATENCY);
@@ -36,7 +38,8 @@ record Advice(String purpose, List<String> settings) {
       subjects.add(wanted.survival().losesZone() ? Subject.ZONES : Subject.STALLS);
     }
     boolean isTimed = !subjects.isEmpty();
-    if (!isTimed) {
+    // No trial loses a zone and one more machine, so none can confirm that size.
+    if (!isTimed && wanted.survival().zoneLoss() != ZoneLoss.ZONE_AND_CRASH) {
       subjects.addAll(design.evidence().missing());
     }
     Sizing sizing = design.sizing();
@@ -51,10 +54,10 @@ record Advice(String purpose, List<String> settings) {
     List<String> settings = new ArrayList<>();
     settings.add(
         "experiment="
-            + subjects.stream().map(library::experiment).collect(Collectors.joining(",")));
+            + subjects.stream().map(timing.library()::experiment).collect(Collectors.joining(",")));
     settings.addAll(cell(backend, sizing, subjects, wanted));
     if (timesStalls) {
-      settings.add("failureDetection=" + Timers.detectionMs(wanted.stallMs()) + "ms");
+      settings.addAll(timers(design.family(), timing));
     }
     if (isTimed) {
       settings.add("topology=hosts");
@@ -70,6 +73,17 @@ record Advice(String purpose, List<String> settings) {
                     + (subjects.contains(Subject.LATENCY) ? ", with your own ratePerSecond" : "")
                 : "To confirm the size of " + name,
             settings));
+  }
+
+  private static List<String> timers(Family family, Timing timing) {
+    int ms = timing.timers().detectionMs(timing.wanted().stallMs());
+    List<String> settings = new ArrayList<>(List.of("failureDetection=" + ms + "ms"));
+    if (family == Family.ISR && timing.wanted().survival().losesZone()) {
+      // Otherwise, the producer waits at least 1 s for a silent broker, whatever the timer.
+      settings.add("kafka.producer.request.timeout.ms=" + ms * 5 / 3);
+      settings.add("kafka.producer.socket.connection.setup.timeout.ms=" + ms * 5 / 3);
+    }
+    return settings;
   }
 
   private static boolean isOpen(Limit limit, double ms) {

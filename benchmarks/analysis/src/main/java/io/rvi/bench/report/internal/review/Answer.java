@@ -59,8 +59,19 @@ public final class Answer {
         : List.of(question, Recommendation.table(all, wanted.survival()));
   }
 
+  private String conclusion() {
+    return Recommendation.choice(
+        all,
+        left(),
+        one ->
+            timing(one)
+                .times()
+                .verdicts(wanted)
+                .anyMatch(verdict -> verdict.status() == Status.OPEN));
+  }
+
   Block choice() {
-    return new Paragraph(Recommendation.choice(all, left()));
+    return new Paragraph(conclusion());
   }
 
   Items times() {
@@ -85,8 +96,7 @@ public final class Answer {
         new ArrayList<>(
             List.of(all.isEmpty() ? new Sentence() : Loss.summary(library.losses), ownRuns()));
     for (Recommendation one : left()) {
-      Advice.of(library, one, timing(one).times(), wanted)
-          .ifPresent(advice -> notes.add(advice.sentence(duration)));
+      Advice.of(one, timing(one)).ifPresent(advice -> notes.add(advice.sentence(duration)));
     }
     notes.removeIf(Sentence::isEmpty);
     blocks.add(new Items(notes));
@@ -147,7 +157,7 @@ public final class Answer {
           .ifPresentOrElse(
               why -> ruledOut.add(node.put("reason", why.text())), () -> recommended.add(node));
     }
-    root.put("conclusion", Recommendation.choice(all, left()));
+    root.put("conclusion", conclusion());
     ArrayNode notes = root.putArray("notes");
     Stream.concat(times().items().stream(), Stream.of(Loss.summary(library.losses), ownRuns()))
         .filter(one -> !one.isEmpty())

@@ -49,7 +49,8 @@ final class Evidence {
           "disk losses",
           Subject.FAILURE_COUNTS,
           reaching(library.diskLosses(), wanted.disks(), words),
-          one -> words.apply(one.count()));
+          one ->
+              words.apply(one.count()) + (one.outage().isEmpty() ? "" : " (" + one.outage() + ")"));
     }
     if (wanted.powerLoss() != PowerLoss.NONE) {
       DurabilityEvent event = event(sizing, wanted);

@@ -110,14 +110,7 @@ final class FigureTable {
         "Disk losses survived",
         "worst case",
         shown(library.diskLosses()),
-        one ->
-            note(
-                count(one),
-                one.sibling("permanent-loss.served")
-                        .filter(served -> served.count() == 0)
-                        .isPresent()
-                    ? "service did not return"
-                    : ""));
+        one -> note(count(one), one.outage()));
     List<Sentence> machines = new ArrayList<>(List.of(Sentence.of("Machines")));
     for (Cell cell : designs) {
       String service = Deployments.service(cell.declaration());
@@ -158,13 +151,18 @@ final class FigureTable {
         crashes.isEmpty() ? ofZones : ofCrashes,
         detection(crashes.isEmpty() ? zones : crashes));
     // A reader would otherwise expect such stalls from a cluster with default timers.
+    addLongest("crashes", "leader-kill.max");
+    addLongest("falls silent", "leader-paused.max");
+  }
+
+  private void addLongest(String failure, String metric) {
     List<Reading> longest =
         run(
             library
-                .read(Subject.STALLS, "leader-kill.max")
+                .read(Subject.STALLS, metric)
                 .filter(Reading::hasValue)
                 .sorted(Comparator.comparingDouble(one -> -Figures.value(one.figure()))));
-    times("Longest stall of any run if the leader crashes", detection(longest), longest);
+    times("Longest stall of any run if the leader " + failure, detection(longest), longest);
   }
 
   private Map<String, List<Reading>> stalls(

@@ -3,6 +3,7 @@ package io.rvi.bench.report.internal.review;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -40,10 +41,10 @@ record Limit(NavigableMap<Double, Verdict> steps) {
    * A time from one of the reader's own runs. It decides only limits outside its interval.
    *
    * @param words a clause that states it
-   * @param fromMs the lowest limit that it can reject
+   * @param timerMs the failure detection time of a stall; 0 if no timer is known to shorten it
    */
   record Measured(
-      CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double fromMs) {
+      CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
     /** One bad cluster can determine a pooled percentile, so that rejects nothing. */
     static Measured p99(Source source, CitedFigure figure, Sentence words) {
       boolean isSound =
@@ -55,14 +56,14 @@ record Limit(NavigableMap<Double, Verdict> steps) {
     }
 
     /** Too few trials cannot admit a limit, but a stall that was seen exceeds every lower one. */
-    static Measured stall(Source source, CitedFigure figure, Sentence words, double fromMs) {
+    static Measured stall(Source source, CitedFigure figure, Sentence words, double timerMs) {
       boolean isSound = source.doubts(figure).isEmpty();
       return new Measured(
           figure,
           words,
           isSound && source.decides() && !figure.atLeast() && figure.forks() >= Source.SAMPLE_MIN,
           isSound,
-          fromMs);
+          timerMs);
     }
 
     private static boolean isSound(Source source, CitedFigure figure) {
@@ -70,7 +71,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
     }
 
     Measured onlyIf(boolean admits, boolean rejects) {
-      return new Measured(figure, words, canAdmit && admits, canReject && rejects, fromMs);
+      return new Measured(figure, words, canAdmit && admits, canReject && rejects, timerMs);
     }
   }
 
@@ -83,8 +84,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
     Limit prior = new Limit(new TreeMap<>(theory));
     NavigableMap<Double, Verdict> steps = new TreeMap<>(theory);
     times.stream()
-        .flatMap(
-            one -> Stream.of(one.fromMs(), Figures.low(one.figure()), Figures.high(one.figure())))
+        .flatMap(one -> Stream.of(Figures.low(one.figure()), Figures.high(one.figure())))
         .forEach(ms -> steps.put(ms, prior.step(ms)));
     steps.replaceAll(
         (ms, verdict) ->
@@ -93,17 +93,19 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   private static Optional<Verdict> judge(double limitMs, List<Measured> times) {
-    Optional<Sentence> within =
+    Optional<Measured> best =
         times.stream()
             .filter(one -> one.canAdmit() && Figures.high(one.figure()) <= limitMs)
-            .findFirst()
-            .map(Measured::words);
+            .min(Comparator.comparingDouble(Measured::timerMs));
+    Optional<Sentence> within = best.map(Measured::words);
+    // A stall says nothing against a shorter timer than its own.
+    double timerMs = Math.max(Timers.SHORTEST_MS, best.map(Measured::timerMs).orElse(0.0));
     Optional<Sentence> over =
         times.stream()
             .filter(
                 one ->
                     one.canReject()
-                        && limitMs >= one.fromMs()
+                        && one.timerMs() <= timerMs
                         && Figures.low(one.figure()) > limitMs)
             .findFirst()
             .map(Measured::words);

@@ -5,7 +5,6 @@ import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.HtmlRenderer;
 import io.rvi.bench.report.internal.document.Sentence;
-import io.rvi.bench.report.internal.review.Limit.Status;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import java.util.HashMap;
@@ -54,7 +53,7 @@ final class PageData {
     return root.toString();
   }
 
-  /** {@code [question, rows, times by protocol, choices by the set that misses a limit]}. */
+  /** {@code [question, rows, times by protocol, choices by outcome]}. */
   private JsonNode answer(Survival survival) {
     List<Recommendation> all = Recommendation.of(library, survival);
     Matrix table = Recommendation.table(all, survival);
@@ -66,16 +65,25 @@ final class PageData {
                 Stream.concat(Stream.of(table.head()), table.rows().stream())
                     .map(row -> share(array(row.stream().map(this::markup))))))
         .add(array(all.stream().map(one -> timing(one.sizing(), survival))))
-        .add(array(IntStream.range(0, 1 << all.size()).mapToObj(missed -> choice(all, missed))));
+        .add(
+            array(
+                IntStream.range(0, 1 << (2 * all.size()))
+                    .mapToObj(outcome -> choice(all, outcome))));
   }
 
-  private int choice(List<Recommendation> all, int missed) {
+  /** An outcome has two bits for each protocol: 1 if it misses a limit, and 2 if one is open. */
+  private int choice(List<Recommendation> all, int outcome) {
     List<Recommendation> left =
         all.stream()
             .filter(
-                one -> (missed & (1 << all.indexOf(one))) == 0 && one.evidence().veto().isEmpty())
+                one ->
+                    (outcome & (1 << (2 * all.indexOf(one)))) == 0
+                        && one.evidence().veto().isEmpty())
             .toList();
-    return markup(Sentence.of(Recommendation.choice(all, left)));
+    return markup(
+        Sentence.of(
+            Recommendation.choice(
+                all, left, one -> (outcome & (2 << (2 * all.indexOf(one)))) != 0)));
   }
 
   /** The times on each choice of hardware. Of the failures, only those of zones affect them. */
@@ -94,7 +102,7 @@ final class PageData {
         array(Stream.of(markup(times.opening()), steps(times.p99()), steps(times.stall()))));
   }
 
-  /** {@code [[lowest limit, is missed, reason]]}. */
+  /** {@code [[lowest limit, bits of the outcome, reason]]}. */
   private int steps(Limit limit) {
     ArrayNode steps = NODES.arrayNode();
     limit
@@ -104,7 +112,12 @@ final class PageData {
                 steps
                     .addArray()
                     .add(from)
-                    .add(one.status() == Status.MISSED)
+                    .add(
+                        switch (one.status()) {
+                          case MET -> 0;
+                          case MISSED -> 1;
+                          case OPEN -> 2;
+                        })
                     .add(markup(one.reason())));
     return share(steps);
   }

@@ -67,6 +67,15 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.data().rules().losesWholeZone(cell.replicas());
   }
 
+  /**
+   * The caveat of a count of disk losses whose records remained but were not served; else empty.
+   */
+  String outage() {
+    return sibling("permanent-loss.served").filter(served -> served.count() == 0).isPresent()
+        ? "service did not return"
+        : "";
+  }
+
   /** Why a power-loss trial without a loss does not show survival; empty if it does. */
   Optional<String> flaw(DurabilityEvent event) {
     Function<String, Optional<Integer>> count =

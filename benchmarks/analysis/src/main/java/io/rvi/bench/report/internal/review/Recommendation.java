@@ -2,6 +2,7 @@ package io.rvi.bench.report.internal.review;
 
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Sentence;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -47,7 +49,7 @@ record Recommendation(Sizing sizing, Evidence evidence) {
     rows.put(
         "Coordinators",
         one -> one.either("none", one.sizing.coordinators() + ", which may share the machines"));
-    rows.put("Machines", one -> Sentence.of(Integer.toString(one.sizing.machines())));
+    rows.put("Machines", one -> Sentence.of(one.machines(wanted)));
     if (wanted.zones() > 1) {
       rows.put("In each zone", one -> one.placement(wanted.zones()));
     }
@@ -76,6 +78,19 @@ record Recommendation(Sizing sizing, Evidence evidence) {
     return Sentence.of(family() == Family.RAFT ? raft : isr);
   }
 
+  private String machines(Survival wanted) {
+    Survival spread =
+        new Survival(wanted.crashes(), wanted.disks(), 5, wanted.zoneLoss(), wanted.powerLoss());
+    return sizing.machines()
+        + Sizing.smallest(sizing.protocol(), spread)
+            .filter(
+                other ->
+                    wanted.zoneLoss() == ZoneLoss.ZONE_AND_CRASH
+                        && other.machines() < sizing.machines())
+            .map(other -> ", or " + other.machines() + " in five zones")
+            .orElse("");
+  }
+
   private Sentence placement(int zones) {
     IntFunction<String> spread =
         servers ->
@@ -83,7 +98,8 @@ record Recommendation(Sizing sizing, Evidence evidence) {
                 .map(String::valueOf)
                 .collect(Collectors.joining(" + "));
     String replicas = spread.apply(sizing.replicas());
-    return either(replicas, replicas + ", coordinators " + spread.apply(sizing.coordinators()));
+    return either(
+        replicas, replicas + " (broker.rack), coordinators " + spread.apply(sizing.coordinators()));
   }
 
   private Sentence followerCrash() {
@@ -104,20 +120,42 @@ record Recommendation(Sizing sizing, Evidence evidence) {
             ? sizing.copies() + " disk losses can lose records"
             : sizing.copies()
                 + " disk or power losses can lose records, and in Kafka so can 1 power loss if all replicas go down";
-    return risk
-        + (wanted.disks() > sizing.machineFailures()
-            ? "; writes stop after "
-                + Figures.count(sizing.machineFailures() + 1, "disk loss", "disk losses")
-            : "");
+    return risk + (wanted.disks() > sizing.machineFailures() ? "; " + outage(wanted.disks()) : "");
   }
 
-  /** The closing sentences, given which recommendations are not ruled out. */
-  static String choice(List<Recommendation> all, List<Recommendation> left) {
+  /** A quorum that has lost its disks does not return by itself. */
+  private String outage(int disks) {
+    boolean isRaft = family() == Family.RAFT;
+    int voters = isRaft ? sizing.replicas() : sizing.coordinators();
+    int needed = 2 * disks + 1;
+    if (voters >= needed) {
+      return "writes stop after "
+          + Figures.count(sizing.machineFailures() + 1, "disk loss", "disk losses");
+    }
+    return (voters + 1) / 2
+        + " can stop writes until a forced recovery ("
+        + needed
+        + (isRaft ? " replicas keep writing)" : " coordinators avoid it)");
+  }
+
+  /**
+   * The closing sentences, given which recommendations are not ruled out and which have an open
+   * limit.
+   */
+  static String choice(
+      List<Recommendation> all, List<Recommendation> left, Predicate<Recommendation> isOpen) {
     if (left.isEmpty()) {
       return all.isEmpty() ? TWO_ZONES : "Neither protocol meets these requirements.";
     }
     if (left.size() == 1) {
-      return "Choose " + left.get(0).family().title + ", because the other protocol is ruled out.";
+      Recommendation only = left.get(0);
+      String name = only.family().title;
+      return isOpen.test(only)
+          ? "Only "
+              + name
+              + (only.sizing.fsync() ? "" : " without fsync")
+              + " remains, but it is not confirmed to meet the limits."
+          : "Choose " + name + ", because the other protocol is ruled out.";
     }
     Sizing raft = left.get(0).sizing;
     Sizing isr = left.get(1).sizing;
@@ -133,9 +171,9 @@ record Recommendation(Sizing sizing, Evidence evidence) {
         + (raft.machineFailures() == 0
             ? "there should be no coordinator to operate"
             : "a dead or slow follower must not stall a partition")
-        + (". Choose ISR if "
-            + (reasons.isEmpty() ? "Kafka is already in use" : String.join(", or if ", reasons)))
-        + ". A leader's crash stalls both.";
+        + (". Choose ISR "
+            + (reasons.isEmpty() ? "to use Kafka" : "if " + String.join(", or if ", reasons)))
+        + ". A leader crash stalls both.";
   }
 
   ObjectNode json(int zones) {

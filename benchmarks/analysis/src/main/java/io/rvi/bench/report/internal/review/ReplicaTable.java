@@ -50,7 +50,8 @@ record ReplicaTable(Library library) {
 
     if (!medians.isEmpty()) {
       Stream.of("Raft", "rvi's ISR")
-          .forEach(name -> head.add(Sentence.of(name).label("median latency", "median latency")));
+          .forEach(
+              name -> head.add(Sentence.of(name).label("median, no fsync", "median, no fsync")));
     }
     List<List<Sentence>> rows =
         IntStream.rangeClosed(1, REPLICAS_MAX)
@@ -76,11 +77,17 @@ record ReplicaTable(Library library) {
                         one.cell().replicas() == replicas
                             && one.cell().backend().equals(family.key))
                 .findFirst()
-                .map(FigureTable::time)
+                .map(ReplicaTable::median)
                 .orElseGet(FigureTable::missing));
       }
     }
     return row;
+  }
+
+  private static Sentence median(Reading reading) {
+    String size =
+        Family.ISR.includes(reading.cell()) ? "min ISR " + reading.cell().minInSync() : "";
+    return FigureTable.time(reading).label(size, size);
   }
 
   private Sentence crashes(Family family, int replicas, int copies) {

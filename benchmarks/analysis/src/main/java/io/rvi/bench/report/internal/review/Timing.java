@@ -21,13 +21,21 @@ import java.util.stream.Stream;
  * a limit. Other measurements are shown with their conditions.
  */
 record Timing(Library library, Sizing sizing, Requirements wanted) {
+  /** A follower syncs between receiving a record and acknowledging it. */
+  private double writeMs() {
+    return BigDecimal.valueOf(sizing.replicas() > 1 ? wanted.roundTripMs() : 0)
+        .add(BigDecimal.valueOf(sizing.fsync() ? wanted.fsyncMs() : 0))
+        .doubleValue();
+  }
+
+  Timers timers() {
+    return new Timers(
+        writeMs(), stallNetworks().flatMap(this::ownStalls).filter(Measured::canReject).toList());
+  }
+
   Times times() {
-    // A follower syncs between receiving a record and acknowledging it.
-    double writeMs =
-        BigDecimal.valueOf(sizing.replicas() > 1 ? wanted.roundTripMs() : 0)
-            .add(BigDecimal.valueOf(sizing.fsync() ? wanted.fsyncMs() : 0))
-            .doubleValue();
-    String bound = "every write waits at least " + Words.ms(writeMs) + " for the hardware";
+    double writeMs = writeMs();
+    String bound = "every write waits at least " + Words.ms(writeMs);
     Map<Double, Verdict> p99 = new HashMap<>();
     p99.put(0.0, Verdict.missed(Sentence.of(bound + ".")));
     p99.put(
@@ -40,7 +48,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         new Sentence().strong(Family.of(sizing).title + ":").say(" ").append(nearest),
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
-            Timers.verdicts(sizing, writeMs, nearestStall()),
+            timers().verdicts(sizing, wanted.survival().losesZone(), nearestStall()),
             stallNetworks().flatMap(this::ownStalls).toList()));
   }
 
@@ -52,14 +60,24 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         .anyMatch(one -> one.canAdmit() || one.canReject());
   }
 
+  /**
+   * The network matters more than the flush class, because the two protocols stand side by side.
+   */
   private Sentence nearest() {
+    Sentence text = Sentence.of("No run has its p99.");
+    double distance = Double.POSITIVE_INFINITY;
     for (Network network : library.nearest(wanted)) {
-      Optional<Reading> found = closest(network.read("p99"));
-      if (found.isPresent()) {
-        return describe(network, found.get());
+      Optional<Reading> same = closest(network.read("p99"), sizing.fsync());
+      if (same.isPresent() && network.distance(wanted) <= distance) {
+        return describe(network, same.get());
+      }
+      Optional<Reading> other = closest(network.read("p99"), !sizing.fsync());
+      if (other.isPresent() && network.distance(wanted) < distance) {
+        text = describe(network, other.get());
+        distance = network.distance(wanted);
       }
     }
-    return Sentence.of("No run has its p99.");
+    return text;
   }
 
   private Sentence nearestStall() {
@@ -71,7 +89,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
                         .filter(Reading::lostWholeZone)
                         .toList()
                     : source.read(Subject.STALLS, "leader-kill.max"))
-        .flatMap(stalls -> closest(stalls).stream())
+        .flatMap(stalls -> closest(stalls, sizing.fsync()).stream())
         .findFirst()
         .map(
             one ->
@@ -80,14 +98,12 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         .orElseGet(Sentence::new);
   }
 
-  private Optional<Reading> closest(List<Reading> readings) {
+  private Optional<Reading> closest(List<Reading> readings, boolean syncs) {
     Family family = Family.of(sizing);
     return readings.stream()
         .filter(
             one ->
-                one.hasValue()
-                    && family.includes(one.cell())
-                    && Family.syncs(one.cell()) == sizing.fsync())
+                one.hasValue() && family.includes(one.cell()) && Family.syncs(one.cell()) == syncs)
         .min(
             Comparator.comparing((Reading one) -> !family.isProduct(one.cell()))
                 .thenComparingInt(one -> Math.abs(one.cell().replicas() - sizing.replicas()))
@@ -97,8 +113,9 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   /**
    * The longest stall of the same cell and experiment. One that never ended outlasts all others.
    */
-  private static Reading longest(Reading stall) {
+  private Reading longest(Reading stall) {
     return Stream.of("leader-kill.max", "follower-kill.max", "node-kill.worst", "zone-loss.worst")
+        .filter(metric -> wanted.survival().losesZone() || !metric.equals("zone-loss.worst"))
         .flatMap(metric -> stall.sibling(metric).stream())
         .filter(Reading::hasValue)
         .max(
@@ -108,16 +125,17 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   private static Sentence withTimer(Reading stall) {
-    return stall.cite().append(Sentence.of(stall.detection()).between(" with ", ""));
+    return stall
+        .cite()
+        .append(Sentence.of(stall.detection()).between(" with ", ""))
+        .say(Family.ISR.isProduct(stall.cell()) ? " (controllers spared)" : "");
   }
 
-  private static Sentence describe(Network network, Reading p99) {
-    Sentence text =
-        Sentence.of(
-                Family.RAFT.includes(p99.cell())
-                    ? "The p99 was "
-                    : "The p99 of " + Words.backend(p99.cell()) + " was ")
-            .append(atRate(p99));
+  private Sentence describe(Network network, Reading p99) {
+    String backend = Family.RAFT.includes(p99.cell()) ? "" : " of " + Words.backend(p99.cell());
+    String subject =
+        Family.syncs(p99.cell()) == sizing.fsync() ? backend : " of " + Words.design(p99.cell());
+    Sentence text = Sentence.of("The p99" + subject + " was ").append(atRate(p99));
     network.atHighRate().stream()
         .filter(one -> one.cell().equals(p99.cell()))
         .forEach(one -> text.say(" and ").append(atRate(one)));
@@ -134,8 +152,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
             && !"1".equals(p99.cell().settings().get(CommonSettings.IN_FLIGHT.key()));
     return text.say(
         isQueued
-            ? " A broker serves one producer's requests in turn, so more producers or"
-                + " max.in.flight.requests.per.connection=1 can be much faster."
+            ? " One producer's requests queue; more producers or"
+                + " max.in.flight.requests.per.connection=1 can help."
             : "");
   }
 
@@ -182,9 +200,9 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
                   required == ZoneLoss.NONE
                       || (required == ZoneLoss.ZONE && isZones && kill.lostWholeZone());
               Sentence words = inRun(kill, " stalled for up to ", withTimer(longest));
-              // A lower limit calls for a shorter timer, which this run did not try.
-              double fromMs = Timers.TIMERS_PER_STALL * kill.detectionMs();
-              return on(network, Measured.stall(kill.source(), longest.figure(), words, fromMs))
+              return on(
+                      network,
+                      Measured.stall(kill.source(), longest.figure(), words, kill.detectionMs()))
                   .onlyIf(other.isPresent() && isHardEnough, true);
             });
   }

@@ -23,7 +23,7 @@ function startReview(say) {
     var verdicts = ['p99', 'stall'].flatMap((name, i) =>
       value(name) === '' ? [] : shared(limits[i]).filter(step => step[0] <= Number(value(name))).slice(-1));
     return {
-      isMissed: verdicts.some(step => step[1]),
+      bits: verdicts.reduce((bits, step) => bits | step[1], 0),
       line: [opening, ...verdicts.map(step => step[2])].map(shared).join(' ')
     };
   }
@@ -39,10 +39,10 @@ function startReview(say) {
     var fsync = form.elements.fsync;
     var hardware = form.elements['round-trip'].selectedIndex * fsync.length + fsync.selectedIndex;
     var sized = timings.map(one => judge(shared(shared(one)[hardware])));
-    var missed = sized.reduce((set, one, i) => set | one.isMissed << i, 0);
+    var outcome = sized.reduce((set, one, i) => set | one.bits << 2 * i, 0);
     show('sizes', '<p class=headline>' + shared(question) + '</p>'
       + (sized.length ? table(rows.map(row => shared(row).map(shared))) : ''));
-    show('choice', '<p>' + shared(choices[missed]) + '</p>');
+    show('choice', '<p>' + shared(choices[outcome]) + '</p>');
     show('times', '<ul>' + sized.concat(data.existing.map(shared).map(judge)).map(one => '<li>' + one.line).join('') + '</ul>');
   }
 
@@ -125,6 +125,7 @@ function startReview(say) {
   root.querySelector('.choice').setAttribute('role', 'status');
   restore();
   answer();
-  // Earlier pages listed the reports under an anchor of their own.
+  // Earlier pages had other anchors.
   if (location.hash === '#reports') { location.replace('#runs'); }
+  if (['#review-changes', '#review-gaps'].includes(location.hash)) { location.replace('#recommendation'); }
 }

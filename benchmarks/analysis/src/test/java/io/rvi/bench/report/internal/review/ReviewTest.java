@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
@@ -173,7 +174,7 @@ final class ReviewTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"600ms, OPEN", "200ms, MISSED"})
+  @CsvSource({"600ms, OPEN", "150ms, OPEN", "100ms, MISSED"})
   void shouldNotRuleOutAStallThatAShorterTimerCouldCure(String timer, Status status) {
     Source source = run.setting("failureDetection", timer).stalls(RAFT, 20, 600).own();
     Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 0, 700);
@@ -200,7 +201,7 @@ final class ReviewTest {
     Source source = run.planning(RAFT).published();
 
     assertThat(text(new Requirements(Survival.USUAL, 0, 0, 0, 500), source))
-        .contains("failureDetection=150ms", "(a while)");
+        .contains("failureDetection=100ms", "(a while)");
     assertThat(text(new Requirements(Survival.USUAL, 0, 0, 0, 100), source))
         .contains("Neither protocol")
         .doesNotContain("./rvi run");
@@ -239,9 +240,59 @@ final class ReviewTest {
     assertThat(seen).containsExactly(Status.values());
   }
 
+  @Test
+  void shouldNeverGiveALooserStallLimitAWorseVerdict() {
+    Random random = new Random(2);
+    for (int i = 0; i < 50; i++) {
+      Source[] sources = {randomRun('a', random), randomRun('b', random)};
+      for (Family family : Family.values()) {
+        assertThat(
+                Stream.iterate(100_000.0, ms -> ms > 100, ms -> ms * 0.8)
+                    .map(
+                        ms ->
+                            status(family, new Requirements(Survival.USUAL, 4, 4, 0, ms), sources)))
+            .isSorted();
+      }
+    }
+  }
+
+  @Test
+  void shouldAdviseAShorterTimerThanOneThatMissedTheLimit() {
+    Source missed = run.setting("failureDetection", "500ms").stalls(RAFT, 20, 1_500).own();
+    Source met =
+        new MadeUpRun('b').setting("failureDetection", "250ms").stalls(RAFT, 20, 700).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 0, 2_000);
+
+    assertThat(text(wanted, missed))
+        .contains("election timeout of about 250 ms", "failureDetection=250ms");
+    assertThat(status(Family.RAFT, wanted, missed, met)).isEqualTo(Status.MET);
+  }
+
+  @Test
+  void shouldCountTheStallOfAZoneLossOnlyIfItIsRequired() {
+    run.time(RAFT, "deployment", "append.p50", 2)
+        .total(RAFT, "deployment", "node-kill.worst", 500, "ms")
+        .total(RAFT, "deployment", "zone-loss.worst", 2_000, "ms");
+    Requirements wanted =
+        new Requirements(new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE), 0, 0, 0, 1_000);
+
+    assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(Status.MET);
+    assertThat(status(Family.RAFT, wanted.with(ZONE), run.own())).isEqualTo(Status.MISSED);
+  }
+
+  @Test
+  void shouldSayIfRecordsSurviveADiskLossButAreNotServed() {
+    run.total(KAFKA, "tolerance", "permanent-loss.measured", 1, "")
+        .total(KAFKA, "tolerance", "permanent-loss.served", 0, "");
+
+    assertThat(text(Requirements.USUAL, run.own()))
+        .contains("on Kafka: 1 disk loss (service did not return)");
+  }
+
   private static Source randomRun(char digit, Random random) {
     MadeUpRun made =
         new MadeUpRun(digit)
+            .setting("failureDetection", 100 * random.nextInt(1, 4) + "ms")
             .setting(Conditions.ROUND_TRIP, random.nextInt(1, 9) + "ms")
             .setting(Conditions.FSYNC, random.nextInt(1, 9) + "ms");
     for (Cell cell : List.of(RAFT, random.nextBoolean() ? ISR : KAFKA)) {
