@@ -12,6 +12,7 @@
     <file><source>../LICENSE</source></file>
     <file><source>../CITATION.cff</source></file>
     <file><source>../README.md</source></file>
+    <file><source>../CONTRIBUTING.md</source></file>
   </files>
   <fileSets>
     <fileSet><directory>src/main/resources/examples</directory><outputDirectory>examples</outputDirectory></fileSet>

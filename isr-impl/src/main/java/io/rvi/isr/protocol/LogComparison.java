@@ -226,7 +226,7 @@ final class LogComparison {
   private void report(Member chosen, Effects out) {
     Map<NodeId, OffsetAndEpoch> ends = new TreeMap<>(Map.of(state.leader(), ownEnd()));
     fetches.forEach((node, fetch) -> ends.put(node, end(fetch)));
-    List<NodeId> missed = mayBeUnclean() ? silent() : awaited();
+    List<NodeId> missed = mayBeUnclean() || awaitsProbes() ? silent() : awaited();
     out.add(new ReplicaEffect.LogsCompared(ends, chosen.node(), missed));
   }
 
@@ -246,10 +246,7 @@ final class LogComparison {
             || nowMs - changedMs >= times.lagTimeMaxMs()
             || fetches.values().stream().allMatch(one -> metadata.live().contains(one.follower()));
     // A replica that has lost only ZooKeeper is not listed, and may know more than all the others.
-    boolean probed =
-        !log.isInDoubt()
-            || commits.hasProbed(silent())
-            || nowMs - changedMs >= times.lagTimeMaxMs();
+    boolean probed = !awaitsProbes() || nowMs - changedMs >= times.lagTimeMaxMs();
     return waited
         || (probed && listIsCurrent && metadata.live().stream().noneMatch(this::isSilent));
   }
@@ -263,6 +260,10 @@ final class LogComparison {
     boolean confirmed =
         (!log.isInDoubt() && !incomplete) || electableFetches().findAny().isPresent();
     return confirmed ? List.of() : silent();
+  }
+
+  private boolean awaitsProbes() {
+    return log.isInDoubt() && !commits.hasProbed(silent());
   }
 
   private List<NodeId> silent() {

@@ -189,8 +189,8 @@ public sealed interface ReplicaEffect {
    *
    * @param ends the log end and last epoch of each replica that took part
    * @param leader the replica with the most complete log
-   * @param missed the absent replicas if no other electable one fetched in time, or if the election
-   *     may have been unclean; otherwise empty
+   * @param missed the absent replicas if no other electable one fetched in time, if a probe is
+   *     still unanswered, or if the election may have been unclean; otherwise empty
    */
   record LogsCompared(Map<NodeId, OffsetAndEpoch> ends, NodeId leader, List<NodeId> missed)
       implements Acknowledge {}

@@ -119,6 +119,7 @@ public final class CatalogMachine extends BaseStateMachine {
       }
       // Without an answer, a leader does not take this replica for a caught-up successor.
       if (query instanceof Query.Applied asked
+          && host.appendRefusal().isEmpty()
           && host.mayTakeOver(RaftGroupId.valueOf(asked.group()))) {
         GroupView group = new GroupView(getServer().join(), RaftGroupId.valueOf(asked.group()));
         return CompletableFuture.completedFuture(

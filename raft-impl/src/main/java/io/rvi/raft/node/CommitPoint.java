@@ -89,6 +89,7 @@ final class CommitPoint {
       TermIndex before =
           current == null || index == 0 ? null : current.getRaftLog().getTermIndex(index - 1);
       known.set(Objects.requireNonNullElse(before, Standing.NO_ENTRY));
+      store(); // A file that names a truncated entry would prove nothing at all.
     }
   }
 

@@ -31,8 +31,8 @@ record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
   }
 
   /**
-   * Whether the entries from {@code index} on can go, because they only record elections. Ratis
-   * would refuse to replace one that it has applied. May block on the disk.
+   * Whether the entries from {@code index} on can go, because they only record elections. May block
+   * on the disk.
    */
   boolean isDispensableFrom(long index) throws IOException {
     RaftLog log = replica.getRaftLog();
@@ -44,7 +44,7 @@ record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
         return false;
       }
     }
-    return index > log.getLastCommittedIndex();
+    return true;
   }
 
   private boolean differs(long index, long term) {

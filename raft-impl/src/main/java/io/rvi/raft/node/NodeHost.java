@@ -97,27 +97,36 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     CommittedPrefix prefix = new CommittedPrefix(replica, committed);
     OptionalLong conflict = prefix.conflictWith(request);
     if (conflict.isPresent() && prefix.isDispensableFrom(conflict.getAsLong())) {
+      if (conflict.getAsLong() <= replica.getRaftLog().getLastCommittedIndex()) {
+        // Ratis replaces an entry that it has applied only after a restart.
+        throw stop(group, "its leader's log lacks a committed entry; restart this node");
+      }
       parts.get().commits().withdrawFrom(group, conflict.getAsLong());
     } else if (conflict.isPresent()) {
-      String reason =
+      throw stop(
+          group,
           String.format(
               Locale.ROOT,
-              "the replica of %s has stopped, because committed records would be lost: its log is"
+              "committed records would be lost: its log is"
                   + " committed up to index %d, but the log of the leader %s differs at index %d;"
                   + " stop this node and copy its data directory to keep those records, and then"
                   + " delete %s and start the node to give them up",
-              parts.get().groups().name(group),
               committed,
               RaftPeerId.valueOf(request.getServerRequest().getRequestorId()),
               conflict.getAsLong(),
-              CommitPoint.fileIn(parts.get().groups().home(group)));
-      abandon.accept(group, reason);
-      throw new IOException(reason);
+              CommitPoint.fileIn(parts.get().groups().home(group))));
     }
     Optional<String> refusal = parts.get().heap().refusalAsFollower();
     if (refusal.isPresent() && addsRecords(replica, request)) {
       throw new IOException(refusal.get());
     }
+  }
+
+  private IOException stop(RaftGroupId group, String cause) {
+    String reason =
+        "the replica of " + parts.get().groups().name(group) + " has stopped, because " + cause;
+    abandon.accept(group, reason);
+    return new IOException(reason);
   }
 
   /**
@@ -180,9 +189,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   @Override
   public boolean mayTakeOver(RaftGroupId group) {
     Parts node = parts.get();
-    return !node.unreadable().contains(group)
-        && !node.elections().awaitsPeers(group)
-        && appendRefusal().isEmpty();
+    return !node.unreadable().contains(group) && !node.elections().awaitsPeers(group);
   }
 
   @Override

@@ -349,8 +349,15 @@ final class PeerLogs {
             peer ->
                 inDoubt
                     && (peer.term() > term || (peer.term() == term && peer.role() == Role.LEADER)))
+        .map(Standing::term)
         .findFirst()
-        .map(peer -> new Objection(peer.term(), "term " + term + " is over"));
+        .or(
+            () ->
+                logEnds.values().stream()
+                    .map(TermIndex::getTerm)
+                    .filter(led -> inDoubt && led >= term)
+                    .findFirst())
+        .map(known -> new Objection(known, "term " + term + " is over"));
   }
 
   /** Whether a voter may have been in terms that this replica has forgotten and cannot ask for. */

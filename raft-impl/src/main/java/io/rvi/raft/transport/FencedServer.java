@@ -222,7 +222,7 @@ final class FencedServer implements InvocationHandler {
     if (!checks.mayTakeOver(replica.getMemberId().getGroupId())) {
       throw new IOException(
           replica.getMemberId()
-              + " can't read its log, has a full heap, or has yet to compare it with its peers' logs");
+              + " can't read its log, or has yet to compare it with its peers' logs");
     }
     return guards(replica).fence().exclusively(() -> server.startLeaderElection(request));
   }

@@ -162,10 +162,19 @@ final class PeerLogsTest {
 
   @Test
   void shouldRefuseATermThatIsOverOrLed() {
-    peerLogs.heard(A, NEW, 0);
+    peerLogs.heard(A, new Standing(Role.VOTER, 2, 1, 9), 0);
     assertThat(peerLogs.toTerm(1)).isPresent();
     assertThat(peerLogs.toTerm(2)).isEmpty();
     peerLogs.heard(B, new Standing(Role.LEADER, 2, 2, 9), 0);
+    assertThat(peerLogs.toTerm(2)).isPresent();
+    assertThat(peerLogs.toTerm(3)).isEmpty();
+  }
+
+  @Test
+  void shouldRefuseATermInWhichASilentPeerHasEntries() {
+    peerLogs.heard(A, NEW, 0);
+    peerLogs.unanswered(A, LATE);
+
     assertThat(peerLogs.toTerm(2)).isPresent();
     assertThat(peerLogs.toTerm(3)).isEmpty();
   }
