@@ -81,6 +81,11 @@ record Limit(NavigableMap<Double, Verdict> steps) {
    * @param theory its verdicts from a limit of 0 upwards
    */
   static Limit of(Map<Double, Verdict> theory, List<Measured> times) {
+    return of(theory, times, 0);
+  }
+
+  /** The same for stalls, which rule out a design only if no shorter timer is practical. */
+  static Limit of(Map<Double, Verdict> theory, List<Measured> times, int shortestTimerMs) {
     Limit prior = new Limit(new TreeMap<>(theory));
     NavigableMap<Double, Verdict> steps = new TreeMap<>(theory);
     times.stream()
@@ -88,18 +93,21 @@ record Limit(NavigableMap<Double, Verdict> steps) {
         .forEach(ms -> steps.put(ms, prior.step(ms)));
     steps.replaceAll(
         (ms, verdict) ->
-            verdict.status() == Status.MISSED ? verdict : judge(ms, times).orElse(verdict));
+            verdict.status() == Status.MISSED
+                ? verdict
+                : judge(ms, times, shortestTimerMs).orElse(verdict));
     return new Limit(steps);
   }
 
-  private static Optional<Verdict> judge(double limitMs, List<Measured> times) {
+  private static Optional<Verdict> judge(
+      double limitMs, List<Measured> times, int shortestTimerMs) {
     Optional<Measured> best =
         times.stream()
             .filter(one -> one.canAdmit() && Figures.high(one.figure()) <= limitMs)
             .min(Comparator.comparingDouble(Measured::timerMs));
     Optional<Sentence> within = best.map(Measured::words);
     // A stall says nothing against a shorter timer than its own.
-    double timerMs = Math.max(Timers.SHORTEST_MS, best.map(Measured::timerMs).orElse(0.0));
+    double timerMs = Math.max(shortestTimerMs, best.map(Measured::timerMs).orElse(0.0));
     Optional<Sentence> over =
         times.stream()
             .filter(

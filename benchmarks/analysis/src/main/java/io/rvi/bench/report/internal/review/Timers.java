@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 record Timers(double writeMs, List<Measured> stalls) {
   /** The least that {@code failureDetection} accepts. */
-  static final int SHORTEST_MS = 100;
+  private static final int SHORTEST_MS = 100;
 
   /** A failover takes the timer, perhaps a second election, and the client's retries. */
   private static final int TIMERS_PER_STALL = 4;
@@ -40,6 +40,11 @@ record Timers(double writeMs, List<Measured> stalls) {
   /** Kafka evicts a stuck follower within 3/2 of its lag limit of 30 s. */
   private static final double KAFKA_HANG_MS = 46_000;
 
+  /** The shortest timer that is practical on the reader's hardware. */
+  int shortestMs() {
+    return (int) Math.max(SHORTEST_MS, Math.ceil(WRITES_PER_TIMER * writeMs));
+  }
+
   /** The longest usual timer that fits a limit, or else the shortest. */
   int detectionMs(double limitMs) {
     NavigableMap<Double, Integer> timers = byLimit();
@@ -48,7 +53,7 @@ record Timers(double writeMs, List<Measured> stalls) {
 
   /** Each timer by the lowest limit that it fits. None fits a limit that it was seen to miss. */
   private NavigableMap<Double, Integer> byLimit() {
-    int shortest = (int) Math.max(SHORTEST_MS, Math.ceil(WRITES_PER_TIMER * writeMs));
+    int shortest = shortestMs();
     double factor =
         stalls.stream()
             .filter(one -> one.timerMs() > 0)
@@ -88,6 +93,9 @@ record Timers(double writeMs, List<Measured> stalls) {
                     Sentence.of("The stall limit needs " + setting(isRaft, ms))
                         .append(seen.between("; ", ""))
                         .say("."))));
+    if (stalls.stream().anyMatch(one -> one.figure().atLeast())) {
+      return steps; // No limit is ample for a stall whose end was not seen.
+    }
     double ampleMs =
         stalls.stream()
             .mapToDouble(one -> Figures.value(one.figure()))

@@ -49,7 +49,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
             timers().verdicts(sizing, wanted.survival().losesZone(), nearestStall()),
-            stallNetworks().flatMap(this::ownStalls).toList()));
+            stallNetworks().flatMap(this::ownStalls).toList(),
+            timers().shortestMs()));
   }
 
   /** Whether a run has a time that can decide some limit. */

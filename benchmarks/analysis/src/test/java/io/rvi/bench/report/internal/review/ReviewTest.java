@@ -184,6 +184,25 @@ final class ReviewTest {
   }
 
   @Test
+  void shouldRuleOutAStallAtTheShortestTimerThatTheNetworkAllows() {
+    Source source = run.setting("failureDetection", "210ms").stalls(RAFT, 20, 1_000).own();
+
+    assertThat(status(Family.RAFT, new Requirements(Survival.USUAL, 70, 0, 0, 1_000), source))
+        .isEqualTo(Status.MISSED);
+  }
+
+  @Test
+  void shouldMeetNoLimitAfterAStallThatDidNotEnd() {
+    run.setting("failureDetection", "3s")
+        .time(RAFT, "deployment", "append.p50", 2)
+        .atLeast(RAFT, "deployment", "node-kill.worst", 30_000, "ms");
+    Survival spread = new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE);
+
+    assertThat(status(Family.RAFT, new Requirements(spread, 0, 0, 0, 60_000), run.own()))
+        .isEqualTo(Status.OPEN);
+  }
+
+  @Test
   void shouldJudgeAnExistingClusterAsItIsDeployed() {
     run.total(KAFKA, "attach", "records.lost", 0, "records")
         .total(KAFKA, "attach", "fault.stall.max", 900, "ms")
