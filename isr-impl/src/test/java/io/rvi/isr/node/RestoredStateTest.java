@@ -152,13 +152,15 @@ final class RestoredStateTest {
         LoggedMessages logged = new LoggedMessages()) {
       create(cluster, 3);
       Backup zooKeeper = Backup.of(cluster.zooKeeper.directory(), backups);
+      // The nodes' own reports must not be enough to make the restored server catch up with them.
+      cluster.zooKeeper.write(100);
       moveLeadership(cluster);
 
       cluster.zooKeeper.stop();
       zooKeeper.restore();
       cluster.zooKeeper.restart();
       awaitDetail(cluster, N1, "restart this node if ZooKeeper was restored");
-      cluster.zooKeeper.write(100);
+      cluster.zooKeeper.write(200);
 
       for (NodeId node : List.of(N1, N2, N3)) {
         logged.await("node " + node + " is back in service");
