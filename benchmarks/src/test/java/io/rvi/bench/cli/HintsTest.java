@@ -62,10 +62,30 @@ final class HintsTest {
     assertThat(String.join("\n", Typed.rvi("plan", option + file).errors(ExitCode.CONFIGURATION)))
         .contains(
             "OpenMessaging Benchmark driver file",
+            "rvi attach",
             "set replicas",
             "flush=each",
             "kafka.producer.KEY")
         .doesNotContain("no such key");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          fsync=true          | did you mean flush? Set it to group to run with fsync
+          raft.sync=false     | did you mean flush?
+          flush=true          | set it to group to run with fsync, or none
+          durabilityFlush=OFF | set it to group to run with fsync, or none
+          minIsr=2            | did you mean min.insync.replicas?
+          isr.min-isr=2       | did you mean min.insync.replicas?
+          """)
+  void shouldLeadFromTheUsualWordsToTheKey(String property, String hint) {
+    assertThat(Typed.rvi("plan", "-P", property).errors(ExitCode.CONFIGURATION))
+        .singleElement()
+        .asString()
+        .contains(hint);
   }
 
   @Test

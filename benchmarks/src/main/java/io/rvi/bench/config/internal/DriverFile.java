@@ -11,7 +11,7 @@ import java.util.Map;
 public final class DriverFile {
   private static final Map<String, String> KEYS =
       Map.of(
-          "driverClass", "set backend; rvi starts its own nodes and cannot attach to a cluster",
+          "driverClass", "set backend",
           "replicationFactor", "set replicas",
           "topicConfig",
               "set kafka.KEY with the broker's name for each key, such as kafka.min.insync.replicas;"
@@ -31,8 +31,8 @@ public final class DriverFile {
     lines.add(
         "file "
             + file.path()
-            + ": is an OpenMessaging Benchmark driver file, which rvi does not read; use these keys"
-            + " instead");
+            + ": is an OpenMessaging Benchmark driver file; give it to rvi attach to measure the cluster"
+            + " that it names, or use these keys for nodes that rvi starts");
     fields.stream()
         .filter(field -> KEYS.containsKey(field.key()))
         .forEach(

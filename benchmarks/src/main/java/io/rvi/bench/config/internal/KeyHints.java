@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Says what to write instead of an unknown key. */
 final class KeyHints {
@@ -27,7 +28,13 @@ final class KeyHints {
           "buffermemory", "pendingBytes",
           "maxinflightrequestsperconnection", "inFlight",
           "deliverytimeoutms", "request.deadline",
-          "(log)?flush(interval)?(messages|ms)", "flush");
+          "(log)?flush(interval)?(messages|ms)|(use|with|no)?(f|fdata)?sync", "flush");
+
+  private static final Pattern MIN_ISR =
+      Pattern.compile("(isr|kafka)?min(imum)?(isrs?|insync(replicas)?)");
+
+  /** People think of fsync as a switch, and the flush classes do not name it. */
+  static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
 
   private static final Pattern RATIS =
       Pattern.compile("(?:raft\\.)?(raft\\.(?:server|client|grpc|netty|rpc)\\.(?:.*\\.)?)(.*)");
@@ -64,15 +71,27 @@ final class KeyHints {
     UnaryOperator<String> shown =
         typed.startsWith(KeyNames.VARIABLE_PREFIX) ? KeyNames::variable : key -> key;
     List<String> known = names.all().keySet().stream().map(shown).toList();
-    return OTHER_TOOLS.entrySet().stream()
-        .filter(other -> KeyNames.fold(typed).matches("(isr|raft)?(" + other.getKey() + ")"))
-        .map(Map.Entry::getValue)
+    return synonyms(KeyNames.fold(typed))
         .filter(key -> !names.candidates(key).isEmpty())
-        .map(key -> MEANT + shown.apply(key) + "?")
+        .map(
+            key ->
+                MEANT
+                    + shown.apply(key)
+                    + (key.equals("flush") ? "? Set it to " + FLUSH_VALUES : "?"))
         .findFirst()
         .or(() -> near(typed, known))
         .or(() -> completion(typed, known))
         .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
+  }
+
+  private static Stream<String> synonyms(String folded) {
+    if (MIN_ISR.matcher(folded).matches()) {
+      // A prediction has only the second key.
+      return Stream.of("min.insync.replicas", "minInSync");
+    }
+    return OTHER_TOOLS.entrySet().stream()
+        .filter(other -> folded.matches("(isr|raft)?(" + other.getKey() + ")"))
+        .map(Map.Entry::getValue);
   }
 
   private static Optional<String> near(String typed, List<String> keys) {

@@ -25,6 +25,9 @@ public final class KeyNames {
   public static final String VARIABLE_PREFIX = "RVI_";
 
   private static final Pattern IGNORED = Pattern.compile("^" + VARIABLE_PREFIX + "|[-_. ]");
+  private static final List<String> FLUSH_KEYS = List.of("flush", "durabilityFlush");
+  private static final Pattern SWITCH =
+      Pattern.compile("(?i)\\b(true|false|yes|no|on|off|f?sync)\\b");
   private static final List<String> UNITS = List.of("ms", "seconds", "minutes", "hours");
 
   private final Map<String, Setting<?>> byKey = new LinkedHashMap<>();
@@ -40,6 +43,9 @@ public final class KeyNames {
       try {
         return withUnit(text);
       } catch (SettingException e) {
+        if (FLUSH_KEYS.contains(setting.key()) && SWITCH.matcher(text).find()) {
+          throw new SettingException(key, "is not a switch; set it to " + KeyHints.FLUSH_VALUES);
+        }
         if (!Secrets.isKey(key)) {
           throw e;
         }
