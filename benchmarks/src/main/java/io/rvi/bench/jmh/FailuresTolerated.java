@@ -1,17 +1,12 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.CrashCounts;
-import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
-import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.experiments.jmh.analysis.Labels;
+import io.rvi.bench.internal.experiments.jmh.analysis.TrialScores;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -63,58 +58,14 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(3)
 @Threads(1)
 public class FailuresTolerated {
-  private static final double NS_PER_MS = 1e6;
 
   /** Runs one trial on a fresh cluster, and throws if any part of it failed. */
   @Benchmark
   public CrashFinding trial(ClusterParams params, Faults faults) throws Exception {
     CellFinding finding =
         new TrialRun(params.base(), faults.rawDir).of(params.cell(true), faults.shape());
-    CrashFinding crash = Objects.requireNonNull(finding.crash());
-    LossFinding loss = finding.loss();
-    if (loss != null) {
-      reportLosses("permanentLoss", loss, loss.permanentLoss());
-      reportLosses("permanentLossFull", loss, loss.permanentLossFull());
-      TrialFigures.count(Labels.UNEXPLAINED_LOSS, loss.promiseBroken() ? 1 : 0, "trials");
-    }
-    TrialFigures.count("undecided", crash.undecided() == null ? 0 : 1, "trials");
-    if (crash.undecided() == null) {
-      TrialFigures.count("writesResumeAfter", CrashCounts.least(crash), "kills");
-    }
-    TrialFigures.count("kills", crash.kills().size(), "kills");
-    reportRecords("acked", crash, AckAudit::acked);
-    reportRecords("atRisk", crash, AckAudit::atRisk);
-    reportRecords("lost", crash, AckAudit::lost);
-    reportRecords("duplicated", crash, AckAudit::duplicated);
-    reportRecords(Labels.UNAVAILABLE, crash, AckAudit::unavailable);
-    reportRecords(
-        Labels.VIOLATIONS,
-        crash,
-        audit -> audit.violations().values().stream().reduce(0L, Long::sum));
-    reportOutage("outage", crash.kills().isEmpty() ? null : crash.kills().get(0));
-    reportOutage("followerOutage", crash.follower());
-    return crash;
-  }
-
-  private static void reportLosses(String name, LossFinding loss, int survived) {
-    if (loss.decides(survived)) {
-      TrialFigures.report(name, survived, "losses");
-    }
-  }
-
-  private static void reportRecords(
-      String name, CrashFinding crash, ToLongFunction<AckAudit> count) {
-    TrialFigures.count(
-        name,
-        crash.allTrials().stream().map(CrashFinding::audit).mapToLong(count).sum(),
-        "records");
-  }
-
-  private static void reportOutage(String name, CrashFinding.@Nullable Kill kill) {
-    Long outageNs = kill == null ? null : kill.outageNs();
-    if (outageNs != null) {
-      TrialFigures.report(name, outageNs / NS_PER_MS, "ms");
-    }
+    TrialFigures.report(TrialScores.of(finding));
+    return Objects.requireNonNull(finding.crash());
   }
 
   /** The parameters of a trial. */

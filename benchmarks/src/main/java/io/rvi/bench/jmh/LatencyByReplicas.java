@@ -1,22 +1,16 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.DecisionTables;
-import io.rvi.bench.analysis.internal.PairedRatio;
-import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
-import io.rvi.bench.internal.experiments.jmh.analysis.Labels;
+import io.rvi.bench.internal.experiments.jmh.analysis.TrialScores;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,9 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -93,7 +85,7 @@ public class LatencyByReplicas {
     findings
         .cells()
         .forEach(found -> OpenLoopLatency.requireFigures(Objects.requireNonNull(found.load())));
-    report(plan, findings);
+    TrialFigures.report(TrialScores.paired(plan, findings));
     return findings;
   }
 
@@ -135,41 +127,6 @@ public class LatencyByReplicas {
 
   static List<String> split(String list) {
     return Stream.of(list.split(Pattern.quote(AND), -1)).distinct().toList();
-  }
-
-  private static void report(Plan plan, Findings findings) {
-    Map<String, DecisionTable.Load> loads =
-        DecisionTables.of(plan, findings).rows().stream()
-            .collect(Collectors.toMap(DecisionTable.Row::cell, DecisionTable.Row::load));
-    Function<Cell, DecisionTable.Load> load =
-        cell -> Objects.requireNonNull(loads.get(cell.name()));
-    for (Cell cell : plan.cells()) {
-      Figure p50 = load.apply(cell).p50();
-      report(cell, "p50", p50);
-      report(cell, "p99", load.apply(cell).p99());
-      report(cell, "floor.p50", load.apply(cell).floorP50());
-      for (Cell other : Labels.denominators(cell, plan.cells())) {
-        List<Mark> marks = Mark.union(p50.marks(), load.apply(other).p50().marks());
-        PairedRatio.of(Pairing.medians(findings, cell), Pairing.medians(findings, other))
-            .ifPresent(
-                ratio -> report(cell, Labels.against(other), ratio.figure().withMarks(marks)));
-      }
-      if (Pairing.wasApart(plan, findings, cell)) {
-        TrialFigures.count(Labels.of(cell, Labels.UNPAIRED), 1, "trials");
-        System.out.printf(
-            "%n# %s has no ratio: memory was short, so clusters ran one after another%n",
-            cell.name());
-      }
-    }
-  }
-
-  private static void report(Cell cell, String name, Figure figure) {
-    Double value = figure.value();
-    if (value != null) {
-      String label = Labels.of(cell, name);
-      TrialFigures.report(label, value, figure.unit());
-      figure.marks().forEach(mark -> TrialFigures.count(Labels.mark(label, mark), 1, "marked"));
-    }
   }
 
   /** The parameters. Those without a comment are as in {@link ClusterParams}. */

@@ -1,20 +1,17 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.LoadConditions;
+import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.PacedFloor;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.internal.experiments.jmh.analysis.Labels;
+import io.rvi.bench.internal.experiments.jmh.analysis.TrialScores;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.LoadResult;
-import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.report.internal.EndToEnd;
-import io.rvi.bench.stats.Mark;
 import io.rvi.spi.SettingType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -101,50 +97,18 @@ public class OpenLoopLatency {
     Cell cell = params.cell(false);
     try (Lab unused = Lab.open(params.base())) {
       Optional<LoadResult> floorBefore = shape.floor(cell, params.base());
-      LoadFinding load =
-          Objects.requireNonNull(
-              new TrialRun(params.base(), shape.rawDir).of(cell, shape.shape()).load());
+      CellFinding finding = new TrialRun(params.base(), shape.rawDir).of(cell, shape.shape());
+      LoadFinding load = Objects.requireNonNull(finding.load());
       JmhAudit.reportDropouts(Objects.requireNonNull(load.audit()).dropouts());
       requireFigures(load);
-      report(load);
+      JmhWarmUp.report(Objects.requireNonNull(load.warmUp()));
+      TrialFigures.report(TrialScores.of(finding));
       if (floorBefore.isPresent()) {
         shape
             .floor(cell, params.base())
             .ifPresent(after -> report(new PacedFloor(floorBefore.get(), after), load));
       }
       return load;
-    }
-  }
-
-  private static void report(LoadFinding load) {
-    JmhWarmUp.report(Objects.requireNonNull(load.warmUp()));
-    report("p50", load.p50(), load.marks(load.p50()));
-    report("p99", load.p99(), load.marks(load.p99()));
-    report("p99.9", load.p999(), load.marks(load.p999()));
-    LoadFinding received = load.endToEnd();
-    if (received != null) {
-      report(EndToEnd.P50, received.p50(), EndToEnd.marks(load, LoadFinding::p50));
-      report(EndToEnd.P99, received.p99(), EndToEnd.marks(load, LoadFinding::p99));
-      TrialFigures.count(EndToEnd.UNRECEIVED, received.counts().failures(), "records");
-    }
-    TrialFigures.report("achieved", load.achievedPerSecond(), "records/s");
-    TrialFigures.report("lateness.p99", load.latenessP99Ns() / NS_PER_MS, "ms");
-    addConditions(load.conditions());
-    TrialFigures.count("committed", load.counts().of(Outcome.COMMITTED), "records");
-    TrialFigures.count("failed", load.counts().failures(), "records");
-  }
-
-  private static void addConditions(@Nullable LoadConditions conditions) {
-    if (conditions == null) {
-      return;
-    }
-    Double cores = conditions.senderCores();
-    if (cores != null) {
-      TrialFigures.report("sender.cores", cores, "cores");
-    }
-    Long moves = conditions.leaderMoves();
-    if (moves != null) {
-      TrialFigures.count("leader.moves", moves, "epochs");
     }
   }
 
@@ -191,15 +155,6 @@ public class OpenLoopLatency {
       TrialFigures.report("floor.p99", floor.ns(P99) / NS_PER_MS, "ms");
       if (load.p99().carried()) {
         TrialFigures.report("p99.ratio", load.p99().valueNs() / floor.ns(P99), "x");
-      }
-    }
-  }
-
-  private static void report(String name, Percentile percentile, List<Mark> marks) {
-    if (percentile.carried()) {
-      TrialFigures.report(name, percentile.valueNs() / NS_PER_MS, "ms");
-      for (Mark mark : marks) {
-        TrialFigures.count(Labels.mark(name, mark), 1, "marked");
       }
     }
   }

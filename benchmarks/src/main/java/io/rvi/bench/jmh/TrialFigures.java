@@ -1,8 +1,10 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.internal.experiments.jmh.analysis.TrialScores;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -38,6 +40,16 @@ public final class TrialFigures implements InternalProfiler {
     synchronized (REPORTED) {
       REPORTED.add(new Reported(name, new SingletonStatistics(value), unit));
     }
+  }
+
+  /** Reports each of a trial's results that has a number. */
+  static void report(Map<String, TrialScores.Value> scores) {
+    scores.forEach(
+        (label, value) -> {
+          if (value.number() != null) {
+            report(label, value.number(), value.unit());
+          }
+        });
   }
 
   /** Like {@link #report}, for a non-negative count. */

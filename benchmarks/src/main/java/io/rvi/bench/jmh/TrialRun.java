@@ -1,5 +1,6 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
@@ -12,6 +13,7 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
+import io.rvi.bench.internal.experiments.jmh.analysis.TrialScores;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.internal.stored.RunFiles;
@@ -46,16 +48,10 @@ final class TrialRun {
    */
   CellFinding of(Cell cell, Shape shape) throws IOException, InterruptedException, StartException {
     Step.CellStep step = new Step.CellStep(cell, 0);
-    Path directory = directory(step.name());
-    try (Lab lab = ForkFiles.openLab(base)) {
-      CellFinding finding =
-          new TrialRunner(
-                  lab, base, UnaryOperator.identity(), (part, name) -> directory.resolve(name))
-              .run(shape, step, 1);
-      ForkFiles.keep(directory, cell.name());
-      requireSuccess(List.of(finding));
-      return finding;
-    }
+    Plan plan =
+        Planner.plan(
+            step.name(), 1, 1, shape, List.of(cell), new Plan.Trials(null, null, null, null));
+    return run(plan, Trial.of(plan, step, 1), cell.name()).cells().get(0);
   }
 
   /**
@@ -64,7 +60,14 @@ final class TrialRun {
    * @throws IllegalStateException if any cell failed
    */
   Findings of(Plan plan) throws IOException, StartException, InterruptedException {
-    Path directory = directory(plan.name());
+    return run(plan, Trial.of(plan), "");
+  }
+
+  /** If {@code onlyCell} is empty, each step gets a directory of its own. */
+  private Findings run(Plan plan, List<Trial> trials, String onlyCell)
+      throws IOException, StartException, InterruptedException {
+    Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
+    Path directory = Files.createTempDirectory(raw, plan.name() + "-");
     try (Lab lab = ForkFiles.openLab(base)) {
       TrialRunner runner =
           new TrialRunner(
@@ -72,15 +75,16 @@ final class TrialRun {
               base,
               UnaryOperator.identity(),
               (step, name) ->
-                  Files.createDirectories(directory.resolve(step.name())).resolve(name));
-      for (Trial trial : Trial.of(plan)) {
+                  Files.createDirectories(directory.resolve(onlyCell.isEmpty() ? step.name() : ""))
+                      .resolve(name));
+      for (Trial trial : trials) {
         runner.run(plan.seed(), trial, phase -> System.out.printf("%n# %s%n", phase));
       }
       runner.finish();
       Findings findings = runner.findings();
-      Files.writeString(directory.resolve("plan.json"), RunFiles.write(plan));
-      Files.writeString(directory.resolve("findings.json"), RunFiles.write(findings));
-      ForkFiles.keep(directory, "");
+      Files.writeString(directory.resolve(TrialScores.PLAN), RunFiles.write(plan));
+      Files.writeString(directory.resolve(TrialScores.FINDINGS), RunFiles.write(findings));
+      ForkFiles.keep(directory, onlyCell);
       requireSuccess(findings.cells());
       findings.floors().stream()
           .filter(found -> found.failure() != null)
@@ -88,11 +92,6 @@ final class TrialRun {
               found -> System.out.printf("%n# %s failed: %s%n", found.floor(), found.failure()));
       return findings;
     }
-  }
-
-  private Path directory(String name) throws IOException {
-    Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
-    return Files.createTempDirectory(raw, name + "-");
   }
 
   private static boolean losesRecords(CellFinding finding) {

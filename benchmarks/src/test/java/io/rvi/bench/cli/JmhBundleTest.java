@@ -50,7 +50,9 @@ final class JmhBundleTest {
         .contains("raw/jmh.json")
         .anyMatch(path -> path.endsWith("/f00/memory-n2-none-1024/latency.csv.gz"));
     assertThat(succeed("verify", bundle.directory().toString())).contains(bundle.id());
-    assertThat(succeed("cite", id)).contains(id, "1 trial on 1 cluster", "ONE JVM");
+    assertThat(succeed("cite", id))
+        .contains(id, "1 trial on 1 cluster", "ONE JVM", "relative to isr (averaged over forks)")
+        .doesNotContain("Seconds=");
     assertThat(succeed("show", bundle.id(), "--all")).contains("Append latency by replica count");
     assertThat(bundle.read("report/report.md"))
         .contains("memory/isr p50", "./rvi jmh LatencyByReplicas -p backend=isr,memory")

@@ -58,7 +58,7 @@ final class RawCheckTest {
 
     assertThat(check(changed))
         .containsExactly(
-            PLACE + "latency.csv.gz: the sender's lateness of raw/findings.json is not this");
+            PLACE + "latency.csv.gz: the sender's lateness of the findings is not this");
   }
 
   @Test
@@ -73,7 +73,7 @@ final class RawCheckTest {
     String changed = findings.replaceFirst("\"stoppedNs\" : 70000", "\"stoppedNs\" : 7");
 
     assertThat(check(changed))
-        .containsExactly(PLACE + "n1.gc.log: pauses of raw/findings.json are not these");
+        .containsExactly(PLACE + "n1.gc.log: pauses of the findings are not these");
   }
 
   @Test
@@ -83,13 +83,13 @@ final class RawCheckTest {
     String place = "raw/rate-isr-n3-none-1024/f00/rung-500.";
 
     assertThat(check(before + rungs.replaceFirst("\"valueNs\" : ", "\"valueNs\" : 1")))
-        .containsExactly(place + "csv.gz: quantile 0.5 of raw/findings.json is not this");
+        .containsExactly(place + "csv.gz: quantile 0.5 of the findings is not this");
     assertThat(check(before + rungs.replaceFirst("(\"achievedPerSecond\" : )", "$11")))
         .containsExactly(place + "csv.gz: the rate achieved by raw/findings.json is not this");
     assertThat(check(before + rungs.replaceFirst("\"saturated\" : false", "\"saturated\" : true")))
         .containsExactly(place + "csv.gz: the rate achieved by raw/findings.json is not this");
     assertThat(check(before + rungs.replaceFirst("\"stoppedNs\" : 70000", "\"stoppedNs\" : 7")))
-        .containsExactly(place + "n1.gc.log: pauses of raw/findings.json are not these");
+        .containsExactly(place + "n1.gc.log: pauses of the findings are not these");
 
     assertThat(check(before + rungs.replaceFirst("(\"COMMITTED\" : )", "$11")))
         .containsExactly(place + "csv.gz: committed of raw/findings.json are not so many");

@@ -71,6 +71,11 @@ public record RunData(
     return directory != null && Files.exists(path(file));
   }
 
+  /** Whether the bundle has a directory. */
+  public boolean hasDirectory(String path) {
+    return directory != null && Files.isDirectory(directory.resolve(path));
+  }
+
   /** The location of a file of the bundle that is about to be read. */
   public Path path(String file) {
     if (checking != null) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -28,7 +29,8 @@ import java.util.regex.Pattern;
  */
 public final class RawCheck {
   private final RunData run;
-  private final List<String> complaints = new ArrayList<>();
+  private final List<String> complaints;
+  private final UnaryOperator<String> place;
 
   /** Checks one file. */
   public interface FileCheck {
@@ -38,7 +40,20 @@ public final class RawCheck {
 
   /** A check of a run that has a directory. */
   public RawCheck(RunData run) {
+    this(run, new ArrayList<>(), UnaryOperator.identity());
+  }
+
+  private RawCheck(RunData run, List<String> complaints, UnaryOperator<String> place) {
     this.run = run;
+    this.complaints = complaints;
+    this.place = place;
+  }
+
+  /**
+   * Checks a run inside this one, whose files are where {@code ownPlace} maps their usual paths.
+   */
+  public RawCheck ofPart(RunData part, UnaryOperator<String> ownPlace) {
+    return new RawCheck(part, complaints, ownPlace);
   }
 
   /** The directory of one repetition's raw files, with a trailing slash. */
@@ -68,13 +83,13 @@ public final class RawCheck {
 
   /** Records a complaint about a path of the bundle. */
   public void complain(String path, String complaint) {
-    complaints.add(path + ": " + complaint);
+    complaints.add(place.apply(path) + ": " + complaint);
   }
 
   /** Runs a check. A file that cannot be read is a complaint too. */
   public void file(String path, FileCheck check) {
     try {
-      check.complaints(run.path(path)).forEach(complaint -> complain(path, complaint));
+      check.complaints(run.path(place.apply(path))).forEach(complaint -> complain(path, complaint));
     } catch (IOException e) {
       complain(path, "cannot be read: " + e.getMessage());
     }
@@ -82,7 +97,7 @@ public final class RawCheck {
 
   /** Checks a stored audit against the checker's verdict on its history. */
   public void audit(String path, AckAudit stored) {
-    String complaint = "the checker's verdict on it is not that of " + RunFiles.FINDINGS;
+    String complaint = "the checker's verdict on it is not that of the findings";
     file(path, file -> expect(isSame(AckAudit.of(Checker.check(file)), stored), complaint));
     AckAudit.LastFault fault = stored.lastFault();
     if (fault != null) {
@@ -110,21 +125,21 @@ public final class RawCheck {
       if (one.samples() != times.intended()
           || one.atLeast() != isAmongFailed
           || (!isAmongFailed && one.valueNs() != times.valueNs(one.quantile()))) {
-        return List.of("quantile " + one.quantile() + " of " + RunFiles.FINDINGS + " is not this");
+        return List.of("quantile " + one.quantile() + " of the findings is not this");
       }
     }
     if (load.slowest() != null && !load.slowest().equals(times.slowest().stored())) {
-      return List.of("the slowest times in " + RunFiles.FINDINGS + " do not match");
+      return List.of("the slowest times in the findings do not match");
     }
     if (load.slices() != null && !times.matches(load.slices())) {
-      return List.of("the slices in " + RunFiles.FINDINGS + " do not match");
+      return List.of("the slices in the findings do not match");
     }
     if (run.plan().marksFigures() && load.unsteady() == times.isSteady()) {
-      return List.of("the drift recorded in " + RunFiles.FINDINGS + " does not match");
+      return List.of("the drift recorded in the findings does not match");
     }
     return expect(
         latenessMatches(times, load, percentiles),
-        "the sender's lateness of " + RunFiles.FINDINGS + " is not this");
+        "the sender's lateness of the findings is not this");
   }
 
   /** Checks a load's operations and JVM pauses; {@code name} is their path without extension. */
@@ -186,7 +201,7 @@ public final class RawCheck {
     String text = Files.readString(log, StandardCharsets.ISO_8859_1);
     return expect(
         JvmPauses.of(stored.process(), text).equals(stored),
-        "pauses of " + RunFiles.FINDINGS + " are not these");
+        "pauses of the findings are not these");
   }
 
   private List<String> receipts(OperationTimes times, LoadFinding received) {

@@ -50,6 +50,25 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
             .count();
   }
 
+  /** The trials in each iteration of a single-shot benchmark, which JMH averages. */
+  int batch() {
+    return Math.max(1, json.path("measurementBatchSize").asInt(1));
+  }
+
+  /** The trials that a single-shot benchmark measured. */
+  int trials() {
+    return batch() * values(json.path("primaryMetric")).stream().mapToInt(List::size).sum();
+  }
+
+  /** The values of a secondary result, in the order of forks and iterations. */
+  List<Double> reported(String label) {
+    return values(secondary(label)).stream().flatMap(List::stream).toList();
+  }
+
+  boolean hasCrashes() {
+    return !reported("kills").isEmpty();
+  }
+
   boolean isUndecided() {
     return isSet("undecided");
   }
@@ -82,7 +101,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     if (main.equals(MainFigure.CRASHES) && isUndecided()) {
       // The undecided trial might have tolerated fewer crashes than the others.
       Figure none = Figure.missing("kills", CrashCounts.UNDECIDED);
-      return Optional.of(new Score(this, cell, main, none, List.of(), "the least of all trials"));
+      return Optional.of(new Score(this, cell, main, none, List.of(), "fewest in any trial"));
     }
     JsonNode metric = secondary(label(cell, main));
     return score(cell, main, unit(metric), values(metric));
@@ -114,7 +133,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
         main,
         Figure.of(value, unit(primary), forks()).withMarks(marks(cell, main)),
         List.of(List.of(value)),
-        "over the samples of all forks, with one operation in flight per thread");
+        "one operation at a time per thread, all forks pooled");
   }
 
   private static String unit(JsonNode metric) {
@@ -155,12 +174,11 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     int trials = (int) all.getCount();
     Map.Entry<Figure, String> found =
         switch (main.kind()) {
-          case TOLERANCE ->
-              Map.entry(Figure.of(all.getMin(), unit, trials), "the least of all trials");
-          case TOTAL -> Map.entry(Figure.of(all.getSum(), unit, trials), "the total of all trials");
-          case OUTAGE -> Map.entry(mean(values, unit, trials), "the mean over forks");
+          case TOLERANCE -> Map.entry(Figure.of(all.getMin(), unit, trials), "fewest in any trial");
+          case TOTAL -> Map.entry(Figure.of(all.getSum(), unit, trials), "total of all trials");
+          case OUTAGE -> Map.entry(mean(values, unit, trials), "averaged over forks");
           case LATENCY, TAIL, RATE ->
-              Map.entry(mean(values, unit, values.size()), "the mean over forks");
+              Map.entry(mean(values, unit, values.size()), "averaged over forks");
         };
     Figure marked = found.getKey().withMarks(marks(cell, main));
     return Optional.of(new Score(this, cell, main, marked, values, found.getValue()));

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.jmh.analysis;
 
-import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Headlines.Role;
@@ -19,15 +19,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The figures, tables and score files of a JMH bundle. */
 final class JmhReporter implements ExperimentReport {
-
-  /** Parameters that a figure's cell, load or other conditions already state. */
-  private static final Set<String> STATED = Set.of("topology", "settings", "ratePerSecond");
 
   /** The figures that are measured as in a run. A varied parameter changes their ids. */
   private static final Map<Role, String> ROLES =
@@ -39,40 +35,37 @@ final class JmhReporter implements ExperimentReport {
 
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
-    List<String> options = JmhPlan.of(run).conditions();
-    return JmhResults.of(run).scores().stream().map(score -> describe(score, options)).toList();
+    JmhPlan asked = JmhPlan.of(run);
+    return JmhResults.of(run).scores().stream().map(score -> describe(score, asked)).toList();
   }
 
-  private static DescribedFigure describe(Score score, List<String> options) {
+  private static DescribedFigure describe(Score score, JmhPlan asked) {
     Combination combination = score.entry().combination();
-    String rate = combination.params().get("ratePerSecond");
+
     Measurement how =
         Measurement.ofTrials(
                 JmhAnalysis.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
             .onClusters(Math.min(score.entry().forks(), Math.max(1, score.figure().forks())))
             .on(score.cell())
             .part(score.entry().name())
-            .load(run -> rate == null ? "closed loop" : rate + " operations/s")
+            .load(run -> ParameterWords.load(combination))
             .under("JMH " + combination.name())
             .with(Basis.Trait.OWN_MARKS);
     // These precede the parameters, because a citation that is too long drops its last conditions.
-    options.forEach(how::under);
-    combination.params().entrySet().stream()
-        .filter(
-            one -> !JmhResults.OF_CELLS.contains(one.getKey()) && !STATED.contains(one.getKey()))
-        .filter(one -> !isDefaultLayout(one.getKey(), one.getValue()))
-        .forEach(one -> how.under(one.getKey() + "=" + one.getValue()));
+    asked.conditions().forEach(how::under);
+    ParameterWords.conditions(combination, asked.changedParameters()).forEach(how::under);
     if (score.main().kind().isUnderLoad()) {
       how.with(Basis.Trait.UNDER_LOAD, Basis.Trait.SPEED);
     } else if (score.main().kind() != MainFigure.Kind.TOTAL) {
       how.under(
           Measurement.Condition.FAILURE_DETECTION, Measurement.Condition.SERVICE_KEPT_RUNNING);
     }
-    return how.statistic(score.cited(), score.main().meaning() + ": " + score.method() + ".");
+    return how.statistic(score.cited(), score.main().meaning() + " (" + score.method() + ").");
   }
 
-  private static boolean isDefaultLayout(String name, String value) {
-    return value.equals(Layouts.DEFAULTS.get(name));
+  @Override
+  public void check(RunData run, RawCheck check) {
+    JmhResults.of(run).entries().forEach(entry -> new TrialCheck(run, check, entry).verify());
   }
 
   @Override

@@ -40,8 +40,7 @@ record MainFigure(String name, Kind kind, String heading, String meaning) {
   static final MainFigure RECORDS = of("records", Kind.RATE, "Records read");
   static final MainFigure LOST = of("lost", Kind.TOTAL, "Acknowledged records lost");
   static final MainFigure CRASHES =
-      new MainFigure(
-          "writesResumeAfter", Kind.TOLERANCE, "%s crashes", "Crashes after which writes resumed");
+      new MainFigure("writesResumeAfter", Kind.TOLERANCE, "%s crashes", "Crashes survived");
 
   static final MainFigure DISK_LOSSES =
       new MainFigure(
@@ -62,20 +61,20 @@ record MainFigure(String name, Kind kind, String heading, String meaning) {
           of(EndToEnd.P99, Kind.TAIL, "p99 of the time until a consumer had a record"),
           of("floor.p50", Kind.LATENCY, "Median latency of the baseline"),
           of("floor.p99", Kind.TAIL, "p99 latency of the baseline"),
-          of("p50.ratio", Kind.LATENCY, "Median latency over the baseline's"),
-          of("p99.ratio", Kind.TAIL, "p99 latency over the baseline's"),
+          of("p50.ratio", Kind.LATENCY, "Median latency relative to the baseline"),
+          of("p99.ratio", Kind.TAIL, "p99 latency relative to the baseline"),
           of("achieved", Kind.RATE, "Operations completed per second under the open loop"),
           of("failed", Kind.TOTAL, "Operations that failed"),
           of("rate", Kind.RATE, "Appends committed per second with a full pipeline"),
           of("floor.rate", Kind.RATE, "Throughput of the baseline"),
-          of("rate.ratio", Kind.RATE, "Throughput over the baseline's"),
+          of("rate.ratio", Kind.RATE, "Throughput relative to the baseline"),
           CRASHES,
           DISK_LOSSES,
           DISK_LOSSES_IN_SYNC,
           LOST,
           of("duplicated", Kind.TOTAL, "Records stored more than once"),
-          of("outage", Kind.OUTAGE, "The gap in acknowledgements after the event or leader crash"),
-          of("followerOutage", Kind.OUTAGE, "The gap in acknowledgements after a follower crash"));
+          of("outage", Kind.OUTAGE, "Write stall after the leader crash or other event"),
+          of("followerOutage", Kind.OUTAGE, "Write stall after a follower crash"));
 
   private static MainFigure of(String name, Kind kind, String meaning) {
     return new MainFigure(name, kind, "", meaning);
@@ -86,6 +85,6 @@ record MainFigure(String name, Kind kind, String heading, String meaning) {
         Labels.against(other),
         Kind.LATENCY,
         "%s/" + other.backend() + " p50",
-        "Median latency over another backend's, in slices that took turns");
+        "Median latency relative to " + other.backend());
   }
 }

@@ -1,0 +1,116 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.report.Rederivation;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Section;
+import io.rvi.bench.result.internal.stored.RunFiles;
+import io.rvi.bench.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+
+/** {@code verify} on JMH bundles that were changed and sealed again, so that all hashes hold. */
+@Tag("slow")
+final class JmhVerifyTest {
+  private static final String FAILURES = "20261230T135159Z-61d5a8ac";
+  private static final String LATENCY = "20261230T135718Z-61dee558";
+
+  @TempDir private Path temp;
+
+  @ParameterizedTest
+  @CsvSource({
+    LATENCY + ", isr.n3.p50 raft.n5.p50.against-isr",
+    FAILURES + ", permanentLoss permanentLossFull lost"
+  })
+  void shouldRefuseAPublishedScoreThatContradictsItsSamples(String id, String labels)
+      throws IOException {
+    assertRefusesRaised(Checkout.RESULTS.resolve(id), labels.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FailuresTolerated -p resumeMaxMs=500 -p lossRecords=0 -wi 1, writesResumeAfter",
+    "OpenLoopLatency -p seconds=1 -p warmUpSeconds=0 -p floorSeconds=0, p50",
+    "LatencyByReplicas -p seconds=1 -p warmUpSeconds=0 -bs 2, memory.n2.p50"
+  })
+  void shouldRefuseANewScoreThatContradictsItsTrial(String benchmark, String label)
+      throws IOException {
+    String options =
+        " -f 0 -p backend=memory -p replicas=2 -p topology=embedded -p dataDir=DIR/data -p rawDir=DIR/raw -p output=DIR/own";
+    Typed run =
+        Typed.rvi(("jmh " + benchmark + options.replace("DIR", temp.toString())).split(" ", -1));
+    assertThat(run.code()).as(run.err()).isZero();
+
+    assertRefusesRaised(new BundleShelf(temp.resolve("own")).directories().get(0), label);
+  }
+
+  @Test
+  void shouldRefuseSamplesThatContradictTheFindings() throws IOException {
+    BundleWriter copy = copy(Checkout.RESULTS.resolve(LATENCY));
+    String samples = "jmh/LatencyByReplicas-be4cb60d/f03/isr-n3-none-1024/latency.csv.gz";
+    copy.add(Section.RAW, samples, Files.readAllBytes(copy.raw(samples.replace("isr", "raft"))));
+
+    assertThat(sealAndVerify(copy)).singleElement().asString().contains(samples + ": quantile 0.5");
+  }
+
+  /** Raises the first value of some results, and expects complaints about exactly those. */
+  private void assertRefusesRaised(Path bundle, String... labels) throws IOException {
+    BundleWriter copy = copy(bundle);
+    JsonNode results = Json.parse(Files.readString(copy.raw("jmh.json")));
+    for (String label : labels) {
+      ArrayNode fork = (ArrayNode) results.at("/0/secondaryMetrics/" + label + "/rawData/0");
+      fork.set(0, fork.path(0).asDouble() + 1);
+    }
+    copy.add(Section.RAW, "jmh.json", Json.text(results));
+
+    assertThat(sealAndVerify(copy))
+        .map(line -> line.replaceFirst("raw/jmh.json: (\\S+) does not follow from .*", "$1"))
+        .containsExactlyInAnyOrder(labels);
+  }
+
+  private BundleWriter copy(Path from) throws IOException {
+    BundleWriter copy =
+        BundleWriter.create(
+            temp.resolve("copies"), Instant.EPOCH, Files.readAllBytes(from.resolve(RunFiles.PLAN)));
+    for (Section section : List.of(Section.CONFIG, Section.ENV, Section.RAW)) {
+      String prefix = section.directory() + "/";
+      for (String file : Bundle.open(from).files(prefix)) {
+        copy.add(section, file.substring(prefix.length()), Files.readAllBytes(from.resolve(file)));
+      }
+    }
+    return copy;
+  }
+
+  private static List<String> sealAndVerify(BundleWriter copy) throws IOException {
+    Path directory = copy.directory();
+    RunData run =
+        new RunData(
+            RunFiles.plan(Files.readString(directory.resolve(RunFiles.PLAN))),
+            new Findings(List.of(), List.of(), List.of(), true),
+            directory);
+    BundleCloser.close(
+        copy, BundleCloser.seal(copy, run), run, RunVerdict.of(run, "jmh", false), List.of());
+    Bundle sealed = Bundle.open(directory);
+    assertThat(sealed.verify()).as("hashes").isEmpty();
+    assertThat(Typed.rvi("verify", directory.toString()).code()).isNotZero();
+    return new Rederivation(sealed).verify();
+  }
+}
