@@ -11,8 +11,14 @@ spec:
       labels:
         app.kubernetes.io/name: rvi-client
         app.kubernetes.io/part-of: rvi
+        # A service mesh's proxies would be part of every latency.
+        sidecar.istio.io/inject: "false"
+        istio.io/dataplane-mode: none
       annotations:
+        linkerd.io/inject: disabled
+        kubectl.kubernetes.io/default-container: rvi
         cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        karpenter.sh/do-not-disrupt: "true"
     spec:
       restartPolicy: Never
       serviceAccountName: rvi-client
@@ -29,6 +35,7 @@ spec:
                     app.kubernetes.io/part-of: rvi
       securityContext:
         runAsNonRoot: true
+        # On OpenShift, which assigns its own group, delete the next line.
         fsGroup: 10001
         seccompProfile:
           type: RuntimeDefault
@@ -40,6 +47,13 @@ spec:
             - sh
             - -c
             - kubectl wait pods -l app.kubernetes.io/name=rvi-host --for=condition=Ready --timeout=5m || true
+          # A namespace with a quota refuses a pod unless every container declares its resources.
+          resources:
+            requests:
+              cpu: 100m
+              memory: 64Mi
+            limits:
+              memory: 4Gi
           securityContext: &restricted
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

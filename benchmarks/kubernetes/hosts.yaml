@@ -19,30 +19,36 @@ spec:
       labels:
         app.kubernetes.io/name: rvi-host
         app.kubernetes.io/part-of: rvi
+        # A service mesh's proxies would be part of every latency.
+        sidecar.istio.io/inject: "false"
+        istio.io/dataplane-mode: none
       annotations:
+        linkerd.io/inject: disabled
+        kubectl.kubernetes.io/default-container: host
         cluster-autoscaler.kubernetes.io/safe-to-evict: "false"
+        karpenter.sh/do-not-disrupt: "true"
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Both rules are preferences, so that a small cluster can run too. rvi then marks the run.
+      # The Cluster Autoscaler adds nodes only for required rules. small-cluster.yaml relaxes both.
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
+          minDomains: 3
+          whenUnsatisfiable: DoNotSchedule
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: rvi-host
       affinity:
         podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/part-of: rvi
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/part-of: rvi
       securityContext:
         runAsNonRoot: true
+        # On OpenShift, which assigns its own group, delete the next line.
         fsGroup: 10001
         # Otherwise a remount would make rvi's private directory writable for the group.
         fsGroupChangePolicy: OnRootMismatch
@@ -70,7 +76,7 @@ spec:
     - metadata:
         name: work
       spec:
-        # Add the storageClassName of the disks that you want to measure.
+        # Add the storageClassName of the disks to measure. Without it, the cluster needs a default class.
         accessModes: [ReadWriteOnce]
         resources:
           requests:

@@ -15,6 +15,9 @@ resources:
   - hosts.yaml
   - client.yaml
 
+# Uncomment the next line if the cluster has fewer than three zones, or no node for each pod.
+# patches: [{path: small-cluster.yaml, target: {kind: StatefulSet}}]
+
 configMapGenerator:
   - name: rvi-run
     files:

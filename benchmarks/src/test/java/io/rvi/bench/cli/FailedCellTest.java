@@ -18,17 +18,22 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.Calibration;
 import io.rvi.bench.report.DecisionText;
 import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Validity;
 import io.rvi.spi.LogBackend;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -86,6 +91,28 @@ final class FailedCellTest {
             BundleCloser.judge(new RunData(plan, findings, null), config("flush=none"), true)
                 .reasons())
         .doesNotContain(reason);
+  }
+
+  @Test
+  void shouldDegradeARunIfAnyHostHasACpuQuota() throws IOException {
+    assertThat(reasonsOnHosts("{}", "{\"machine\": {\"cpuQuota\": 2.0}}"))
+        .contains("a host has a CPU quota");
+    assertThat(reasonsOnHosts("{}", "{}")).doesNotContain("a host has a CPU quota");
+  }
+
+  private static List<String> reasonsOnHosts(String... environments) throws IOException {
+    Shape shape =
+        new Shape(100, Duration.ZERO, Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, null);
+    Plan plan = Plan.of("test", 1, 1, shape, List.of(cell(1)), null);
+    RunData run = new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), null);
+    Calibration.Sample time = new Calibration.Sample(1, List.of(0.5), List.of(1.0));
+    Calibration times = new Calibration(time, time, time, 1, null);
+    List<FleetRecord.Machine> machines =
+        Stream.of(environments)
+            .map(one -> new FleetRecord.Machine("host", "proxy", Json.parse(one), times, ""))
+            .toList();
+    FleetRecord hosts = new FleetRecord(2, machines, List.of(), List.of(), null);
+    return BundleCloser.judge(run, config("flush=none"), hosts).reasons();
   }
 
   private static Cell cell(int replicas) {

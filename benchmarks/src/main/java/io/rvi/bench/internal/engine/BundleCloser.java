@@ -33,6 +33,7 @@ public final class BundleCloser {
     }
     RunVerdict verdict = judge(run, config, hosts.hasDiskInMemory());
     verdict.addIf(!hosts.sharedKernels().isEmpty(), Severity.DEGRADED, "hosts share a kernel");
+    verdict.addIf(hosts.hasCpuQuota(), Severity.DEGRADED, "a host has a CPU quota");
     verdict.addIf(
         HostLimits.spansZones(config) && hosts.sharesZone(),
         Severity.DEGRADED,

@@ -192,6 +192,11 @@ public record FleetRecord(
         .anyMatch(i -> Layouts.zone(i + 1) != Layouts.zone(zones.indexOf(zones.get(i)) + 1));
   }
 
+  /** Whether some host can be throttled, which loads detect only on the client. */
+  public boolean hasCpuQuota() {
+    return machines.stream().anyMatch(one -> one.environment().path("machine").has("cpuQuota"));
+  }
+
   /** Whether fsync costs nothing on some host. */
   public boolean hasDiskInMemory() {
     return machines.stream()

@@ -48,7 +48,8 @@ record PodCommand(Pod pod) implements Transport {
   static Optional<Failure> ofKubectl(Ending ending) {
     Integer code = ending.exitCode();
     List<String> said = ending.sinceLogin();
-    if (ending.isExit(0) || said.contains("command terminated with exit code " + code)) {
+    // kubectl can exit with 0 when its stream is dropped, so only this line proves an exit.
+    if (said.contains("command terminated with exit code " + code)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -133,7 +133,10 @@ public final class Pods {
     }
   }
 
-  /** A run uses the first pods, so each next one comes from the least used zone and then node. */
+  /**
+   * A run uses the first pods, so each next one comes from the least used zone and then node. Zones
+   * take turns in a fixed order, fullest first, because the fourth host is lost with the first.
+   */
   static List<Found> spread(List<Found> pods) {
     List<Found> left = new ArrayList<>(pods);
     List<Found> ordered = new ArrayList<>();
@@ -142,6 +145,8 @@ public final class Pods {
           Collections.min(
               left,
               Comparator.<Found>comparingLong(one -> uses(ordered, one, Found::zone))
+                  .thenComparingLong(one -> -uses(pods, one, Found::zone))
+                  .thenComparing(Found::zone)
                   .thenComparingLong(one -> uses(ordered, one, found -> found.pod().node()))
                   .thenComparing(one -> one.pod().name()));
       left.remove(next);

@@ -19,6 +19,14 @@ final class PodCommandTest {
           .at(new Pods.Found(POD, "10.0.0.5", "east"));
 
   @Test
+  void shouldBlameTheConnectionWhenKubectlEndsWithoutAnError() {
+    Ending dropped = new Ending("", AgentScript.LOGGED_IN + "\n", 0);
+    assertThat(PodCommand.ofKubectl(dropped).orElseThrow().text())
+        .contains("kubectl exec broke off")
+        .doesNotContain("memory");
+  }
+
+  @Test
   void shouldSendPathsAsInputAndNameThePodAsTheOwnerOfItsFiles() {
     assertThat(Transport.of(HOST).line())
         .endsWith("rvi-host-0", "--", "sh", "-c", AgentScript.SCRIPT);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,7 +130,17 @@ final class PodsTest {
 
     assertThat(Pods.spread(pods))
         .extracting(one -> one.pod().name())
-        .containsExactly("p0", "p3", "p4", "p2", "p1");
+        .containsExactly("p0", "p4", "p3", "p2", "p1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"abcc, cabc", "abcbc, bcabc", "abcba, abcab", "abccba, abcabc", "abccbac, cabcabc"})
+  void shouldTakeTheZonesInTurn(String listed, String taken) {
+    List<Pods.Found> pods =
+        IntStream.range(0, listed.length())
+            .mapToObj(i -> found("p" + i, "n" + i, listed.substring(i, i + 1)))
+            .toList();
+    assertThat(Pods.spread(pods)).extracting(Pods.Found::zone).containsExactly(taken.split(""));
   }
 
   private static Pods.Found found(String name, String node, String zone) {
