@@ -1,10 +1,10 @@
 package io.rvi.bench.load;
 
+import io.rvi.bench.lab.internal.host.TimedWaits;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** {@link System#nanoTime} in steps of 100 ns, and parking. */
 final class SystemClock implements LoadClock {
@@ -38,10 +38,8 @@ final class SystemClock implements LoadClock {
   @Override
   public void parkUntil(long timeNs) throws InterruptedException {
     long spinNs = Math.min(SPIN_MAX_NS, (timeNs - nowNs()) / SPIN_PART);
-    for (long left = timeNs - nowNs(); left > 0; left = timeNs - nowNs()) {
-      if (left > spinNs) {
-        LockSupport.parkNanos(this, left - spinNs);
-      }
+    while (timeNs - nowNs() > 0) {
+      TimedWaits.parkUntil(timeNs - spinNs);
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }

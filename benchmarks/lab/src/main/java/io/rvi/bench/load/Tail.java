@@ -3,12 +3,12 @@ package io.rvi.bench.load;
 import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.lab.internal.host.TimedWaits;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A consumer that follows a log, in a thread of its own, and tells of each record when it has read
@@ -66,13 +66,13 @@ public final class Tail implements AutoCloseable {
         next = batch.nextOffset();
         tell(next);
         if (batch.records().isEmpty()) {
-          LockSupport.parkNanos(PAUSE_NS);
+          TimedWaits.parkUntil(System.nanoTime() + PAUSE_NS);
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } catch (ExecutionException e) {
         // The log is away; records that come meanwhile are seen late, which is the truth.
-        LockSupport.parkNanos(PAUSE_NS);
+        TimedWaits.parkUntil(System.nanoTime() + PAUSE_NS);
       }
     }
   }

@@ -7,6 +7,7 @@ import io.rvi.api.ErrorCode;
 import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.lab.internal.host.TimedWaits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -15,7 +16,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -127,7 +127,7 @@ final class ConsumerGroup implements AutoCloseable {
 
     void poll(long afterNs) {
       if (isBehind() && polling.compareAndSet(false, true)) {
-        var unused = thread.schedule(this::read, afterNs, TimeUnit.NANOSECONDS);
+        TimedWaits.runAt(thread, System.nanoTime() + afterNs, this::read);
       }
     }
 

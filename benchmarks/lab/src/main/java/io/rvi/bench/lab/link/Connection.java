@@ -31,10 +31,10 @@ final class Connection {
   }
 
   /** The link dialed the target. */
-  void dialed(Channel target, Map<Direction, Lane> lanes) {
+  void dialed(Channel target, Map<Direction, Lane> lanes, Transport transport) {
     far = target;
-    forward = new Flow(lane(lanes, Direction.FORWARD), near, target);
-    backward = new Flow(lane(lanes, Direction.BACKWARD), target, near);
+    forward = new Flow(transport, lane(lanes, Direction.FORWARD), near, target);
+    backward = new Flow(transport, lane(lanes, Direction.BACKWARD), target, near);
     near.pipeline().addLast(new End(forward, backward));
     target.pipeline().addLast(new BackwardEnd(backward, forward));
     if (!near.isActive() || !target.isActive()) {

@@ -6,7 +6,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOption;
 import java.util.ArrayDeque;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The bytes of one direction of one connection, from a source channel to a sink channel.
@@ -21,6 +20,7 @@ final class Flow {
   /** More than any sensible delay times any loopback bandwidth of these experiments. */
   private static final long QUEUED_BYTES_MAX = 16 << 20;
 
+  private final Transport transport;
   private final Lane lane;
   private final Channel source;
   private final Channel sink;
@@ -31,7 +31,8 @@ final class Flow {
   private boolean timerSet;
   private boolean unflushed;
 
-  Flow(Lane lane, Channel source, Channel sink) {
+  Flow(Transport transport, Lane lane, Channel source, Channel sink) {
+    this.transport = transport;
     this.lane = lane;
     this.source = source;
     this.sink = sink;
@@ -81,8 +82,7 @@ final class Flow {
     flush();
     if (!timerSet && !lane.silent() && !queue.isEmpty()) {
       timerSet = true;
-      long waitNs = queue.peek().dueNs() - nowNs;
-      source.eventLoop().schedule(this::onTimer, waitNs, TimeUnit.NANOSECONDS);
+      transport.runAt(queue.peek().dueNs(), this::onTimer);
     }
     updateReading();
   }

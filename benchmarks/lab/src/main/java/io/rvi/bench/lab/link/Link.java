@@ -289,7 +289,7 @@ public final class Link implements AutoCloseable {
                 connection.reset();
                 forget(connection);
               } else {
-                connection.dialed(dialed.channel(), lanes);
+                connection.dialed(dialed.channel(), lanes, transport);
               }
             });
   }

@@ -14,14 +14,13 @@ import io.rvi.spi.StartException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
  * All links of a cluster. Their delays are drawn from one seed: the same links, made in the same
  * order, draw the same delays.
- *
- * <p>On Linux the native transport is used, whose timer has the grain of the kernel's; elsewhere
- * delays have a grain of one millisecond.
  */
 public final class Network implements AutoCloseable {
   /** One loop could keep up, but would make one busy link delay all others. */
@@ -30,6 +29,8 @@ public final class Network implements AutoCloseable {
   private static final long STOP_WAIT_SECONDS = 5;
 
   private final EventLoopGroup loops;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(new PromptThreads());
   private final boolean epoll;
   private final SplittableRandom random;
   private final List<Link> links = new ArrayList<>();
@@ -61,8 +62,10 @@ public final class Network implements AutoCloseable {
       throws StartException {
     Transport transport =
         epoll
-            ? new Transport(loops.next(), EpollServerSocketChannel.class, EpollSocketChannel.class)
-            : new Transport(loops.next(), NioServerSocketChannel.class, NioSocketChannel.class);
+            ? new Transport(
+                loops.next(), EpollServerSocketChannel.class, EpollSocketChannel.class, null)
+            : new Transport(
+                loops.next(), NioServerSocketChannel.class, NioSocketChannel.class, timer);
     Link link = new Link(name, listen, target, transport, random.split());
     link.open();
     links.add(link);
@@ -77,5 +80,6 @@ public final class Network implements AutoCloseable {
     loops
         .shutdownGracefully(0, STOP_WAIT_SECONDS, TimeUnit.SECONDS)
         .awaitUninterruptibly(STOP_WAIT_SECONDS, TimeUnit.SECONDS);
+    timer.shutdownNow();
   }
 }

@@ -3,6 +3,10 @@ package io.rvi.bench.lab.link;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
+import io.rvi.bench.lab.internal.host.TimedWaits;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a link runs on.
@@ -10,8 +14,19 @@ import io.netty.channel.socket.SocketChannel;
  * @param loop the event loop of all its channels
  * @param serverChannel the kind of its listener
  * @param channel the kind of its connections
+ * @param timer replaces the loop's own timer, which NIO rounds up to milliseconds; null with epoll
  */
 record Transport(
     EventLoop loop,
     Class<? extends ServerSocketChannel> serverChannel,
-    Class<? extends SocketChannel> channel) {}
+    Class<? extends SocketChannel> channel,
+    @Nullable ScheduledExecutorService timer) {
+  /** Runs a task on the loop when {@link System#nanoTime} reaches the deadline. */
+  void runAt(long dueNs, Runnable task) {
+    if (timer == null) {
+      var unused = loop.schedule(task, dueNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } else {
+      TimedWaits.runAt(timer, dueNs, () -> loop.execute(task));
+    }
+  }
+}

@@ -3,6 +3,10 @@ package io.rvi.bench.lab.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.rvi.bench.lab.Waits;
 import io.rvi.contract.FreePorts;
 import io.rvi.spi.Endpoint;
@@ -13,7 +17,10 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +47,26 @@ class LinkTest {
   void close() throws Exception {
     network.close();
     echo.close();
+  }
+
+  @Test
+  void shouldDelayBytesWithItsOwnTimerWithoutEpoll() throws Exception {
+    var loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    var timer = new ScheduledThreadPoolExecutor(1);
+    Transport nio =
+        new Transport(loops.next(), NioServerSocketChannel.class, NioSocketChannel.class, timer);
+    try (Link portable =
+        new Link("a -> b", FreePorts.next(), echo.endpoint(), nio, new SplittableRandom(1))) {
+      link = portable;
+      link.open();
+      link.shape(Direction.FORWARD, LinkShape.delayed(Delay.parse("uniform(20ms, 30ms)")));
+
+      assertThatEchoIsWhole(1 << 20);
+      await(() -> timer.getCompletedTaskCount() > 0);
+    } finally {
+      loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).sync();
+      timer.shutdownNow();
+    }
   }
 
   @Test

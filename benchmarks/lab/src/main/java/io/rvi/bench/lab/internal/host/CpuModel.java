@@ -1,5 +1,7 @@
 package io.rvi.bench.lab.internal.host;
 
+import com.sun.jna.Platform;
+import io.rvi.bench.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +19,19 @@ public final class CpuModel {
 
   /** This machine's. */
   public static String here() throws IOException {
+    if (Platform.isMac()) {
+      return printedBy("sysctl", "-n", "machdep.cpu.brand_string");
+    }
     Optional<Path> file = Linux.file("/proc/cpuinfo");
     return file.isEmpty() ? UNKNOWN : of(Files.readAllLines(file.get()));
+  }
+
+  static String printedBy(String... command) {
+    try {
+      return Commands.run(command).strip();
+    } catch (LabException e) {
+      return UNKNOWN;
+    }
   }
 
   static String of(List<String> cpuInfo) {

@@ -3,11 +3,18 @@ package io.rvi.bench.lab.internal.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lines of {@code /proc/cpuinfo}, separated here by semicolons. */
 final class CpuModelTest {
+  @Test
+  void shouldTakeTheNameFromACommandUnlessItFails() {
+    assertThat(CpuModel.printedBy("echo", "Apple M3 Pro")).isEqualTo("Apple M3 Pro");
+    assertThat(CpuModel.printedBy("false")).isEqualTo("unknown");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
