@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
@@ -157,6 +158,7 @@ final class DeploymentRunTest {
                 + trials
                 + " -P flush=group -P partitions=3 -P ratePerSecond=30"
                 + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
+    assertThat(bundle.read("report/report.html")).contains(Conditions.LINK_OVERHEAD);
 
     // Lower bounds that follow from the protocols, whatever the machine's speed.
     JsonNode found = Json.parse(bundle.read("raw/" + cell + "/f00/deployment.json"));

@@ -37,6 +37,9 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   /** The name of the fact with the calibrated round trip between nodes, as a duration. */
   public static final String ROUND_TRIP = "median round trip";
 
+  /** The name of the fact with the measured excess of a delayed round trip, as a duration. */
+  public static final String LINK_OVERHEAD = "round trip beyond the link delay";
+
   /** The name of the fact with the calibrated fsync time, as a duration. */
   public static final String FSYNC = "median fsync";
 
@@ -129,6 +132,10 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     facts.add(fact("jvm", text(env, "jvm", "name") + " " + text(env, "jvm", "version")));
     facts.add(fact("source", source(env.path("source"))));
     calibration(env.path("calibration"), env.has("hosts"), facts);
+    if (env.has("linkOverhead")) {
+      facts.add(
+          fact(LINK_OVERHEAD, Math.round(env.at("/linkOverhead/medianUs").asDouble()) + "us"));
+    }
     StringBuilder command = new StringBuilder("./rvi run");
     keys.properties()
         .forEach(

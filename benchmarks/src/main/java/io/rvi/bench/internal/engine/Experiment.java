@@ -40,6 +40,11 @@ public interface Experiment {
     return false;
   }
 
+  /** Whether it simulates a network, whose actual round trip the run must then measure. */
+  default boolean addsDistance(RunConfig config) {
+    return delaysLinks() && config.load().linkDelay().isPresent();
+  }
+
   /** False if its trials need every node on the harness's own machine. */
   default boolean runsOnHosts() {
     return true;

@@ -5,6 +5,7 @@ import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.LinkOverhead;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.load.Calibration;
@@ -79,6 +80,11 @@ public final class RunInputs {
     environment.set("calibration", Json.parse(RunFiles.write(calibration)));
     if (hosts != null) {
       environment.set("hosts", Json.parse(RunFiles.write(hosts)));
+    } else if (Experiments.all().stream()
+        .anyMatch(
+            one ->
+                config.value(Experiments.KEY).contains(one.name()) && one.addsDistance(config))) {
+      environment.set("linkOverhead", Json.parse(RunFiles.write(LinkOverhead.measure())));
     }
     writer.add(Section.ENV, "environment.json", Json.text(environment));
   }

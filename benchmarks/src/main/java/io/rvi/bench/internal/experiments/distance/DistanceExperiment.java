@@ -91,6 +91,11 @@ public final class DistanceExperiment implements Experiment {
     return "latency by round trip";
   }
 
+  @Override
+  public boolean addsDistance(RunConfig config) {
+    return true;
+  }
+
   /** It models a network, which real hosts already have. */
   @Override
   public boolean runsOnHosts() {

@@ -29,13 +29,16 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   /** Those over which a bundle measured latency. */
   static List<Network> of(Source source) {
     double ownMs = source.millis(Conditions.ROUND_TRIP);
+    // The overhead includes the machine's own round trip. Not every bundle has measured it.
+    double proxiedMs = Math.max(ownMs, source.millis(Conditions.LINK_OVERHEAD));
     List<Network> all = new ArrayList<>();
     delayMs(source)
         .ifPresent(
             added -> {
-              all.add(new Network(source, Subject.LATENCY, "append.response.", ownMs + added));
-              all.add(new Network(source, Subject.ZONES, "append.", ownMs + added));
-              all.add(new Network(source, Subject.JMH, "LatencyByReplicas.", ownMs + added));
+              double tripMs = added == 0 ? ownMs : proxiedMs + added;
+              all.add(new Network(source, Subject.LATENCY, "append.response.", tripMs));
+              all.add(new Network(source, Subject.ZONES, "append.", tripMs));
+              all.add(new Network(source, Subject.JMH, "LatencyByReplicas.", tripMs));
             });
     source.data().conditions().value("roundTrips").stream()
         .flatMap(list -> Stream.of(list.split(",", -1)))
@@ -44,7 +47,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
             ms ->
                 all.add(
                     new Network(
-                        source, Subject.ROUND_TRIPS, Figures.plain(ms) + "ms.", ownMs + ms)));
+                        source, Subject.ROUND_TRIPS, Figures.plain(ms) + "ms.", proxiedMs + ms)));
     return all.stream().filter(one -> !one.read("p50").isEmpty()).toList();
   }
 

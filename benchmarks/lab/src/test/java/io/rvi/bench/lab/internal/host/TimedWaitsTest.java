@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Checks the steps of a wait without timing them. */
 final class TimedWaitsTest {
   /** Simulates macOS, whose service tiers lengthen a wait by a quarter or an eighth. */
   @ParameterizedTest

@@ -1,0 +1,39 @@
+package io.rvi.bench.internal.engine.survey;
+
+import io.rvi.bench.internal.host.Relay;
+import io.rvi.bench.internal.host.Relays;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.lab.link.Direction;
+import io.rvi.bench.lab.link.LinkShape;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** The median time by which a round trip through a delayed link exceeds the configured delay. */
+public record LinkOverhead(int version, double medianUs) {
+  /** It is no whole number of milliseconds, so that a coarse timer shows. */
+  private static final long DELAY_NS = 400_000;
+
+  /** Measures on this machine for about a second. */
+  public static LinkOverhead measure() throws IOException, StartException {
+    try (LocalHost host = new LocalHost();
+        Relays relays = host.relays(0)) {
+      Survey survey = new LocalSurvey(host.place(Path.of("")));
+      // A short delay gives the many round trips that warm up the proxy.
+      excessUs(survey, relays, DELAY_NS / 40);
+      return new LinkOverhead(1, excessUs(survey, relays, DELAY_NS));
+    }
+  }
+
+  private static double excessUs(Survey survey, Relays relays, long delayNs)
+      throws IOException, StartException {
+    Relay link = relays.open("calibration", survey.echo());
+    for (Direction direction : Direction.values()) {
+      link.shape(direction, LinkShape.delayed(new Delay.Constant(delayNs)));
+    }
+    double tripUs = survey.roundTrips(link.listen(), 1, Duration.ofMillis(500)).quantileUs(0.5);
+    return tripUs - 2 * delayNs / 1e3;
+  }
+}
