@@ -11,28 +11,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whom a fault is aimed at. Roles are looked up when the fault is injected.
+ * The nodes that a fault targets. Roles are looked up when the fault is injected.
  *
- * @param role what they are
- * @param number for {@link Role#NODE} the node's number, else how many
+ * @param number the node's id for {@link Role#NODE}, and otherwise the number of nodes
  */
 public record Aim(Role role, int number) {
   private static final Pattern FORM = Pattern.compile("([a-z]+)(?:\\((\\d{1,3})\\))?");
   private static final Pattern NODE = Pattern.compile("n(\\d{1,3})");
 
-  /** What a node can be. */
+  /** How the nodes are selected. */
   public enum Role {
-    /** The node of a number. */
+    /** The node with a given id. */
     NODE,
     /** The leader of the partition. */
     LEADER,
-    /** Some nodes that run and do not lead it. */
+    /** Some running nodes other than the leader. */
     FOLLOWER,
-    /** The controller, of a backend that has one. */
+    /** The controller, if the backend has one. */
     CONTROLLER,
-    /** Some nodes that run. */
+    /** Some running nodes. */
     ANY,
-    /** All nodes that run. */
+    /** All running nodes. */
     ALL
   }
 
@@ -70,12 +69,7 @@ public record Aim(Role role, int number) {
             + " any(2) or all");
   }
 
-  /**
-   * Why nobody of a cluster is meant.
-   *
-   * @param spec the cluster
-   * @return empty when somebody is, at least while all nodes run
-   */
+  /** Why a cluster has no such targets even with all nodes running; empty if it has them. */
   Optional<String> unavailable(ClusterSpec spec) {
     int candidates =
         switch (role) {
@@ -93,10 +87,10 @@ public record Aim(Role role, int number) {
   }
 
   /**
-   * Who that is now.
+   * Selects the current targets.
    *
-   * @return at least one node, the running ones only
-   * @throws io.rvi.bench.lab.LabException when there is nobody to aim at
+   * @return at least one node; a role selects only running nodes
+   * @throws io.rvi.bench.lab.LabException if there is no such node
    */
   List<NodeId> resolve(Scene scene) {
     return switch (role) {

@@ -2,12 +2,7 @@ package io.rvi.bench.lab.fault;
 
 import io.rvi.spi.StartException;
 
-/**
- * Two harms at once, undone in the order in which they were done.
- *
- * @param first done first
- * @param second done while the first lasts
- */
+/** Two overlapping faults, which are healed in the order in which they were injected. */
 public record Combined(Injected first, Injected second) implements Injected {
   @Override
   public String what() {

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Cut links: proved by no byte passing them since, healed by delivering what was held back. */
+/** Cut links. The cut is verified if no byte has passed, and healing delivers the held bytes. */
 final class CutLinks implements Injected {
   private final String what;
   private final Connections links;
@@ -19,14 +19,7 @@ final class CutLinks implements Injected {
     this.links = links;
   }
 
-  /**
-   * Cuts.
-   *
-   * @param what what this is called
-   * @param links the cluster's links
-   * @param ways what to cut; those that no link carries are left out
-   * @param style how; a reset cuts both ways
-   */
+  /** Cuts the given directions, skipping those without a link. A reset cuts both directions. */
   static CutLinks of(String what, Connections links, Set<OneWay> ways, CutStyle style) {
     CutLinks cuts = new CutLinks(what, links);
     Set<OneWay> joined = new LinkedHashSet<>(ways);
@@ -74,11 +67,7 @@ final class CutLinks implements Injected {
     passedAtCut.keySet().forEach(way -> links.heal(way.from(), way.to()));
   }
 
-  /**
-   * One way between two parties.
-   *
-   * @param to the other
-   */
+  /** One direction between two parties. */
   record OneWay(Party from, Party to) {
     @Override
     public String toString() {

@@ -23,19 +23,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Kills a node and harms its files while it is down.
+ * Kills a node and damages its files while it is down.
  *
- * <p>The heal starts the node on the harmed files. A node may rightly refuse them; then they are
- * put back as they were, and it starts on those.
+ * <p>Healing restarts the node with the damaged files. A node may legitimately refuse them, in
+ * which case it is restarted with the original files.
  */
 record DataFault(Kind kind, Aim aim) implements Fault {
-  /** How files are harmed. */
+  /** The kinds of damage. */
   enum Kind {
-    /** All are deleted. */
+    /** All files are deleted. */
     WIPE,
     /** One bit of the largest file is flipped. */
     BIT_FLIP,
-    /** The largest file loses its end, from a random place. */
+    /** The largest file is truncated at a random position. */
     TRUNCATE
   }
 
@@ -65,18 +65,14 @@ record DataFault(Kind kind, Aim aim) implements Fault {
     }
   }
 
-  /** A node that is down already, by a fault before this one, is harmed as it lies. */
+  /** An earlier fault may already have stopped the node. */
   private static void takeDown(Cluster cluster, NodeId node) {
     if (cluster.status(node).state() != NodeStatus.State.STOPPED) {
       cluster.kill(node);
     }
   }
 
-  /**
-   * Empties the directory of one node that the caller has chosen.
-   *
-   * @param node whose; killed if it runs
-   */
+  /** Empties a node's directory, after killing the node if it is running. */
   static Injected wipeOf(Cluster cluster, NodeId node) {
     takeDown(cluster, node);
     try {
@@ -129,15 +125,11 @@ record DataFault(Kind kind, Aim aim) implements Fault {
     }
   }
 
-  /**
-   * A file that was harmed.
-   *
-   * @param original its content before
-   */
+  /** A damaged file and its original content. */
   @SuppressWarnings("ArrayRecordComponent") // Handed over once, never changed.
   private record Harm(Path file, byte[] original) {}
 
-  /** A node that is down, on harmed files; without a harm, on none. */
+  /** A stopped node with a damaged file or, if {@code harm} is empty, with no files. */
   private record Harmed(String what, Cluster cluster, NodeId node, Optional<Harm> harm)
       implements Injected {
     @Override
@@ -172,7 +164,7 @@ record DataFault(Kind kind, Aim aim) implements Fault {
     }
 
     private static void restore(Harm harm, StartException refused) throws StartException {
-      // On the device too, as a power loss after this fault must not take back what it healed.
+      // Sync the file, so that a later power loss cannot undo the repair.
       try (FileChannel file =
           FileChannel.open(
               harm.file(), StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {

@@ -23,13 +23,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Hurts the disks of nodes, from below their file systems. */
+/** Injects a fault into the volumes that hold the nodes' data. */
 record DiskFault(Kind kind, Aim aim) implements Fault {
-  /** How a disk is hurt. */
+  /** The kinds of disk fault. */
   enum Kind {
-    /** Writes and syncs wait; the network goes on. Also flushes the file system as it begins. */
+    /** Flushes the file system and then blocks writes and syncs. The network keeps working. */
     STALL,
-    /** Writes and syncs end in an input/output error. */
+    /** Writes and syncs fail with an I/O error. */
     ERROR,
     /** There is no space left. */
     FULL,
@@ -88,12 +88,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
     return disks;
   }
 
-  /**
-   * Takes the power of nodes that the caller has chosen.
-   *
-   * @param cluster on volumes
-   * @param nodes whose; all of them run
-   */
+  /** Cuts the power of the given nodes, which must be running on loop volumes. */
   static Injected powerLossOf(Cluster cluster, List<NodeId> nodes) {
     Map<NodeId, LoopVolume> disks = disks(cluster, nodes);
     // An fsync that overlaps the shutdown of its ext4 can succeed although its data is discarded,
@@ -107,7 +102,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
           .filter(node -> !cluster.isPaused(node))
           .forEach(cluster::pause);
     }
-    // All disks before any kill: a dying process would still finish its fsync in flight.
+    // Fail all disks before any kill, because a dying process would still finish its fsync.
     if (!awaitsFsync || canFreeze) {
       disks.values().forEach(LoopVolume::fail);
     }
@@ -122,7 +117,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
         != Flush.NONE;
   }
 
-  /** Disks that are hurt under running nodes. */
+  /** Faulty disks whose nodes were left running. */
   private record HurtDisks(String what, Kind kind, Cluster cluster, Map<NodeId, LoopVolume> disks)
       implements Injected {
     @Override
@@ -189,7 +184,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
       }
     }
 
-    /** A node may rightly have taken itself out of service; then an operator restarts it. */
+    /** A node may legitimately take itself out of service, and an operator would restart it. */
     private void restartIfFailed(NodeId node) throws StartException {
       if (cluster.status(node).state() == NodeStatus.State.FAILED) {
         cluster.kill(node);

@@ -3,24 +3,19 @@ package io.rvi.bench.lab.fault;
 import io.rvi.bench.lab.ClusterSpec;
 import java.util.Optional;
 
-/** A kind of harm, aimed but not done yet. Immutable: it can be injected again and again. */
+/** A fault and its targets, before injection. It is immutable and can be injected repeatedly. */
 public interface Fault {
-  /** Its name, as configuration has it. */
+  /** The fault's name in the configuration. */
   String name();
 
-  /**
-   * Why it cannot be injected into a cluster; told from the cluster's spec, so before it starts.
-   *
-   * @param spec the cluster
-   * @return empty when it can, else what is missing
-   */
+  /** What a cluster lacks for this fault, if anything. The cluster need not have started. */
   Optional<String> unavailable(ClusterSpec spec);
 
   /**
-   * Does the harm and returns when it is done.
+   * Injects the fault and returns when it is in effect.
    *
-   * @throws io.rvi.bench.lab.LabException when it cannot be done now: nobody to aim at, or the host
-   *     refuses; nothing stays hurt then
+   * @throws io.rvi.bench.lab.LabException if there is no target or the host refuses; no part of the
+   *     fault then remains in effect
    */
   Injected inject(Scene scene);
 }

@@ -15,58 +15,58 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Every kind of fault, with its parameters and how it is made. */
-@SuppressWarnings("ImmutableEnumChecker") // Set.of and the makers are immutable, if not by type.
+/** The kinds of fault, with their parameters and factories. */
+@SuppressWarnings("ImmutableEnumChecker") // The sets and factories are in fact immutable.
 public enum FaultKind {
-  /** Nothing. */
+  /** Injects no fault. */
   NONE("none", Set.of(), parameters -> new NoFault()),
-  /** SIGKILL. */
+  /** Kills nodes with SIGKILL. */
   KILL("kill", Set.of(Names.AIM), p -> new NodeFault(false, aim(p))),
-  /** An orderly stop. */
+  /** Shuts nodes down gracefully. */
   STOP("stop", Set.of(Names.AIM), p -> new NodeFault(true, aim(p))),
-  /** SIGSTOP and SIGCONT. */
+  /** Pauses nodes with SIGSTOP, and resumes them with SIGCONT. */
   PAUSE("pause", Set.of(Names.AIM), p -> new PauseFault(aim(p))),
-  /** All links between two sides. */
+  /** Cuts all links between two groups of nodes. */
   CUT("cut", Names.SIDES, p -> partition(PartitionFault.Shape.CUT, p)),
-  /** All links from one side to the other. */
+  /** Cuts the traffic from one group of nodes to another. */
   CUT_ONE_WAY(
       "cut-one-way",
       Set.of(Names.AIM, Names.TO),
       p -> partition(PartitionFault.Shape.CUT_ONE_WAY, p)),
-  /** All links of some nodes. */
+  /** Cuts all links of some nodes. */
   ISOLATE(
       "isolate", Set.of(Names.AIM, Names.STYLE), p -> partition(PartitionFault.Shape.ISOLATE, p)),
-  /** All links between nodes that are not neighbours in a ring. */
+  /** Cuts all links between nodes that are not neighbours in a ring. */
   RING("ring", Set.of(Names.STYLE), p -> partition(PartitionFault.Shape.RING, p)),
-  /** All links between two halves but for one node. */
+  /** Splits the nodes into two halves, except for one node that reaches both. */
   BRIDGE("bridge", Set.of(Names.STYLE), p -> partition(PartitionFault.Shape.BRIDGE, p)),
-  /** Delayed or limited links of some nodes. */
+  /** Delays or throttles the links of some nodes. */
   SLOW_LINK(
       "slow-link",
       Set.of(Names.AIM, Names.DELAY, Names.BANDWIDTH),
       p -> new SlowLinkFault(aim(p), shape(p))),
-  /** A disk that waits. */
+  /** Blocks writes to a disk. */
   DISK_STALL("disk-stall", Set.of(Names.AIM), p -> new DiskFault(DiskFault.Kind.STALL, aim(p))),
-  /** A disk that fails. */
+  /** Makes writes to a disk fail. */
   DISK_ERROR("disk-error", Set.of(Names.AIM), p -> new DiskFault(DiskFault.Kind.ERROR, aim(p))),
-  /** A disk without space. */
+  /** Fills a disk. */
   DISK_FULL("disk-full", Set.of(Names.AIM), p -> new DiskFault(DiskFault.Kind.FULL, aim(p))),
-  /** Unsynced bytes gone. */
+  /** Kills nodes and discards their unsynced data. */
   POWER_LOSS(
       "power-loss", Set.of(Names.AIM), p -> new DiskFault(DiskFault.Kind.POWER_LOSS, aim(p))),
-  /** A stopped node's directory emptied. */
+  /** Kills a node and empties its directory. */
   WIPE("wipe", Set.of(Names.AIM), p -> new DataFault(DataFault.Kind.WIPE, aim(p))),
-  /** A bit of a stopped node's file flipped. */
+  /** Kills a node and flips a bit in one of its files. */
   BIT_FLIP("bit-flip", Set.of(Names.AIM), p -> new DataFault(DataFault.Kind.BIT_FLIP, aim(p))),
-  /** A stopped node's file cut short. */
+  /** Kills a node and truncates one of its files. */
   TRUNCATE("truncate", Set.of(Names.AIM), p -> new DataFault(DataFault.Kind.TRUNCATE, aim(p))),
-  /** A ZooKeeper server killed. */
+  /** Kills one ZooKeeper server. */
   ZOOKEEPER_LOSS("zookeeper-loss", Set.of(), p -> new ZooKeeperFault(false)),
-  /** ZooKeeper's quorum killed. */
+  /** Kills a majority of the ZooKeeper servers. */
   ZOOKEEPER_QUORUM_LOSS("zookeeper-quorum-loss", Set.of(), p -> new ZooKeeperFault(true)),
-  /** A node's ZooKeeper session expired. */
+  /** Lets a node's ZooKeeper session expire. */
   SESSION_EXPIRY("session-expiry", Set.of(Names.AIM), p -> new SessionExpiryFault(aim(p))),
-  /** A node's clock stepped. */
+  /** Makes a node's wall clock jump, which no topology supports. */
   CLOCK_STEP("clock-step", Set.of(), p -> new ClockStepFault());
 
   private final String text;
@@ -89,7 +89,7 @@ public enum FaultKind {
     return new TreeSet<>(names);
   }
 
-  /** Whether it hurts a disk, which then has to be a volume of its own. */
+  /** Whether it is a disk fault, which needs a loop volume. */
   boolean needsVolume() {
     return switch (this) {
       case DISK_STALL, DISK_ERROR, DISK_FULL, POWER_LOSS -> true;
@@ -98,20 +98,15 @@ public enum FaultKind {
   }
 
   /**
-   * Makes a fault.
+   * Creates a fault. Omitted parameters take their defaults.
    *
-   * @param parameters text by name; those left out have their defaults
    * @throws IllegalArgumentException with the bad text and what is expected
    */
   Fault make(Map<String, String> parameters) {
     return maker.apply(parameters);
   }
 
-  /**
-   * The kind of a name.
-   *
-   * @param text the name
-   */
+  /** Finds a kind by its name in the configuration. */
   static Optional<FaultKind> of(String text) {
     return Arrays.stream(values()).filter(kind -> kind.text.equals(text)).findFirst();
   }
@@ -122,9 +117,9 @@ public enum FaultKind {
   }
 
   /**
-   * The fault that a spec means.
+   * Creates the fault that a spec describes.
    *
-   * @throws IllegalArgumentException when it means none
+   * @throws IllegalArgumentException if the spec is invalid
    */
   public static Fault fault(FaultSpec spec) {
     return of(spec.kind())
@@ -133,11 +128,7 @@ public enum FaultKind {
   }
 
   /**
-   * Why a cluster cannot suffer a fault.
-   *
-   * @param key of the fault in configuration
-   * @param spec the fault
-   * @return naming the key at fault; empty when it can
+   * An error that names the offending key if a cluster does not support the fault at {@code key}.
    */
   static Optional<SettingException> unavailable(String key, FaultSpec spec, ClusterSpec cluster) {
     Optional<SettingException> fault =

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What became of a schedule.
+ * The result of running a fault schedule.
  *
- * @param events the faults that were done, in order
- * @param voidBecause why the trial does not count: a fault that did not land or heal, a cluster
- *     that was not whole before or after
+ * @param events the injected faults, in order
+ * @param voidBecause why the trial does not count: a fault did not take effect or heal, or the
+ *     cluster was unhealthy before or afterwards
  */
 public record FaultOutcome(List<Event> events, Optional<String> voidBecause) {
   public FaultOutcome {
@@ -16,16 +16,15 @@ public record FaultOutcome(List<Event> events, Optional<String> voidBecause) {
   }
 
   /**
-   * A fault that was done. Times are in nanoseconds from the load's start.
+   * An injected fault. Times are in nanoseconds since the start of the load.
    *
-   * @param what what was done to whom
-   * @param healthBefore how the cluster was shortly before it
-   * @param injectedNs when it was begun
-   * @param effectiveNs when it was done
-   * @param healedNs when its heal was done
-   * @param proof whether it landed
-   * @param healthAfter how the cluster was after the heal, watched until it was whole or the next
-   *     fault was near
+   * @param what the fault and its victims
+   * @param healthBefore the cluster's health shortly before the fault
+   * @param injectedNs when the injection began
+   * @param effectiveNs when the injection was complete
+   * @param healedNs when healing was complete
+   * @param proof whether the fault took effect
+   * @param healthAfter the cluster's health once it had recovered, or shortly before the next fault
    */
   public record Event(
       String what,

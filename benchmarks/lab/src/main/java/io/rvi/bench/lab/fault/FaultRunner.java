@@ -14,7 +14,7 @@ public final class FaultRunner {
   private static final String WHOLE = "whole";
   private static final String NOT_LOOKED_AT = "not looked at: too close to another fault";
 
-  /** A look at a hurt cluster can take this long, as nodes may not answer. */
+  /** A health check can take this long, because faulty nodes may not answer. */
   private static final long LOOK_AHEAD_NS = 1_000_000_000;
 
   private final Cluster cluster;
@@ -25,10 +25,10 @@ public final class FaultRunner {
   private volatile boolean over;
 
   /**
-   * A runner.
+   * Creates a runner.
    *
    * @param topic the topic under load; roles are those of its partition 0
-   * @param patience how long the cluster may take to be whole, before and after
+   * @param patience how long to wait for a healthy cluster before and after the faults
    */
   public FaultRunner(Cluster cluster, String topic, Duration patience) {
     this.cluster = cluster;
@@ -36,18 +36,14 @@ public final class FaultRunner {
     this.patience = patience;
   }
 
-  /**
-   * Why a schedule cannot be run on this cluster; to be asked before the load starts.
-   *
-   * @return empty when it can
-   */
+  /** Why this cluster cannot run a schedule; empty if it can. Call it before the load starts. */
   public Optional<String> unavailable(FaultSchedule schedule) {
     return schedule.unavailable(cluster.spec()).map(Throwable::getMessage);
   }
 
   /**
-   * Runs a schedule and returns when every fault is healed and the cluster is whole again. Faults
-   * are healed also when this is interrupted.
+   * Runs a schedule and returns when every fault is healed and the cluster is healthy again. Faults
+   * are healed even if the thread is interrupted.
    *
    * @param startNs the load's start, on the clock of {@link System#nanoTime}
    */
@@ -60,8 +56,8 @@ public final class FaultRunner {
   }
 
   /**
-   * Whether the last fault was healed, or no further one will come. True before {@link #run}
-   * returns, which waits for the cluster; a load that goes on until then has met all faults.
+   * Whether the last fault has been healed or the schedule was abandoned. This becomes true while
+   * {@link #run} still waits for the cluster. A load that runs until then has seen every fault.
    */
   public boolean isOver() {
     return over;
@@ -130,7 +126,7 @@ public final class FaultRunner {
     }
   }
 
-  /** Looks only where that cannot make the fault late. */
+  /** Checks the cluster's health only if that cannot delay the fault. */
   private static String lookBefore(Health health, long dueNs) {
     if (dueNs - System.nanoTime() < LOOK_AHEAD_NS) {
       return NOT_LOOKED_AT;

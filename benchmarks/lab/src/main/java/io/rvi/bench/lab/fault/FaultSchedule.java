@@ -14,10 +14,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Faults on a load's timeline, one after the other.
+ * A sequence of faults, timed from the start of a load.
  *
- * @param entries in the order of time; each is healed before the next begins
- * @param seed decides whom faults aim at among equals
+ * @param entries in chronological order; each is healed before the next begins
+ * @param seed chooses among equally eligible targets
  */
 public record FaultSchedule(List<Entry> entries, long seed) {
   private static final String FAULTS = "faults";
@@ -25,7 +25,7 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   private static final String AT = "at";
   private static final String FOR = "for";
 
-  /** Random faults last from a tenth to four tenths of what lies between two of them. */
+  /** A random fault lasts from 10% to 40% of the average interval between faults. */
   private static final int TENTHS_MIN = 1;
 
   private static final int TENTHS_MAX = 4;
@@ -45,21 +45,14 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   }
 
   /**
-   * A fault, when and for how long.
+   * A scheduled fault.
    *
-   * @param at from the load's start
-   * @param lasting until it is healed
-   * @param spec the fault
-   * @param key of the entry in configuration, for messages
+   * @param at the time since the start of the load
+   * @param lasting the time until it is healed
+   * @param key the entry's configuration key, for messages
    */
   public record Entry(Duration at, Duration lasting, FaultSpec spec, String key) {
-    /**
-     * An entry that is in no configuration.
-     *
-     * @param at from the load's start
-     * @param lasting until it is healed
-     * @param spec the fault
-     */
+    /** An entry that does not come from a configuration. */
     public Entry(Duration at, Duration lasting, FaultSpec spec) {
       this(at, lasting, spec, FAULTS);
     }
@@ -76,18 +69,14 @@ public record FaultSchedule(List<Entry> entries, long seed) {
     }
   }
 
-  /** All of it as lines; equal schedules have equal text. */
+  /** The schedule as lines of text. Equal schedules have equal text. */
   public String toText() {
     StringBuilder text = new StringBuilder("seed " + seed + "\n");
     entries.forEach(entry -> text.append(entry.toText()).append('\n'));
     return text.toString();
   }
 
-  /**
-   * The same faults, aimed by another seed.
-   *
-   * @param changed decides whom faults aim at among equals
-   */
+  /** Returns a copy with another seed for choosing targets. */
   public FaultSchedule withSeed(long changed) {
     return new FaultSchedule(entries, changed);
   }
@@ -99,18 +88,14 @@ public record FaultSchedule(List<Entry> entries, long seed) {
         : entries.get(entries.size() - 1).at().plus(entries.get(entries.size() - 1).lasting());
   }
 
-  /** Whether it hurts disks, which then have to be volumes of their own. */
+  /** Whether it contains a disk fault, which needs loop volumes. */
   public boolean needsVolumes() {
     return entries.stream()
         .flatMap(entry -> FaultKind.of(entry.spec().kind()).stream())
         .anyMatch(FaultKind::needsVolume);
   }
 
-  /**
-   * Why a cluster cannot suffer it; told from the cluster's spec, so before it starts.
-   *
-   * @return naming the entry and key at fault; empty when it can
-   */
+  /** An error that names the entry and key which a cluster would not support, if there is one. */
   public Optional<SettingException> unavailable(ClusterSpec cluster) {
     return entries.stream()
         .flatMap(entry -> FaultKind.unavailable(entry.key(), entry.spec(), cluster).stream())
@@ -118,13 +103,13 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   }
 
   /**
-   * Reads the {@code faults:} list of a configuration: each entry a map with {@code fault}, its
-   * kind; {@code at}, from the load's start; {@code for}, until it is healed; and the kind's own
-   * parameters.
+   * Reads the {@code faults:} list of a configuration. Each entry is a map with {@code fault} (the
+   * kind), {@code at} (the time since the load's start), {@code for} (the time until it is healed)
+   * and the kind's own parameters.
    *
    * @param list the parsed list; null is an empty one
-   * @param seed decides whom faults aim at among equals
-   * @throws SettingException naming the entry and key at fault, with the nearest good name
+   * @param seed chooses among equally eligible targets
+   * @throws SettingException naming the invalid entry and key, and the closest valid name
    */
   public static FaultSchedule parse(@org.jspecify.annotations.Nullable Object list, long seed) {
     if (list == null) {
@@ -198,12 +183,11 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   }
 
   /**
-   * Draws a schedule: faults of a menu at random times, one in each equal part of the length, all
-   * healed before its last part.
+   * Generates a random schedule. It divides the load into equal parts, and places one fault in each
+   * but the last. The same arguments give the same schedule.
    *
-   * @param seed decides it all; the same seed, menu and length draw the same schedule
-   * @param menu what to draw from; not empty
-   * @param length from the load's start to its end
+   * @param menu the faults to choose from; not empty
+   * @param length the duration of the load
    */
   public static FaultSchedule random(long seed, List<FaultSpec> menu, int faults, Duration length) {
     SplittableRandom random = new SplittableRandom(seed);

@@ -13,47 +13,35 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Harm to nodes that the caller has chosen, for experiments whose victims are no role of the
- * moment. What a role or a configuration says is a {@link Fault}.
+ * Injects faults into nodes that the caller chooses. To select nodes by their current role, or from
+ * a configuration, use a {@link Fault}.
  */
 public final class Harm {
   private Harm() {}
 
-  /**
-   * Kills nodes, all at once as far as that goes.
-   *
-   * @param nodes which; all of them run
-   */
+  /** Kills running nodes, as nearly simultaneously as possible. */
   public static Injected kill(Cluster cluster, List<NodeId> nodes) {
     return StoppedNodes.kill("kill", cluster, nodes);
   }
 
   /**
-   * Takes the power of nodes, all at once as far as that goes: their processes die, and bytes that
-   * no fsync had brought to their disks are gone.
+   * Cuts the power of running nodes, as nearly simultaneously as possible. Their processes die, and
+   * their unsynced data is lost.
    *
-   * @param cluster the cluster, on volumes
-   * @param nodes which; all of them run
    * @throws LabException when a node has no volume, or the host refuses
    */
   public static Injected powerLoss(Cluster cluster, List<NodeId> nodes) {
     return DiskFault.powerLossOf(cluster, nodes);
   }
 
-  /**
-   * Stops a node in order.
-   *
-   * @param node which; it runs
-   */
+  /** Shuts a running node down gracefully. */
   public static Injected stop(Cluster cluster, NodeId node) {
     return StoppedNodes.stop("stop", cluster, List.of(node));
   }
 
   /**
-   * Freezes the processes of nodes (SIGSTOP), all at once as far as that goes. Its heal thaws them.
+   * Pauses running nodes (SIGSTOP), as nearly simultaneously as possible. Healing resumes them.
    *
-   * @param cluster the cluster, of processes
-   * @param nodes which; all of them run
    * @throws LabException when a node has no process of its own
    */
   public static Injected pause(Cluster cluster, List<NodeId> nodes) {
@@ -61,9 +49,9 @@ public final class Harm {
   }
 
   /**
-   * Empties a node's directory, as the loss of its disk would. Its heal starts it on an empty one.
+   * Simulates a disk loss: kills the node if it is running, and empties its directory. Healing
+   * restarts it without data.
    *
-   * @param node which; killed if it runs
    * @throws LabException when its files cannot be deleted
    */
   public static Injected wipe(Cluster cluster, NodeId node) {
@@ -71,10 +59,8 @@ public final class Harm {
   }
 
   /**
-   * Delays every link between nodes, both ways.
+   * Adds a one-way delay to both directions of every link between nodes.
    *
-   * @param cluster wired with links
-   * @param delay one way
    * @throws LabException when the cluster has no links
    */
   public static Injected delayLinks(Cluster cluster, Delay delay) {
@@ -82,9 +68,8 @@ public final class Harm {
   }
 
   /**
-   * Cuts a node from all other servers, ZooKeeper's among them, and leaves clients their way to it.
+   * Cuts a node off from all other servers, including ZooKeeper. Clients can still reach it.
    *
-   * @param cluster wired with links
    * @throws LabException when the cluster has no links
    */
   public static Injected cutFromServers(Cluster cluster, NodeId node) {

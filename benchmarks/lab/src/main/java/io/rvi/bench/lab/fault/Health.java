@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Whether a cluster is whole: every node serves, and each partition of a topic has a leader, all
- * its replicas in sync, and each of them as far as the leader was at an earlier look.
+ * Checks that a cluster is healthy: every node is running, each partition of a topic has a leader,
+ * and all replicas are in sync and have reached the leader's position at an earlier poll.
  */
 public final class Health {
   private static final long POLL_MS = 100;
@@ -16,27 +16,19 @@ public final class Health {
   private final Cluster cluster;
   private final String topic;
 
-  /**
-   * The health of a cluster.
-   *
-   * @param topic the topic whose partitions are looked at
-   */
+  /** Creates a check of a cluster and one of its topics. */
   public Health(Cluster cluster, String topic) {
     this.cluster = cluster;
     this.topic = topic;
   }
 
-  /**
-   * Waits until the cluster is whole.
-   *
-   * @return empty when it is, else what was missing at the end
-   */
+  /** Waits until the cluster is healthy. Returns the remaining problem if the time runs out. */
   public Optional<String> await(Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();
     TopicPoller looks = new TopicPoller();
     Optional<String> complaint = complaint(looks);
     if (complaint.isPresent()) {
-      complaint = complaint(looks); // The first look had none before it.
+      complaint = complaint(looks); // The first poll had nothing to compare with.
     }
     while (complaint.isPresent() && deadline - System.nanoTime() > 0) {
       PollDelay.millis(POLL_MS);
@@ -45,7 +37,7 @@ public final class Health {
     return complaint;
   }
 
-  /** What is missing now, if anything is. */
+  /** The cluster's current problem, if it has one. */
   public Optional<String> complaint() {
     return await(Duration.ZERO);
   }

@@ -2,19 +2,18 @@ package io.rvi.bench.lab.fault;
 
 import io.rvi.spi.StartException;
 
-/** A harm that was done and not healed yet. */
+/** A fault that has been injected and not yet healed. */
 public interface Injected {
-  /** What was done to whom, such as {@code kill n2}. */
+  /** The fault and its victims, such as {@code kill n2}. */
   String what();
 
   /**
-   * Looks whether the harm is real, and has been since it was done. Asked once, just before the
-   * heal.
+   * Verifies that the fault has been in effect since injection. Called once, just before healing.
    */
   Proof landed();
 
   /**
-   * Undoes it. A node that was taken down runs again afterwards; it may not have caught up yet.
+   * Heals the fault. A stopped node is running again afterwards, but may not have caught up yet.
    *
    * @throws StartException when a server does not start again
    */

@@ -3,12 +3,7 @@ package io.rvi.bench.lab.fault;
 import io.rvi.bench.lab.ClusterSpec;
 import java.util.Optional;
 
-/**
- * Takes whole nodes down.
- *
- * @param orderly whether they may say goodbye: an orderly stop, else SIGKILL
- * @param aim whom
- */
+/** Stops nodes, gracefully if {@code orderly} and otherwise with SIGKILL. */
 record NodeFault(boolean orderly, Aim aim) implements Fault {
   @Override
   public String name() {

@@ -14,24 +14,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Cuts a network into parts.
+ * Partitions the network.
  *
- * @param shape which links
- * @param aim whom; for {@link Shape#RING} and {@link Shape#BRIDGE} it is not asked
- * @param to for {@link Shape#CUT} and {@link Shape#CUT_ONE_WAY} the other side
+ * @param aim the targets; ignored for {@link Shape#RING} and {@link Shape#BRIDGE}
+ * @param to the other side, for {@link Shape#CUT} and {@link Shape#CUT_ONE_WAY}
  */
 record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements Fault {
   /** Which links are cut. */
   enum Shape {
-    /** All between the aim and the other side. */
+    /** All links between the targets and the other side. */
     CUT,
-    /** As {@link #CUT}, of the bytes from the aim to the other side only. */
+    /** Only the direction from the targets to the other side. */
     CUT_ONE_WAY,
-    /** All between the aim and everybody else: nodes, ZooKeeper and clients. */
+    /** All links from the targets to other nodes, ZooKeeper and clients, in both directions. */
     ISOLATE,
-    /** Between nodes that are not neighbours in a ring: each sees two, no two see the same. */
+    /** All links except those between neighbours in a ring, so each node reaches only two. */
     RING,
-    /** Between two halves of the nodes, joined by one that sees all. */
+    /** The links between two halves of the nodes. One further node still reaches both. */
     BRIDGE
   }
 
@@ -55,7 +54,7 @@ record PartitionFault(Shape shape, Aim aim, Aim to, CutStyle style) implements F
     return unavailable(name(), least, spec);
   }
 
-  /** Why a fault of links is not available on a cluster. */
+  /** Why a cluster does not support a link fault; empty if it does. */
   static Optional<String> unavailable(String name, int nodesMin, ClusterSpec spec) {
     if (spec.wiring() == Wiring.DIRECT) {
       return Optional.of("the cluster is wired directly; start it with links");

@@ -7,7 +7,7 @@ import io.rvi.bench.lab.Topology;
 import java.util.List;
 import java.util.Optional;
 
-/** Freezes processes (SIGSTOP) and thaws them: long pauses of a collector or of a host. */
+/** Pauses processes (SIGSTOP), to simulate a long garbage collection or a stalled host. */
 record PauseFault(Aim aim) implements Fault {
   @Override
   public String name() {
@@ -26,12 +26,6 @@ record PauseFault(Aim aim) implements Fault {
     return of(name(), scene.cluster(), aim.resolve(scene));
   }
 
-  /**
-   * Freezes.
-   *
-   * @param name what this is called
-   * @param nodes whose processes
-   */
   static Injected of(String name, Cluster cluster, List<NodeId> nodes) {
     nodes.forEach(cluster::pause);
     return new Injected() {

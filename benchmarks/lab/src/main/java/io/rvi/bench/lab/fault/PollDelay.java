@@ -2,15 +2,14 @@ package io.rvi.bench.lab.fault;
 
 import io.rvi.bench.lab.LabException;
 
-/** Waits between looks. */
+/** Sleeps between polls. */
 final class PollDelay {
   private PollDelay() {}
 
   /**
-   * Waits.
+   * Sleeps, unless the time is zero or negative.
    *
-   * @param millis how long; nothing when not positive
-   * @throws LabException when interrupted, with the interrupt kept
+   * @throws LabException if interrupted; the interrupt flag stays set
    */
   static void millis(long millis) {
     if (millis <= 0) {

@@ -11,17 +11,16 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Where faults happen: a cluster, the partition whose roles are meant, and the chance that picks
- * among equals.
+ * The context in which a fault selects its targets.
  *
- * @param partition the partition whose leader and followers are meant
- * @param random picks among equals
+ * @param partition the partition that defines the leader and the followers
+ * @param random chooses among equally eligible nodes
  */
 public record Scene(Cluster cluster, String topic, int partition, RandomGenerator random) {
   private static final long LEADER_WAIT_MS = 10_000;
   private static final long POLL_MS = 50;
 
-  /** The nodes that run, in the order of their ids. */
+  /** The running nodes, in the order of their ids. */
   public List<NodeId> running() {
     return cluster.nodes().stream()
         .filter(node -> cluster.status(node).state() != NodeStatus.State.STOPPED)
@@ -29,18 +28,18 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
   }
 
   /**
-   * The leader, waited for while an election may be under way.
+   * Returns the leader, waiting for an election if necessary.
    *
-   * @throws LabException when there is none for seconds
+   * @throws LabException if none appears within seconds
    */
   NodeId leader() {
     return waitFor("leader of " + topic + "-" + partition, () -> cluster.leader(topic, partition));
   }
 
   /**
-   * The controller, waited for likewise.
+   * Returns the controller, waiting for an election if necessary.
    *
-   * @throws LabException when there is none for seconds, or the backend has none ever
+   * @throws LabException if none appears within seconds, or the backend has no controller
    */
   NodeId controller() {
     return waitFor(
@@ -58,10 +57,9 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
   }
 
   /**
-   * Picks some of several.
+   * Picks nodes at random.
    *
-   * @param candidates whom to pick from
-   * @throws LabException when there are not so many
+   * @throws LabException if there are too few candidates
    */
   List<NodeId> pick(List<NodeId> candidates, int count) {
     if (candidates.size() < count) {
@@ -88,7 +86,7 @@ public record Scene(Cluster cluster, String topic, int partition, RandomGenerato
     throw new LabException("no " + what + " to aim at for " + LEADER_WAIT_MS + " ms");
   }
 
-  /** A question that may have no answer yet. */
+  /** A lookup that may have no result yet. */
   private interface Question {
     Optional<NodeId> ask();
   }

@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * Lets a node's ZooKeeper session expire: the node's links to ZooKeeper are silent until the
- * ensemble has given its session up. All its other links go on.
- */
+/** Blocks a node's links to ZooKeeper until its session expires. Its other links keep working. */
 record SessionExpiryFault(Aim aim) implements Fault {
   private static final long REGISTRATION_WAIT_MS = 10_000;
   private static final long EXPIRY_WAIT_MS = 60_000;
@@ -76,7 +73,7 @@ record SessionExpiryFault(Aim aim) implements Fault {
     };
   }
 
-  /** A node may be about to register again, after a fault before this one. */
+  /** The node may still be registering again after an earlier fault. */
   private static OptionalLong awaitSession(ZooKeeperEnsemble ensemble, NodeId node) {
     long deadline = System.nanoTime() + REGISTRATION_WAIT_MS * 1_000_000;
     OptionalLong session = session(ensemble, node);

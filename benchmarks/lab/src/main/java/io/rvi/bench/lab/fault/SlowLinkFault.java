@@ -16,11 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Delays or limits the links between some nodes and all other nodes, both ways.
- *
- * @param shape how bytes are carried meanwhile
- */
+/** Delays or throttles the links between some nodes and all other nodes, in both directions. */
 record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {
   @Override
   public String name() {
@@ -39,7 +35,6 @@ record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {
     return of(name(), scene.cluster(), aim.resolve(scene), shape);
   }
 
-  /** Changes how bytes are carried between some nodes and all others. */
   static Injected of(String name, Cluster cluster, List<NodeId> slow, LinkShape shape) {
     Links links = cluster.links().orElseThrow(() -> new LabException("the cluster has no links"));
     Set<CutLinks.OneWay> ways = new LinkedHashSet<>();
@@ -74,7 +69,7 @@ record SlowLinkFault(Aim aim, LinkShape shape) implements Fault {
             unheard.remove(way.from());
           }
         }
-        // Followers have nothing to say to each other; but each node sends to some and hears some.
+        // Followers do not talk to each other, but every node sends and receives something.
         boolean isEach = untouched.isEmpty() && unheard.isEmpty();
         return new Proof(
             isEach,

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** Nodes that were taken down: proved by their processes being gone, healed by a start. */
+/** Stopped nodes. The fault is verified if their processes are gone, and healed by a restart. */
 final class StoppedNodes implements Injected {
   private final String what;
   private final Cluster cluster;
@@ -22,22 +22,14 @@ final class StoppedNodes implements Injected {
     nodes.forEach(node -> processes.put(node, NodeHosts.pid(cluster, node)));
   }
 
-  /**
-   * Kills nodes, all at once as far as that goes.
-   *
-   * @param what the fault's name
-   */
+  /** Kills nodes, as nearly simultaneously as possible. {@code what} names the fault. */
   static StoppedNodes kill(String what, Cluster cluster, List<NodeId> nodes) {
     StoppedNodes downed = new StoppedNodes(what, cluster, nodes);
     nodes.parallelStream().forEach(cluster::kill);
     return downed;
   }
 
-  /**
-   * Stops nodes in order.
-   *
-   * @param what the fault's name
-   */
+  /** Shuts nodes down gracefully. {@code what} names the fault. */
   static StoppedNodes stop(String what, Cluster cluster, List<NodeId> nodes) {
     StoppedNodes downed = new StoppedNodes(what, cluster, nodes);
     nodes.forEach(cluster::stop);

@@ -7,24 +7,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a topic, one after the other: whether each partition has a leader, all its replicas in
- * sync, and each of them as far as the high watermark was at an earlier look.
+ * Checks over successive polls that each partition has a leader, and that all replicas are in sync
+ * and have reached the high watermark of an earlier poll.
  *
- * <p>The same look would not do. Under load a majority's high watermark is nearly always ahead of
- * its slowest replica, by what is on its way there: who waits for the two to meet in one look waits
- * for luck, and for longer the busier the machine is.
+ * <p>A single poll is not enough. Under load, a majority's high watermark is nearly always ahead of
+ * the slowest replica by the records in flight. The two match only by chance, and less often on a
+ * busy machine.
  */
 final class TopicPoller {
-  /** Of each partition, the highest that was seen while it had a leader; only grows. */
+  /** The highest value seen for each partition while it had a leader. */
   private final Map<Integer, Long> highWatermarks = new HashMap<>();
 
-  /**
-   * The next look.
-   *
-   * @param topic as it is described now
-   * @return what is missing, if anything is; never empty at the first look at a partition with a
-   *     leader
-   */
+  /** Returns the problem that this poll shows, if any. A partition never passes its first poll. */
   Optional<String> next(TopicDescription topic) {
     Map<Integer, Long> before = Map.copyOf(highWatermarks);
     for (TopicDescription.Partition partition : topic.partitions()) {

@@ -10,11 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Kills ZooKeeper servers.
- *
- * @param quorum whether so many that no quorum is left, else one
- */
+/** Kills one ZooKeeper server or, if {@code quorum} is set, a majority of them. */
 record ZooKeeperFault(boolean quorum) implements Fault {
   @Override
   public String name() {
@@ -26,7 +22,7 @@ record ZooKeeperFault(boolean quorum) implements Fault {
     return unavailableEnsemble(spec);
   }
 
-  /** Why a cluster has no ZooKeeper ensemble of the lab's own. */
+  /** Why the lab runs no ZooKeeper ensemble for a cluster; empty if it does. */
   static Optional<String> unavailableEnsemble(ClusterSpec spec) {
     if (!Lab.backend(spec.backend()).services().contains(Service.ZOOKEEPER)) {
       return Optional.of("backend " + spec.backend() + " uses no ZooKeeper");
