@@ -25,11 +25,7 @@ final class ClientRoster implements AutoCloseable {
     this.cluster = cluster;
   }
 
-  /**
-   * Keeps a new client.
-   *
-   * @return the same
-   */
+  /** Registers a new client and returns it. */
   LogClient add(LogClient client) {
     synchronized (this) {
       if (!closed) {
@@ -41,11 +37,7 @@ final class ClientRoster implements AutoCloseable {
     throw new IllegalStateException("cluster " + cluster + " is closed");
   }
 
-  /**
-   * The one observer.
-   *
-   * @param maker makes it at the first call
-   */
+  /** The shared observer, which the first call creates. */
   synchronized LogClient observer(Maker maker) throws StartException {
     if (closed) {
       throw new IllegalStateException("cluster " + cluster + " is closed");
@@ -56,12 +48,7 @@ final class ClientRoster implements AutoCloseable {
     return observer;
   }
 
-  /**
-   * Describes a topic.
-   *
-   * @param client whom to ask
-   * @return empty when the cluster cannot say
-   */
+  /** Describes a topic; empty if the cluster cannot answer. */
   static Optional<TopicDescription> describe(LogClient client, String topic) {
     try {
       return Optional.of(
@@ -87,7 +74,7 @@ final class ClientRoster implements AutoCloseable {
     disconnect();
   }
 
-  /** Closes the present clients; others may follow. */
+  /** Closes the current clients. New ones may still be added. */
   void disconnect() {
     List<LogClient> open;
     synchronized (this) {

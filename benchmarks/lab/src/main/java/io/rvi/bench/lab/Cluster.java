@@ -38,12 +38,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running cluster of one backend: its nodes, the services they need and the clients that were
- * connected through it.
+ * A running cluster of one backend: its nodes, the services they need and its clients.
  *
- * <p>Safe for use by several threads; operations on one node exclude each other. An operation on a
- * node that is in no state for it (a kill of a node that is down) is a programmer's error and
- * throws {@link IllegalStateException} naming the node.
+ * <p>It is thread-safe, and operations on one node are serialised. An operation that does not fit a
+ * node's state, such as killing a node that is down, throws an {@link IllegalStateException} that
+ * names the node.
  */
 public final class Cluster implements AutoCloseable {
   private volatile ClusterSpec spec;
@@ -148,7 +147,7 @@ public final class Cluster implements AutoCloseable {
       endpoints.put(id, servers.listen(server, ServerBackend.CLIENT_PORT));
       nodes.put(id, servers.slot(server, directories.dataDir(id), launcher));
     }
-    // Nodes give up on coordinators that stay away, so those come first.
+    // Coordinators start first, because nodes give up if they cannot reach them.
     ParallelStart.all(coordinators);
     ParallelStart.all(List.copyOf(nodes.values()));
   }
@@ -180,12 +179,12 @@ public final class Cluster implements AutoCloseable {
     return external != null;
   }
 
-  /** The backend that its nodes and clients are of. */
+  /** The backend of its nodes and clients. */
   public LogBackend backend() {
     return backend;
   }
 
-  /** What it was started from. */
+  /** The specification that it was started from. */
   public ClusterSpec spec() {
     return spec;
   }
@@ -201,11 +200,11 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Connects a client. The cluster closes it when it closes itself; closing it before is fine.
+   * Connects a client, which is closed with the cluster unless the caller closes it earlier.
    *
    * @param clientId letters, digits and hyphens; unique in this cluster
-   * @param overrides settings of this client alone, text by key, over those of the cluster
-   * @throws StartException when the client itself cannot be made
+   * @param overrides settings that replace the cluster's for this client
+   * @throws StartException if the client cannot be created
    * @throws io.rvi.spi.SettingException naming a bad override
    */
   public LogClient connect(String clientId, Map<String, String> overrides) throws StartException {
@@ -217,10 +216,10 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * A client that reaches every node directly, past all links, for looking at the cluster without
-   * suffering its faults. Shared; the cluster closes it.
+   * A shared client that connects to every node directly, so that link faults do not affect it. The
+   * cluster closes it.
    *
-   * @throws StartException when it cannot be made
+   * @throws StartException if it cannot be created
    */
   public LogClient observer() throws StartException {
     return clients.observer(
@@ -231,11 +230,7 @@ public final class Cluster implements AutoCloseable {
         });
   }
 
-  /**
-   * A topic as the cluster reports it now, past all links.
-   *
-   * @return empty when the cluster did not say within seconds
-   */
+  /** Describes a topic through the {@link #observer}; empty if no answer comes within seconds. */
   public Optional<TopicDescription> describe(String topic) {
     try {
       return ClientRoster.describe(observer(), topic);
@@ -257,32 +252,32 @@ public final class Cluster implements AutoCloseable {
         .flatMap(TopicDescription.Partition::leader);
   }
 
-  /** How a node is; a node that does not answer within seconds is reported as failed. */
+  /** A node's status. A node that does not answer within seconds is reported as failed. */
   public NodeStatus status(NodeId node) {
     return slot(node).status();
   }
 
   /**
-   * Starts a node that is down, on the data it left.
+   * Restarts a stopped node with its existing data.
    *
-   * @throws StartException naming what is at fault; the node stays down
+   * @throws StartException with the cause; the node stays down
    */
   public void start(NodeId node) throws StartException {
     slot(node).start();
   }
 
-  /** Stops a node abruptly: SIGKILL where it has a process, else the backend's {@code halt}. */
+  /** Kills a node with SIGKILL, or with the backend's {@code halt} if it is embedded. */
   public void kill(NodeId node) {
     slot(node).kill();
   }
 
-  /** Stops a node in order and waits for it. */
+  /** Shuts a node down gracefully and waits for it. */
   public void stop(NodeId node) {
     slot(node).stop();
   }
 
   /**
-   * Freezes a node (SIGSTOP): its sockets stay open, and nothing answers.
+   * Pauses a node (SIGSTOP). Its sockets stay open, but it does not respond.
    *
    * @throws LabException in topology {@link Topology#EMBEDDED}
    */
@@ -290,26 +285,23 @@ public final class Cluster implements AutoCloseable {
     slot(node).pause();
   }
 
-  /** Thaws a node (SIGCONT). */
+  /** Resumes a paused node (SIGCONT). */
   public void resume(NodeId node) {
     slot(node).resume();
   }
 
-  /** Whether the process of a node is frozen, as the kernel tells. */
+  /** Whether the kernel shows a node's process as stopped. */
   public boolean isPaused(NodeId node) {
     return slot(node).pid().stream().anyMatch(place(node).host()::isStopped);
   }
 
-  /** A node's data directory, on its host. Its files are the node's own while it runs. */
+  /** A node's data directory on its host. Only the node may use the files while it runs. */
   public Path dataDir(NodeId node) {
     slot(node);
     return directories.dataDir(node);
   }
 
-  /**
-   * What a node's process printed so far, over all its lives. In topology {@link Topology#EMBEDDED}
-   * there is no such file.
-   */
+  /** The file with a node's output, across restarts. An embedded node has no such file. */
   public Path logFile(NodeId node) {
     return host == null ? place(node).directory().resolve(node + ".log") : host.logFile(node);
   }
@@ -319,20 +311,18 @@ public final class Cluster implements AutoCloseable {
     return place(node).tail(logFile(node), 256 << 10);
   }
 
-  /**
-   * The JVM flags of the nodes that matter to figures; none in topology {@link Topology#EMBEDDED}.
-   */
+  /** The nodes' JVM flags that affect measurements; empty for embedded nodes. */
   public List<String> jvmFlags() {
     return spec.topology() == Topology.EMBEDDED ? List.of() : ProcessLauncher.flags(spec.jvm());
   }
 
-  /** Where a node listens, past all links. */
+  /** A node's own address, which bypasses the proxies. */
   Endpoint listenEndpoint(NodeId node) {
     slot(node);
     return Objects.requireNonNull(endpoints.get(node));
   }
 
-  /** The process of a node that runs in one of its own on this machine. */
+  /** A node's process id, if it runs in its own process on this machine. */
   public OptionalLong pid(NodeId node) {
     return spec.topology().isRemote() ? OptionalLong.empty() : slot(node).pid();
   }
@@ -342,12 +332,12 @@ public final class Cluster implements AutoCloseable {
     return Optional.ofNullable(wires.links());
   }
 
-  /** What can be cut between the parties, unless the cluster is wired {@link Wiring#DIRECT}. */
+  /** The connections that can be cut; empty if the wiring is {@link Wiring#DIRECT}. */
   public Optional<Connections> connections() {
     return wires.connections();
   }
 
-  /** The volume of a node, when the cluster lies on {@link Volumes#LOOP_MOUNTS}. */
+  /** A node's volume, if the cluster uses {@link Volumes#LOOP_MOUNTS}. */
   public Optional<LoopVolume> volume(NodeId node) {
     slot(node);
     return directories.volume(node);
@@ -368,7 +358,6 @@ public final class Cluster implements AutoCloseable {
     return placement.of(node);
   }
 
-  /** The place of a node. */
   ServerSlot slot(NodeId node) {
     ServerSlot slot = nodes.get(node);
     if (slot == null) {
@@ -380,7 +369,7 @@ public final class Cluster implements AutoCloseable {
   /**
    * Closes clients, kills every server and deletes all data. A second close does nothing.
    *
-   * @throws LabException when something could not be cleared away, after all else was
+   * @throws LabException if a step of the cleanup failed; the other steps still run
    */
   @Override
   public void close() {

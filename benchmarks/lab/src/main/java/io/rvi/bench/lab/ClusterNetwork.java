@@ -14,19 +14,13 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** How the parts of one cluster reach each other, by its {@link Wiring}. */
+/** Connects the parts of one cluster according to its {@link Wiring}. */
 final class ClusterNetwork implements AutoCloseable {
   private final ClusterSpec spec;
   private final Placement placement;
   private final @Nullable Links links;
   private final @Nullable Namespaces namespaces;
 
-  /**
-   * The wires of a cluster.
-   *
-   * @param spec the cluster
-   * @param placement where its servers run
-   */
   ClusterNetwork(ClusterSpec spec, Path directory, Placement placement) {
     this.spec = spec;
     this.placement = placement;
@@ -48,13 +42,13 @@ final class ClusterNetwork implements AutoCloseable {
     }
   }
 
-  /** Where servers find addresses. */
+  /** The source of the servers' addresses. */
   Addresses addresses() {
     Namespaces own = namespaces;
     return own == null ? party -> placement.of(party).host().takePort() : own::take;
   }
 
-  /** What the command line of a server begins with. */
+  /** The command prefix that runs a server in its network namespace, if it has one. */
   List<String> entering(String server) {
     return namespaces == null ? List.of() : namespaces.entering(server);
   }
@@ -64,16 +58,12 @@ final class ClusterNetwork implements AutoCloseable {
     return links;
   }
 
-  /** What can be cut, if anything can. */
+  /** The connections that can be cut, if any. */
   Optional<Connections> connections() {
     return Optional.ofNullable(links == null ? namespaces : links);
   }
 
-  /**
-   * The nodes as one party reaches them; a node reaches itself where it listens.
-   *
-   * @param endpoints where nodes listen
-   */
+  /** Maps the nodes' own addresses to those that a party dials. A node dials itself directly. */
   Map<NodeId, Endpoint> view(Party dialer, Map<NodeId, Endpoint> endpoints) throws StartException {
     Map<NodeId, Endpoint> view = new TreeMap<>();
     for (Map.Entry<NodeId, Endpoint> entry : endpoints.entrySet()) {
@@ -87,18 +77,14 @@ final class ClusterNetwork implements AutoCloseable {
     return links == null || target.equals(dialer) ? real : links.route(dialer, target, real);
   }
 
-  /**
-   * Hears of a server's start and end by the lab's hand.
-   *
-   * @param up whether it runs now
-   */
+  /** Called when the lab has started or stopped a server. */
   void changed(Party party, boolean up) {
     if (links != null) {
       links.targetDown(party, !up);
     }
   }
 
-  /** Takes all away; no server may run any more. */
+  /** Removes the proxies and namespaces. All servers must have stopped. */
   @Override
   public void close() {
     Cleanup closing = new Cleanup();

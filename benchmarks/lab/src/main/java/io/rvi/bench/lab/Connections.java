@@ -3,59 +3,39 @@ package io.rvi.bench.lab;
 import io.rvi.bench.lab.link.CutStyle;
 import java.util.List;
 
-/**
- * Who is joined to whom in a cluster, and the cuts between them: by proxies ({@link Links}) or by
- * network namespaces ({@link Namespaces}).
- */
+/** The connections in a cluster, which either {@link Links} or {@link Namespaces} can cut. */
 public interface Connections {
-  /** Everyone who is joined to someone. */
+  /** All parties that have a connection. */
   List<Party> parties();
 
-  /**
-   * Whether anything joins two parties.
-   *
-   * @param b the other
-   */
+  /** Whether two parties are connected. */
   boolean joined(Party a, Party b);
 
-  /**
-   * Cuts the bytes from one party to another by silence; those the other way still pass.
-   *
-   * @param to the other
-   */
+  /** Silently blocks the traffic in one direction only. */
   void cutOneWay(Party from, Party to);
 
   /**
    * Cuts two parties off from each other.
    *
-   * @param b the other
    * @throws LabException when connections of this kind cannot be cut in this style
    */
   void cut(Party a, Party b, CutStyle style);
 
-  /**
-   * Ends every cut between two parties.
-   *
-   * @param b the other
-   */
+  /** Ends every cut between two parties. */
   void heal(Party a, Party b);
 
-  /**
-   * The traffic from one party to another.
-   *
-   * @param to the other
-   */
+  /** The traffic from one party to another. */
   Traffic traffic(Party from, Party to);
 
-  /** Whether the cluster has ever sent a byte by them: whether a cut can hurt it at all. */
+  /** Whether these connections have carried any traffic, without which a cut has no effect. */
   boolean used();
 
   /**
-   * Traffic one way.
+   * The traffic in one direction.
    *
    * @param open whether bytes can pass at all
    * @param passedBytes bytes seen to pass so far
-   * @param delayedBytes of them, those that waited for a shape
+   * @param delayedBytes how many of them were delayed or throttled
    */
   record Traffic(boolean open, long passedBytes, long delayedBytes) {}
 }

@@ -84,7 +84,7 @@ final class EmbeddedLauncher implements Launcher {
     }
   }
 
-  /** A ZooKeeper server in this JVM; a kill is a stop that saves nothing more than one. */
+  /** A ZooKeeper server in this JVM. Killing it is the same as stopping it. */
   private static final class EmbeddedService implements Server {
     private final ZooKeeperHost zooKeeper;
 

@@ -8,13 +8,13 @@ public final class Heaps {
   private Heaps() {}
 
   /**
-   * Has every node collect its garbage, and waits for it: what a load then sees of collectors is
-   * its own doing, and not that of the load before it.
+   * Runs a garbage collection in every node and waits for it, so that a load does not pay for the
+   * garbage of the previous one.
    *
    * <p>Embedded nodes share this JVM's heap. A full collection of it can outlast their failure
    * detection and move their leaders, so it must come before the measurement.
    *
-   * @throws LabException when a node does not do it
+   * @throws LabException if a node does not respond
    */
   public static void collect(Cluster cluster) {
     if (cluster.spec().topology() == Topology.EMBEDDED) {

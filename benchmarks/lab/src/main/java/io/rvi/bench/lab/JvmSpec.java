@@ -6,9 +6,8 @@ import java.util.List;
 /**
  * How the JVM of a node is started in topology {@link Topology#PROCESSES}.
  *
- * @param heapMiB its fixed heap, in MiB; start and limit are the same, so that no run pays for
- *     growth
- * @param flags further flags, the collector among them, in order
+ * @param heapMiB both the initial and the maximum heap, so that no run pays for its growth
+ * @param flags further flags in order, including the choice of garbage collector
  */
 public record JvmSpec(int heapMiB, List<String> flags) {
   /**
@@ -28,9 +27,8 @@ public record JvmSpec(int heapMiB, List<String> flags) {
   }
 
   /**
-   * This without the second compiler, whose work on a JVM that has just started takes the cores
-   * from the others: for clusters whose nodes are killed and started all the time, and for loads
-   * that are over before it is done.
+   * Returns a copy without the C2 compiler, which takes CPU time from other nodes after a JVM
+   * starts. It suits nodes that restart often, and loads that end before C2 would finish.
    */
   public JvmSpec withoutOptimizingCompiler() {
     if (flags.contains(FIRST_COMPILER_ONLY)) {
@@ -41,7 +39,7 @@ public record JvmSpec(int heapMiB, List<String> flags) {
     return new JvmSpec(heapMiB, more);
   }
 
-  /** This with the JIT's compilation thresholds multiplied by a factor. */
+  /** Returns a copy with the JIT's compilation thresholds multiplied by a factor. */
   public JvmSpec withThresholdScaling(double factor) {
     List<String> changed = new ArrayList<>(flags);
     changed.removeIf(flag -> flag.startsWith(THRESHOLD_SCALING));

@@ -20,23 +20,23 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts clusters and answers for their end.
+ * Starts clusters and makes sure that they are cleaned up.
  *
- * <p>All that its clusters keep on disk lies in one run directory, deleted by {@link #close}. When
- * the JVM is told to end (Ctrl-C), a shutdown hook closes the lab.
+ * <p>The clusters keep all their files in one run directory, which {@link #close} deletes. A
+ * shutdown hook closes the lab if the JVM is terminated, as by Ctrl-C.
  */
 public final class Lab implements AutoCloseable {
   private final LocalHost local = new LocalHost();
   private final Thread hook = new Thread(this::closeQuietly, "lab-shutdown");
   private final List<Cluster> clusters = new ArrayList<>();
 
-  /** Held while all is cleared away. */
+  /** Held during the cleanup. */
   private final Object closing = new Object();
 
-  /** Null until it is made; made only while not closed, so the hook never misses it. */
+  /** It is created only while the lab is open, so the shutdown hook never misses it. */
   private @Nullable RunDirectory run;
 
-  /** What server JVMs take their classes from; null where each loads its own. */
+  /** The class data archive that server JVMs share; null if there is none. */
   private @Nullable Path classArchive;
 
   private volatile Consumer<Cluster> onStart = cluster -> {};
@@ -46,17 +46,17 @@ public final class Lab implements AutoCloseable {
   private Lab() {}
 
   /**
-   * Opens a lab, after clearing away what dead runs left under the same base.
+   * Opens a lab, after removing what killed runs left in the same base directory.
    *
-   * @param base where run directories lie, created when absent; on the file system whose fsync is
-   *     to be measured
+   * @param base the parent of the run directories, created if absent; it should be on the file
+   *     system whose fsync is to be measured
    * @throws StartException when it cannot be written
    */
   public static Lab open(Path base) throws StartException {
     StaleResources.clear(base);
     Lab lab = new Lab();
     try {
-      // Before there is anything to clear away: a signal can come at any moment.
+      // The hook comes before anything that needs cleanup, because a signal can arrive at any time.
       Runtime.getRuntime().addShutdownHook(lab.hook);
     } catch (IllegalStateException shutdownUnderWay) {
       throw ending(shutdownUnderWay);
@@ -83,12 +83,11 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Has servers that are started as processes from now on share their classes, so that they start
-   * in half the time. Takes seconds. Nothing changes where it can't be done.
+   * Builds a class data archive, which halves the startup time of later server processes. This
+   * takes seconds, and does nothing if sharing is not possible.
    *
-   * @return whether they do; not where the class path has directories
-   * @throws IOException when it should work and does not
-   * @throws InterruptedException when the thread is interrupted
+   * @return whether classes are shared; false if the class path contains directories
+   * @throws IOException if sharing is possible but the archive cannot be built
    */
   public boolean shareClasses() throws IOException, InterruptedException {
     Path directory;
@@ -126,9 +125,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * The backend of a name.
+   * Finds a backend by its name, such as {@code raft}.
    *
-   * @param name such as {@code raft}
    * @throws SettingException for key {@code backend}, with the nearest name or all of them
    */
   public static LogBackend backend(String name) {
@@ -147,10 +145,9 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster and returns when every node serves.
+   * Starts a cluster and returns when every node is ready.
    *
-   * @param spec the cluster
-   * @throws StartException naming what is at fault; nothing is left running
+   * @throws StartException with the cause; nothing is left running
    * @throws SettingException naming the unknown backend or the bad setting, before anything starts
    */
   public Cluster start(ClusterSpec spec) throws StartException {
@@ -158,8 +155,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster whose nodes run in the JVMs of another's, so that one warm-up serves both.
-   * Closing either cluster, or harming a node's process, affects both.
+   * Starts a cluster whose nodes run in another cluster's JVMs, so that one warm-up serves both.
+   * Closing either cluster, or a fault in a node's process, affects both.
    *
    * @param host has the same backend and node count, in processes of rvi's own on this machine
    */
@@ -226,7 +223,7 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Who comes second waits: a process that ends while it closes its lab shall not end before. */
+  /** A second caller waits, so that the JVM cannot exit in the middle of the cleanup. */
   private void closeClusters() {
     synchronized (closing) {
       List<Cluster> open;

@@ -11,7 +11,7 @@ import io.rvi.spi.server.ServerLaunch;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Starts servers: the one difference between the topologies. */
+/** Starts servers. This is the only part that differs between topologies. */
 interface Launcher extends AutoCloseable {
   /** The launcher of a cluster's topology. */
   static Launcher of(
@@ -28,11 +28,9 @@ interface Launcher extends AutoCloseable {
   }
 
   /**
-   * Starts a node and returns when it serves.
+   * Starts a node and returns when it is ready.
    *
-   * @param backend whose node
-   * @param spec the node
-   * @throws StartException naming what is at fault; nothing is left running
+   * @throws StartException with the cause; nothing is left running
    */
   Server node(LogBackend backend, NodeSpec spec) throws StartException;
 
@@ -40,19 +38,18 @@ interface Launcher extends AutoCloseable {
    * Starts a ZooKeeper server and returns when its port is open; a member of an ensemble may not
    * have found its quorum yet.
    *
-   * @param spec the server
-   * @throws StartException naming what is at fault; nothing is left running
+   * @throws StartException with the cause; nothing is left running
    */
   Server zooKeeper(ZooKeeperSpec spec) throws StartException;
 
   /**
    * Starts a process of another program and returns when its port is open.
    *
-   * @throws StartException naming what is at fault; nothing is left running
+   * @throws StartException with the cause; nothing is left running
    */
   Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException;
 
-  /** Kills all that still runs or is about to; every later start is refused. */
+  /** Kills all running and starting servers, and refuses further starts. */
   @Override
   void close();
 }

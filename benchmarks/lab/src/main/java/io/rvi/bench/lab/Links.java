@@ -21,11 +21,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The links of a cluster wired {@link Wiring#PROXIED}, by who dials whom.
+ * The proxies of a cluster with the wiring {@link Wiring#PROXIED}, by dialer and target.
  *
- * <p>Two parties may be joined by two links, one that each dials. What is said here of the bytes
- * <em>from</em> one party <em>to</em> another covers both: the forward direction of the link that
- * the one dials, and the backward direction of the link that the other dials.
+ * <p>Two parties can have two links, because each may dial the other. The traffic <em>from</em> A
+ * <em>to</em> B covers both: the forward direction of the link that A dials, and the backward
+ * direction of the link that B dials.
  */
 public final class Links implements Connections, AutoCloseable {
   /** Stands for every client after {@link #shareClientLinks}. */
@@ -59,13 +59,7 @@ public final class Links implements Connections, AutoCloseable {
         .map(Map.Entry::getValue);
   }
 
-  /**
-   * Where a dialer reaches a target, by a link that is made at the first call.
-   *
-   * @param dialer who dials
-   * @param target whom
-   * @param real where the target listens
-   */
+  /** The address of a dialer's link to the target at {@code real}. The first call creates it. */
   synchronized Endpoint route(Party dialer, Party target, Endpoint real) throws StartException {
     Route route = new Route(owner(dialer), target, real);
     Relay link = links.get(route);
@@ -80,7 +74,7 @@ public final class Links implements Connections, AutoCloseable {
     return link.listen();
   }
 
-  /** Refuses or takes dialers of a party, as its process is down or up. */
+  /** Refuses connections to a party while its process is down. */
   synchronized void targetDown(Party target, boolean down) {
     links.forEach(
         (pair, link) -> {
@@ -103,13 +97,7 @@ public final class Links implements Connections, AutoCloseable {
     return List.copyOf(all);
   }
 
-  /**
-   * The link by which one party dials another.
-   *
-   * @param dialer who dials
-   * @param target whom
-   * @return empty when it never does, or the link is on another host
-   */
+  /** The link through which a party dials another; empty if there is none on this host. */
   public synchronized Optional<Link> link(Party dialer, Party target) {
     return dialed(dialer, target).findFirst().flatMap(LocalRelays::link);
   }
@@ -139,16 +127,12 @@ public final class Links implements Connections, AutoCloseable {
     lanes(a, b).forEach(lane -> lane.link().heal());
   }
 
-  /**
-   * Changes how bytes are carried from one party to another.
-   *
-   * @param to the other
-   */
+  /** Sets the delay and bandwidth from one party to another. */
   public synchronized void shape(Party from, Party to, LinkShape shape) {
     lanes(from, to).forEach(lane -> lane.link().shape(lane.direction(), shape));
   }
 
-  /** Ends every cut and every shape. */
+  /** Removes all cuts, delays and bandwidth limits. */
   public synchronized void healAll() {
     for (Relay link : links.values()) {
       for (Direction direction : Direction.values()) {
@@ -194,7 +178,7 @@ public final class Links implements Connections, AutoCloseable {
     closing.finish("links");
   }
 
-  /** Who dials which port of whom. */
+  /** A dialer and the target's port that it connects to. */
   private record Route(Party dialer, Party target, Endpoint port) {}
 
   /** One direction of a link. */

@@ -15,17 +15,17 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * A small ext4 file system in a file, mounted through a loop device: a disk that can be hurt
- * without the process on it taking part.
+ * A small ext4 file system in a file, mounted through a loop device. It allows disk faults without
+ * the cooperation of the process that uses it.
  */
 public final class LoopVolume {
   /** EXT4_IOC_SHUTDOWN, the same number as XFS_IOC_GOINGDOWN: the file system stops at once. */
   private static final long IOCTL_SHUTDOWN = 0x8004587DL;
 
-  /** Nothing more reaches the device, not even the journal: what a power loss does. */
+  /** As in a power loss, nothing more reaches the device, not even the journal. */
   private static final int NO_FLUSH = 2;
 
-  /** The block of an ext4 of this size, or a multiple of it. */
+  /** The block size of such a small ext4 file system, or a multiple of it. */
   private static final int BLOCK_BYTES = 4_096;
 
   private static final String FILLER = "filler";
@@ -41,10 +41,10 @@ public final class LoopVolume {
   }
 
   /**
-   * Makes one and mounts it.
+   * Creates and mounts a volume.
    *
-   * @param mountPoint where; created when absent. The image lies beside it
-   * @param sizeMiB its size; takes room only as it fills
+   * @param mountPoint created if absent; the image file is placed next to it
+   * @param sizeMiB the size of the image, which is sparse
    * @throws LabException when the host does not allow it
    */
   static LoopVolume create(Path mountPoint, int sizeMiB) {
@@ -64,12 +64,7 @@ public final class LoopVolume {
     return volume;
   }
 
-  /**
-   * Why this host has no such volumes; tried out, with a mount of a few megabytes.
-   *
-   * @param directory where to try
-   * @return empty when it has
-   */
+  /** Tries a small mount in a directory, and returns the reason if this host does not allow it. */
   public static Optional<String> unavailable(Path directory) {
     if (!Linux.isAvailable()) {
       return Optional.of("loop mounts need Linux");
@@ -94,8 +89,8 @@ public final class LoopVolume {
   }
 
   /**
-   * A file that lies beside the volume and says in which life of its machine it is: what a kernel's
-   * boot id says where machines are real. Its content changes with each {@link #losePower}.
+   * A file next to the volume that simulates the kernel's boot id. Each {@link #losePower} changes
+   * its content.
    */
   public Path bootToken() {
     return mountPoint.resolveSibling(mountPoint.getFileName() + ".boot");
@@ -114,12 +109,12 @@ public final class LoopVolume {
     return mountPoint;
   }
 
-  /** Freezes it: each write and sync waits, until {@link #thaw}. */
+  /** Blocks all writes and syncs until {@link #thaw}. */
   public void freeze() {
     Commands.run("fsfreeze", "-f", mountPoint.toString());
   }
 
-  /** Whether it is frozen: a second freeze is refused then. */
+  /** Whether it is frozen, which shows in a second freeze being refused. */
   public boolean isFrozen() {
     try {
       freeze();
@@ -135,7 +130,7 @@ public final class LoopVolume {
     Commands.run("fsfreeze", "-u", mountPoint.toString());
   }
 
-  /** Fails it: from now on each write and sync ends in an input/output error. */
+  /** Makes all further writes and syncs fail with an I/O error. */
   public void fail() {
     if (!isFailed) {
       Posix.ioctl(mountPoint.toString(), IOCTL_SHUTDOWN, NO_FLUSH);
@@ -148,9 +143,7 @@ public final class LoopVolume {
     Commands.run("sync", "-f", mountPoint.toString());
   }
 
-  /**
-   * Makes a failed one good again, with what had reached the device: nobody may use it meanwhile.
-   */
+  /** Restores a failed volume with the data that had reached the device. It must not be in use. */
   public void remount() {
     Mounts.unmount(mountPoint);
     mount();
@@ -158,8 +151,8 @@ public final class LoopVolume {
   }
 
   /**
-   * Its machine loses power and comes back: what had not reached the device is gone, and the boot
-   * token is another. Nobody may use it meanwhile.
+   * Simulates a power loss and a reboot: data that had not reached the device is lost, and the boot
+   * token changes. The volume must not be in use.
    */
   public void losePower() {
     fail();
@@ -175,7 +168,7 @@ public final class LoopVolume {
         String filler = mountPoint.resolve(FILLER + "-" + bytes).toString();
         Commands.run("fallocate", "-l", Long.toString(bytes), filler);
       } catch (LabException tooMuch) {
-        // As wanted; half as much may still fit.
+        // This is expected, and half as much may still fit.
       }
     }
     ByteBuffer zeros = ByteBuffer.allocate(BLOCK_BYTES);
@@ -187,13 +180,13 @@ public final class LoopVolume {
         file.write(zeros);
       }
     } catch (IOException full) {
-      // As wanted.
+      // The volume is now full.
     }
   }
 
   /**
-   * Frees what {@link #fill} took. The room is free on the device too when this returns: a power
-   * loss right after it must not bring the fillers back, and with them the full disk.
+   * Frees the space that {@link #fill} took. It syncs the deletion, so that a later power loss
+   * cannot make the disk full again.
    */
   public void unfill() {
     try (DirectoryStream<Path> fillers = Files.newDirectoryStream(mountPoint, FILLER + "*");

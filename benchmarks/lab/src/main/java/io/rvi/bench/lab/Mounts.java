@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** What is mounted on this host, as the kernel tells. */
+/** Lists and removes mounts, based on the kernel's mount table. */
 final class Mounts {
   private static final String TABLE = "/proc/self/mountinfo";
   private static final int MOUNT_POINT_FIELD = 4;
@@ -25,7 +25,7 @@ final class Mounts {
   /**
    * The mount points under a directory, innermost first; none where the kernel has no such table.
    *
-   * @param directory any path to it; the kernel's table has real ones
+   * @param directory may contain symbolic links, which are resolved to match the table
    */
   static List<Path> under(Path directory) {
     Optional<Path> table = Linux.file(TABLE);
@@ -54,14 +54,13 @@ final class Mounts {
     try {
       return directory.toRealPath();
     } catch (IOException e) {
-      return directory.toAbsolutePath().normalize(); // Not there, or on a disk that has failed.
+      return directory.toAbsolutePath().normalize(); // It is missing, or its disk has failed.
     }
   }
 
   /**
-   * Unmounts all under a directory, thawing first what a stall left frozen.
+   * Unmounts everything under a directory, after thawing any frozen file system.
    *
-   * @param directory as for {@link #under}
    * @throws LabException naming what stays mounted
    */
   static void unmountAllUnder(Path directory) {

@@ -24,15 +24,14 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * The network of a cluster wired {@link Wiring#NAMESPACES}: each server in a network namespace of
- * its own, joined by a bridge in the namespace of the lab. Bytes go from server to server with
- * nothing in between; a cut is a blackhole rule where they arrive, and its proof is a datagram of
- * the lab's own, sent from one namespace to another.
+ * The network of a cluster with the wiring {@link Wiring#NAMESPACES}. Each server has its own
+ * network namespace, and a bridge in the lab's namespace connects them without proxies. A cut is a
+ * blackhole rule at the receiver, which the lab verifies by sending its own datagrams.
  *
- * <p>Clients and the lab's observer are on the bridge: no cut reaches them.
+ * <p>Clients and the lab's observer are on the bridge, so cuts do not affect them.
  *
- * <p>All names begin with a token of the run's directory, so that the leftovers of a dead run are
- * known by it. For Linux, with root, iproute2 and nsenter.
+ * <p>All names begin with a token derived from the run's directory, which identifies the leftovers
+ * of a killed run. This class needs Linux, root, iproute2 and nsenter.
  */
 public final class Namespaces implements Connections, AutoCloseable {
   /** Set aside for tests of networks (RFC 2544): 512 networks of 254 hosts. */
@@ -47,12 +46,12 @@ public final class Namespaces implements Connections, AutoCloseable {
   private static final int FIRST_PORT = 7_000;
   private static final int PROBE_PORT = 6_999;
 
-  /** Lost datagrams are none of a cut: on a bridge inside one host none of so many is lost. */
+  /** A local bridge does not lose this many datagrams by chance, so their loss proves a cut. */
   private static final int PROBES = 3;
 
   private static final int PROBE_WAIT_MS = 200;
 
-  /** Below it, a rule is looked at before what is local is delivered. */
+  /** Rules with a lower number apply before local delivery. */
   private static final String LOCAL_PRIORITY = "100";
 
   private static final String CUT_PRIORITY = "10";
@@ -65,28 +64,19 @@ public final class Namespaces implements Connections, AutoCloseable {
   /** Bytes of probes that arrived; grows only. */
   private final Map<Way, Long> passed = new HashMap<>();
 
-  /** The first three numbers of every address; empty until the bridge is there. */
+  /** The first three octets of every address; empty until the bridge exists. */
   private String network = "";
 
   private boolean closed;
 
-  /**
-   * A network without anyone.
-   *
-   * @param directory of the cluster, inside its run's directory
-   * @param random picks a free network
-   */
+  /** Creates an empty network for the cluster whose directory, within its run's, is given. */
   Namespaces(Path directory, RandomGenerator random) {
     this.name =
         NetworkNames.token(Objects.requireNonNull(directory.getParent())) + directory.getFileName();
     this.random = random;
   }
 
-  /**
-   * Why this host has no such network; tried out.
-   *
-   * @return empty when it has
-   */
+  /** Tries to create a namespace, and returns the reason if this host does not allow it. */
   public static Optional<String> unavailable() {
     if (!Linux.isAvailable()) {
       return Optional.of("network namespaces need Linux");
@@ -106,11 +96,7 @@ public final class Namespaces implements Connections, AutoCloseable {
     }
   }
 
-  /**
-   * An address in a party's own namespace, which is made at the first call.
-   *
-   * @param party a node or ZooKeeper server
-   */
+  /** Allocates an address in a server's namespace, which the first call creates. */
   synchronized Endpoint take(Party party) throws StartException {
     try {
       if (closed) {
@@ -139,7 +125,7 @@ public final class Namespaces implements Connections, AutoCloseable {
     Commands.run("ip", "-n", namespace, "addr", "add", address + "/24", "dev", "eth0");
     Commands.run("ip", "-n", namespace, "link", "set", "eth0", "up");
     Commands.run("ip", "-n", namespace, "link", "set", "lo", "up");
-    // Else what is local would be delivered before any rule of ours is looked at.
+    // Otherwise local packets would be delivered before our rules apply.
     Commands.run("ip", "-n", namespace, "rule", "add", "pref", LOCAL_PRIORITY, "lookup", "local");
     Commands.run("ip", "-n", namespace, "rule", "del", "pref", "0", "lookup", "local");
     return new Place(namespace, address, probe(namespace, address), FIRST_PORT);
@@ -181,7 +167,7 @@ public final class Namespaces implements Connections, AutoCloseable {
         .count();
   }
 
-  /** A socket belongs to the namespace that its maker's thread was in, for good. */
+  /** A socket stays in the namespace of the thread that created it. */
   private static DatagramSocket probe(String namespace, String address) {
     return Posix.inNetwork(
         NetworkNames.PLACE.resolve(namespace),
@@ -192,11 +178,7 @@ public final class Namespaces implements Connections, AutoCloseable {
         });
   }
 
-  /**
-   * What a command line has to begin with to run a server where its party is.
-   *
-   * @param server the server's name, which is its party's
-   */
+  /** The command prefix that runs the named server in its namespace. */
   synchronized List<String> entering(String server) {
     return places.entrySet().stream()
         .filter(place -> place.getKey().name().equals(server))
@@ -256,7 +238,7 @@ public final class Namespaces implements Connections, AutoCloseable {
     return place;
   }
 
-  /** Sends datagrams of the lab's own, and counts those that arrive. */
+  /** Sends probe datagrams and counts those that arrive. */
   @Override
   public synchronized Traffic traffic(Party from, Party to) {
     Place source = place(from);
@@ -294,13 +276,13 @@ public final class Namespaces implements Connections, AutoCloseable {
     return received;
   }
 
-  /** The servers have no other way to each other. */
+  /** Always true, because the servers have no other route to each other. */
   @Override
   public boolean used() {
     return true;
   }
 
-  /** Deletes all; no server may run any more. */
+  /** Deletes the network. All servers must have stopped. */
   @Override
   public synchronized void close() {
     closed = true;
@@ -309,19 +291,13 @@ public final class Namespaces implements Connections, AutoCloseable {
     NetworkNames.deleteCluster(name);
   }
 
-  /**
-   * Where a party is.
-   *
-   * @param address its address there
-   * @param probe the lab's own socket at it
-   * @param nextPort the first port that was not given away
-   */
+  /** A party's namespace and address, the lab's probe socket there, and the next free port. */
   private record Place(String namespace, String address, DatagramSocket probe, int nextPort) {
     Place withNextPort() {
       return new Place(namespace, address, probe, nextPort + 1);
     }
   }
 
-  /** One way between two parties. */
+  /** One direction between two parties. */
   private record Way(Party from, Party to) {}
 }

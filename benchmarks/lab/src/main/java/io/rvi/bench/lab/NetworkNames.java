@@ -15,24 +15,23 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * The names of namespaces, bridges and their ends on this host that belong to a run: each begins
- * with a token of the run's directory, so that they are known without a record that a killed
- * harness might not have written.
+ * Names a run's namespaces, bridges and veth devices. Each name begins with a token derived from
+ * the run's directory, so cleanup needs no record that a killed harness might not have written.
  */
 final class NetworkNames {
-  /** Where iproute2 keeps the namespaces that have names. */
+  /** Where iproute2 keeps named namespaces. */
   static final Path PLACE = Path.of("/run/netns");
 
   private static final Path DEVICES = Path.of("/sys/class/net");
 
-  /** A device's name has 15 characters at most: token, cluster and server. */
+  /** The token, cluster and server must fit into a device name of 15 characters. */
   private static final int TOKEN_DIGITS = 5;
 
   private static final int TOKEN_VALUES = 36 * 36 * 36 * 36 * 36;
 
   private NetworkNames() {}
 
-  /** What the names of a run begin with. */
+  /** The prefix of a run's names. */
   static String token(Path run) {
     CRC32 hash = new CRC32();
     hash.update(run.toString().getBytes(StandardCharsets.UTF_8));
@@ -40,21 +39,17 @@ final class NetworkNames {
     return "rv" + "0".repeat(TOKEN_DIGITS - digits.length()) + digits + "x";
   }
 
-  /** Deletes what a run left: of all its clusters. */
+  /** Deletes the devices and namespaces of all clusters of a run. */
   static void deleteRun(Path run) {
     delete(token(run) + "c\\d+");
   }
 
-  /**
-   * Deletes what a cluster has.
-   *
-   * @param name what all its names begin with
-   */
+  /** Deletes the devices and namespaces of the cluster with this name prefix. */
   static void deleteCluster(String name) {
     delete(Pattern.quote(name));
   }
 
-  /** The devices and namespaces of a run that are there now. */
+  /** The existing devices and namespaces of a run. */
   static List<String> ofRun(Path run) {
     List<String> all = new ArrayList<>(devices(token(run) + "c\\d+"));
     all.addAll(namespaces(token(run) + "c\\d+"));
@@ -71,7 +66,7 @@ final class NetworkNames {
 
   private static void delete(String cluster) {
     Cleanup closing = new Cleanup();
-    // The end outside takes the one inside with it, at once; a namespace alone takes its time.
+    // Deleting a veth device removes its peer at once, whereas a namespace disappears slowly.
     for (String device : devices(cluster)) {
       closing.attempt(() -> Commands.run("ip", "link", "del", device));
     }

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a cluster has on disk: a directory on each host, and in it one for each server. */
+/** A cluster's directories: one on each host, with a subdirectory for each server. */
 final class NodeDirectories implements AutoCloseable {
-  /** Sparse, so it takes what is written; large enough for minutes of load. */
+  /** Enough for minutes of load. The image is sparse, so only written data takes space. */
   private static final int VOLUME_MIB = 1_024;
 
-  /** A backend that has this setting is told by it that unflushed bytes may have been lost. */
+  /** The setting through which a backend learns that unsynced data may have been lost. */
   private static final String BOOT_TOKEN = "storage.boot.token";
 
   private final Placement placement;
@@ -37,7 +37,7 @@ final class NodeDirectories implements AutoCloseable {
     return placement.path(Party.node(node), node.toString()).resolve("data");
   }
 
-  /** Makes and returns the data directory of a server that is no node. */
+  /** Creates and returns the data directory of a server that is not a node. */
   synchronized Path create(Party server) throws StartException {
     refuseWhenClosed();
     Path path = placement.path(server, server.name());
@@ -49,7 +49,7 @@ final class NodeDirectories implements AutoCloseable {
     }
   }
 
-  /** Else a directory could come to be after all had been deleted. */
+  /** Prevents a directory from being created after the cleanup. */
   private void refuseWhenClosed() throws StartException {
     if (closed) {
       throw new StartException(
@@ -64,7 +64,7 @@ final class NodeDirectories implements AutoCloseable {
         e);
   }
 
-  /** Makes a node's directory, and the volume under it. */
+  /** Creates a node's directory and, if needed, its volume. */
   synchronized void create(NodeId node) throws StartException {
     refuseWhenClosed();
     Place place = placement.of(node);
@@ -106,7 +106,7 @@ final class NodeDirectories implements AutoCloseable {
         .orElse(placement.path(Party.node(node), node + ".boot"));
   }
 
-  /** Unmounts and deletes all. */
+  /** Unmounts the volumes and deletes the directories. */
   @Override
   public synchronized void close() {
     closed = true;

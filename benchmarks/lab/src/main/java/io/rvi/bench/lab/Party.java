@@ -3,13 +3,12 @@ package io.rvi.bench.lab;
 import io.rvi.api.NodeId;
 
 /**
- * One who dials or is dialed in a cluster.
+ * A server or client at one end of a connection.
  *
- * @param kind what it is
- * @param name its name among its kind: {@code n1}, {@code zk1}, a client's id
+ * @param name unique within its kind, such as {@code n1}, {@code zk1} or a client's id
  */
 public record Party(Kind kind, String name) implements Comparable<Party> {
-  /** What a party is. */
+  /** The kinds of party. */
   public enum Kind {
     /** A node of the backend. */
     NODE,
@@ -26,11 +25,7 @@ public record Party(Kind kind, String name) implements Comparable<Party> {
     return new Party(Kind.NODE, id.toString());
   }
 
-  /**
-   * A ZooKeeper server.
-   *
-   * @param id its number, 1 or more
-   */
+  /** A ZooKeeper server, numbered from 1. */
   public static Party zooKeeper(int id) {
     return new Party(Kind.ZOOKEEPER, "zk" + id);
   }

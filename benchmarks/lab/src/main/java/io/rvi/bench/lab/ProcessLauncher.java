@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts each server as a process. Our own servers run on the class path of this JVM.
  *
- * <p>Its directory holds, per server, the spec ({@code n1.json}), everything the process printed
- * ({@code n1.log}, over all its lives), the log of the collector ({@code n1.gc.log}, of the last)
- * and the process's record ({@code n1.pid}) while it lives.
+ * <p>The directory holds each server's spec ({@code n1.json}), its output across restarts ({@code
+ * n1.log}), its GC log since the last start ({@code n1.gc.log}) and, while it runs, its process
+ * record ({@code n1.pid}).
  */
 final class ProcessLauncher implements Launcher, HostLauncher {
   /** ZooKeeper holds a few kilobytes of state here. */
@@ -50,10 +50,10 @@ final class ProcessLauncher implements Launcher, HostLauncher {
   /** Coordinators are off the path of an append, so their JIT should not compete with it. */
   private static final JvmSpec COORDINATOR_JVM = new JvmSpec(256, ZOOKEEPER_JVM.flags());
 
-  /** The end of the name of a file that records a living process. */
+  /** The suffix of the file that records a running process. */
   static final String PID_SUFFIX = ".pid";
 
-  /** The end of the name of a file with the collections and safepoints of a server's JVM. */
+  /** The suffix of a server's log of garbage collections and safepoints. */
   static final String GC_LOG_SUFFIX = ".gc.log";
 
   private final Path directory;
@@ -65,12 +65,10 @@ final class ProcessLauncher implements Launcher, HostLauncher {
   private boolean closed;
 
   /**
-   * A launcher.
+   * Creates a launcher in a cluster's directory.
    *
-   * @param directory of the cluster
-   * @param jvm how node JVMs are started
-   * @param classArchive what JVMs take their classes from; null where each loads its own
-   * @param entering what the command line of a server begins with, by its name; may be nothing
+   * @param classArchive the class data archive that JVMs share; null for none
+   * @param entering gives the command prefix for a server's name, which may be empty
    */
   ProcessLauncher(
       Path directory,
@@ -83,7 +81,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     this.classArchive = classArchive;
   }
 
-  /** For a host that nobody may come back to: even a paused server dies with this JVM. */
+  /** A launcher for hosts that may get no later cleanup. Even paused servers die with this JVM. */
   static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
     ProcessLauncher launcher = new ProcessLauncher(directory, jvm, null, name -> List.of());
     launcher.guardsAll = true;
@@ -111,11 +109,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     return launch("zk" + spec.id(), ZOOKEEPER_JVM, "zookeeper", json);
   }
 
-  /**
-   * The flags of node JVMs that matter to figures, for the record.
-   *
-   * @param jvm what was asked for
-   */
+  /** The nodes' JVM flags that affect measurements, and are therefore recorded. */
   static List<String> flags(JvmSpec jvm) {
     List<String> flags = new ArrayList<>();
     flags.add("-Xms" + jvm.heapMiB() + "m");
@@ -230,7 +224,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
   private ProcessServer spawn(String name, ProcessBuilder builder, Map<Path, String> files)
       throws StartException {
     try {
-      // Also where this cluster has no directory yet: ZooKeeper is the first to come.
+      // ZooKeeper starts first, so the cluster's directory may not exist yet.
       Files.createDirectories(directory.resolve("tmp"));
       for (Map.Entry<Path, String> file : files.entrySet()) {
         Files.createDirectories(Objects.requireNonNull(file.getKey().getParent()));
@@ -239,7 +233,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
       builder.command().addAll(0, entering.apply(name));
       Process process =
           builder.redirectError(ProcessBuilder.Redirect.appendTo(log(name).toFile())).start();
-      // Our own servers stop in order when their input ends.
+      // Our own servers shut down gracefully when their input ends.
       boolean needsGuard = guardsAll || !builder.command().contains(ServerProcess.class.getName());
       Runnable endGuard = needsGuard ? Watchdog.guard(process) : () -> {};
       return new ProcessServer(
@@ -271,7 +265,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     // Quoted, because a colon in the path would end the field.
     line.add(
         "-Xlog:gc*,safepoint:file=\"" + directory.resolve(name + GC_LOG_SUFFIX) + "\":uptime,tags");
-    // Native libraries are unpacked there; so they go when the cluster goes.
+    // Native libraries are unpacked there, and so are deleted with the cluster.
     line.add("-Djava.io.tmpdir=" + directory.resolve("tmp"));
     return line;
   }
@@ -293,7 +287,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
     closing.finish("processes in " + directory);
   }
 
-  /** Waits until a new process has done what it was started for. */
+  /** Waits until a new process is ready or has finished its task. */
   private interface Readiness {
     void await(ProcessServer server) throws StartException;
   }

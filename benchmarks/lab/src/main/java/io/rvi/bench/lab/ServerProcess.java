@@ -24,22 +24,21 @@ import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
 
 /**
- * One server as a process of its own: a node of a backend, or a ZooKeeper server.
+ * Runs one backend node or ZooKeeper server as a process.
  *
- * <p>It reads its spec from a JSON file and prints one JSON line when it serves, or one that says
- * why it does not ({@code {"event":"ready",...}} or {@code {"event":"error","kind":...,
- * "text":...}}). It then answers each request, such as {@code status}, on its standard input with
- * one line, and stops in order when that input ends: so it never outlives the process that started
- * it, however that one died.
+ * <p>It reads its spec from a JSON file, and prints one JSON line when it is ready or has failed to
+ * start ({@code {"event":"ready",...}} or {@code {"event":"error","kind":..., "text":...}}). It
+ * then answers each request on its standard input, such as {@code status}, with one line. It shuts
+ * down gracefully when that input ends, so it never outlives its parent, even a killed one.
  */
 public final class ServerProcess {
-  /** Exit code after an orderly end. */
+  /** Exit code after a graceful shutdown. */
   public static final int EXIT_FINE = 0;
 
   /** Exit code after an internal error. */
   public static final int EXIT_INTERNAL = 1;
 
-  /** Exit code for a command line that is none. */
+  /** Exit code for an invalid command line. */
   public static final int EXIT_USAGE = 2;
 
   /** Exit code for a spec that cannot be used. */
@@ -62,7 +61,7 @@ public final class ServerProcess {
    * A server process on the given streams.
    *
    * @param in ends when the server is to stop
-   * @param out where lines for the starter go, and nothing else
+   * @param out receives only the protocol's lines for the parent process
    */
   public ServerProcess(InputStream in, PrintStream out) {
     this(in, out, Files::readString);
@@ -89,7 +88,7 @@ public final class ServerProcess {
       e.printStackTrace();
       exit = EXIT_INTERNAL;
     }
-    // Also when a library's thread would keep the JVM alive.
+    // A library's thread could otherwise keep the JVM alive.
     System.exit(exit);
   }
 
@@ -104,11 +103,7 @@ public final class ServerProcess {
     return EXIT_USAGE;
   }
 
-  /**
-   * Runs a node until the input ends.
-   *
-   * @return the exit code
-   */
+  /** Runs a node until the input ends, and returns the exit code. */
   public int runNode(Path specFile) {
     return run(() -> startNode(read(specFile, NodeFile.class)));
   }
@@ -119,11 +114,7 @@ public final class ServerProcess {
     return new Running(node::status, node, node::halt);
   }
 
-  /**
-   * Runs a ZooKeeper server until the input ends.
-   *
-   * @return the exit code
-   */
+  /** Runs a ZooKeeper server until the input ends, and returns the exit code. */
   public int runZooKeeper(Path specFile) {
     return run(
         () -> {
@@ -164,7 +155,7 @@ public final class ServerProcess {
     return close(answerUntilInputEnds(server).closeable());
   }
 
-  /** Returns the server that runs in the end. */
+  /** Returns the server that is running when the input ends. */
   private Running answerUntilInputEnds(Running first) {
     Running server = first;
     try (BufferedReader lines =
@@ -205,7 +196,7 @@ public final class ServerProcess {
     }
   }
 
-  /** Closes within bounds: a server that hangs while it stops must not stay. */
+  /** Closes the server, and halts the JVM if that hangs. */
   private static int close(AutoCloseable closeable) {
     Thread watchdog =
         new Thread(
@@ -237,7 +228,7 @@ public final class ServerProcess {
     out.flush();
   }
 
-  /** A server that serves. */
+  /** A running server. */
   private record Running(Supplier<NodeStatus> status, AutoCloseable closeable, Runnable halt) {
     /** Both as one server, which runs only while both do. */
     Running and(Running other) {

@@ -3,15 +3,15 @@ package io.rvi.bench.lab;
 import java.util.Optional;
 
 /**
- * The outside services of a cluster, for backends that need them; others ignore it.
+ * The supporting services of a cluster. Backends that need none ignore this.
  *
  * @param zooKeeperServers servers of the ensemble that the lab starts: 1, 3 or 5
- * @param tickMs ZooKeeper's tick: the grain of session expiry, 10 to 10,000 ms. Session timeouts
- *     from one tick up are granted as asked
- * @param external the connect string of an ensemble that runs already and is used instead
+ * @param tickMs ZooKeeper's tick, which is the resolution of session expiry, 10 to 10,000 ms. Any
+ *     session timeout of at least one tick is granted
+ * @param external the connect string of an existing ensemble to use instead
  */
 public record ServiceSpec(int zooKeeperServers, int tickMs, Optional<String> external) {
-  /** One server of the lab's own, with a tick that lets sub-second sessions expire on time. */
+  /** One server started by the lab, with a tick that lets sub-second sessions expire on time. */
   public static final ServiceSpec DEFAULT = new ServiceSpec(1, 100, Optional.empty());
 
   public ServiceSpec {
@@ -24,11 +24,7 @@ public record ServiceSpec(int zooKeeperServers, int tickMs, Optional<String> ext
     }
   }
 
-  /**
-   * This with another number of servers.
-   *
-   * @param servers 1, 3 or 5
-   */
+  /** Returns a copy with 1, 3 or 5 servers. */
   public ServiceSpec withServers(int servers) {
     return new ServiceSpec(servers, tickMs, external);
   }

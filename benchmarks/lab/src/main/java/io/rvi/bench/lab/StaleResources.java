@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * What runs of the lab left that did not live to clear it themselves: processes, networks, mounts,
- * directories. Two labs may clear the same at once.
+ * Removes the processes, networks, mounts and directories that killed runs left behind. Two labs
+ * may clean up the same run concurrently.
  */
 final class StaleResources {
   private static final System.Logger LOGGER = System.getLogger(StaleResources.class.getName());
@@ -21,10 +21,9 @@ final class StaleResources {
   private StaleResources() {}
 
   /**
-   * Clears what dead runs left.
+   * Cleans up after the dead runs in a base directory, which need not exist.
    *
-   * @param base where run directories lie; may not exist
-   * @throws LabException naming what cannot be cleared
+   * @throws LabException naming what cannot be removed
    */
   static void clear(Path base) {
     if (!Files.isDirectory(base)) {
@@ -47,7 +46,7 @@ final class StaleResources {
     try {
       return RunDirectory.ProcessRecord.read(run.resolve(RunDirectory.OWNER)).isAlive();
     } catch (IOException unreadable) {
-      // Between the creation of a directory and of its record: the name has the number, at least.
+      // The owner may not have written its record yet, but the directory's name has its pid.
       return pidInName(run).isPresent() && ProcessHandle.of(pidInName(run).getAsLong()).isPresent();
     }
   }
@@ -73,7 +72,7 @@ final class StaleResources {
   }
 
   private static List<Path> processRecords(Path run) throws IOException {
-    // Records lie in the directory of a cluster, beside data that may be large: no deeper.
+    // The records are directly in each cluster's directory, so skip the large data below it.
     try (Stream<Path> files = Files.walk(run, 2)) {
       return files.filter(file -> file.toString().endsWith(ProcessLauncher.PID_SUFFIX)).toList();
     }

@@ -18,9 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long each thread of a process has run, and how long it was ready to run and had no processor,
- * since it began (Linux, {@code schedstat} in the kernel's documentation). Looked at twice, it
- * tells of the time between.
+ * A snapshot of how long each thread of a process has run and has waited for a CPU, from Linux's
+ * {@code schedstat}. Two snapshots give the times for the interval between them.
  */
 public final class ThreadTimes {
   @JsonProperty private final Map<String, Spent> threads;
@@ -34,20 +33,12 @@ public final class ThreadTimes {
     this.threads = Map.copyOf(threads);
   }
 
-  /**
-   * A look at a process.
-   *
-   * @return empty when there is no such process, or the kernel does not count
-   */
+  /** Takes a snapshot; empty if the process does not exist or the kernel keeps no statistics. */
   public static Optional<ThreadTimes> of(long pid) {
     return Linux.file("/proc/" + pid + "/task").flatMap(ThreadTimes::of);
   }
 
-  /**
-   * A look at a directory that has one for each thread.
-   *
-   * @param tasks where it is
-   */
+  /** Takes a snapshot from a directory that has a subdirectory for each thread. */
   static Optional<ThreadTimes> of(Path tasks) {
     Map<String, Spent> threads = new HashMap<>();
     Set<String> compilers = new HashSet<>();
@@ -79,7 +70,7 @@ public final class ThreadTimes {
     }
   }
 
-  /** This look without the threads of JIT compilers. */
+  /** This snapshot without the JIT compiler threads. */
   public ThreadTimes withoutCompilers() {
     Map<String, Spent> others = new HashMap<>(threads);
     others.keySet().removeAll(compilers);
@@ -95,12 +86,7 @@ public final class ThreadTimes {
     }
   }
 
-  /**
-   * What the threads spent since an earlier look at the same process. Those that ended between are
-   * not in it.
-   *
-   * @param before the earlier look
-   */
+  /** The times since an earlier snapshot of this process, without threads that have since ended. */
   public Spent since(ThreadTimes before) {
     long ran = 0;
     long waited = 0;
@@ -112,12 +98,7 @@ public final class ThreadTimes {
     return new Spent(ran, waited);
   }
 
-  /**
-   * Time of threads, summed.
-   *
-   * @param ranNs on a processor
-   * @param waitedNs ready to run, while other threads had the processors
-   */
+  /** The total time that threads ran, and that they were runnable but waited for a CPU. */
   public record Spent(long ranNs, long waitedNs) {
     private static final Spent NOTHING = new Spent(0, 0);
   }

@@ -2,7 +2,7 @@ package io.rvi.bench.lab;
 
 /** Where the servers of a cluster run. */
 public enum Topology {
-  /** All in this JVM, ZooKeeper too. For first contact and tests; its figures are not citable. */
+  /** Everything runs in this JVM, even ZooKeeper. It suits first tries and tests, not citations. */
   EMBEDDED,
   /** One JVM on this host for each node and each ZooKeeper server, clients in this one. */
   PROCESSES,

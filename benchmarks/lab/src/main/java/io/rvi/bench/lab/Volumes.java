@@ -1,12 +1,12 @@
 package io.rvi.bench.lab;
 
-/** What the nodes' data directories lie on. */
+/** The storage for the nodes' data directories. */
 public enum Volumes {
   /** Directories of the host's file system. */
   DIRECTORIES,
   /**
-   * Each node has a small ext4 file system of its own, in a file, mounted through a loop device:
-   * disks can be stalled, failed, filled and lose power. Needs root and loop devices.
+   * Each node has its own small ext4 file system on a loop device, which can stall, fail, fill up
+   * or lose power. This needs root and loop devices.
    */
   LOOP_MOUNTS
 }

@@ -2,7 +2,7 @@ package io.rvi.bench.lab;
 
 /** How the parts of a cluster reach each other. */
 public enum Wiring {
-  /** Each dials the other's own address: nothing in between, and no link can be hurt. */
+  /** All connections are direct, so link faults are not possible. */
   DIRECT,
   /**
    * Each ordered pair has a TCP proxy of its own, in this JVM: node to node, node to ZooKeeper and
@@ -10,9 +10,9 @@ public enum Wiring {
    */
   PROXIED,
   /**
-   * Each server is in a network namespace of its own, with a bridge between them: nothing stands in
-   * between, and links between servers can be cut by routes. Clients cannot be cut off. For
-   * topology {@link Topology#PROCESSES} on Linux, with root.
+   * Each server has its own network namespace on a shared bridge, without proxies. Routing rules
+   * can cut links between servers, but not to clients. This needs {@link Topology#PROCESSES}, Linux
+   * and root.
    */
   NAMESPACES
 }

@@ -19,11 +19,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ZooKeeper servers of a cluster, and what the cluster wrote there.
+ * A cluster's ZooKeeper servers and its state in them.
  *
- * <p>A cluster's znodes lie under {@code /rvi/CLUSTER}: {@code nodes/N} is the ephemeral
- * registration of node N, and {@code controller} says in a line {@code node=N} which node is the
- * controller.
+ * <p>The znodes are under {@code /rvi/CLUSTER}. {@code nodes/N} is the ephemeral registration of
+ * node N, and {@code controller} names the controller in a line {@code node=N}.
  */
 public final class ZooKeeperEnsemble {
   static final String BASE = "/rvi";
@@ -45,15 +44,10 @@ public final class ZooKeeperEnsemble {
   }
 
   /**
-   * Starts an ensemble, or takes the external one, and returns when it serves.
+   * Prepares a new or external ensemble for the named cluster, without starting it.
    *
-   * @param cluster the cluster's name
-   * @param spec what to start
-   * @param settings those of the cluster, whose failure detection the ensemble follows
-   * @param placement where servers run
-   * @param addresses where their addresses come from
-   * @param launcher what starts them
-   * @param links told when a server is down, if there are any
+   * @param settings the cluster's settings, whose failure detection time the ensemble follows
+   * @param links notified when a server stops or starts; null without proxies
    */
   static ZooKeeperEnsemble create(
       String cluster,
@@ -87,7 +81,7 @@ public final class ZooKeeperEnsemble {
     return ensemble;
   }
 
-  /** Starts all servers and returns when the ensemble serves. */
+  /** Starts all servers and returns when the ensemble is ready. */
   void start() throws StartException {
     if (external != null) {
       new ExternalZooKeeper(external).prepare();
@@ -97,9 +91,9 @@ public final class ZooKeeperEnsemble {
   }
 
   /**
-   * Starts every server that is down, and returns when the ensemble serves.
+   * Starts every server that is down, and returns when the ensemble is ready.
    *
-   * @throws StartException when it does not
+   * @throws StartException if it does not become ready
    */
   public void startStopped() throws StartException {
     ParallelStart.all(slots.stream().filter(slot -> !slot.alive()).toList());
@@ -122,19 +116,14 @@ public final class ZooKeeperEnsemble {
     return external == null && slots.stream().allMatch(ServerSlot::alive);
   }
 
-  /** The connect string, past all links. */
+  /** The connect string that bypasses the proxies. */
   String connect() {
     return external == null
         ? String.join(",", servers.stream().map(server -> server.client().toString()).toList())
         : external;
   }
 
-  /**
-   * The connect string of one dialer.
-   *
-   * @param dialer who dials
-   * @param links by what links, if there are any
-   */
+  /** The connect string for one dialer, through its proxies if there are any. */
   String connect(Party dialer, @Nullable Links links) throws StartException {
     if (links == null || external != null) {
       return connect();
@@ -146,16 +135,12 @@ public final class ZooKeeperEnsemble {
     return String.join(",", routes);
   }
 
-  /** How many servers of the lab's own it has; 0 for an external ensemble. */
+  /** The number of servers that the lab runs; 0 for an external ensemble. */
   public int servers() {
     return slots.size();
   }
 
-  /**
-   * Whether a server runs.
-   *
-   * @param id its number, 1 or more
-   */
+  /** Whether a server is running. Servers are numbered from 1. */
   public boolean alive(int id) {
     return slots.get(id - 1).alive();
   }
@@ -181,19 +166,15 @@ public final class ZooKeeperEnsemble {
     slots.get(id - 1).resume();
   }
 
-  /**
-   * Starts a server that is down, on the data it left.
-   *
-   * @throws StartException naming what is at fault
-   */
+  /** Restarts a stopped server with its existing data. */
   public void start(int id) throws StartException {
     slots.get(id - 1).start();
   }
 
   /**
-   * The node that is the controller now, if one is.
+   * The current controller, if there is one.
    *
-   * @throws StartException when the ensemble does not serve
+   * @throws StartException if the ensemble is unavailable
    */
   public Optional<NodeId> controller() throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
@@ -206,10 +187,9 @@ public final class ZooKeeperEnsemble {
   }
 
   /**
-   * The session that holds a node's registration.
+   * The session that holds a node's registration, if there is one.
    *
-   * @return empty when none does
-   * @throws StartException when the ensemble does not serve
+   * @throws StartException if the ensemble is unavailable
    */
   public OptionalLong session(NodeId node) throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
@@ -250,7 +230,7 @@ public final class ZooKeeperEnsemble {
     }
   }
 
-  /** Kills its servers; of an external ensemble, deletes what the cluster wrote there. */
+  /** Kills the servers or, in an external ensemble, deletes the cluster's znodes. */
   void discard() throws StartException {
     Cleanup closing = new Cleanup();
     slots.forEach(slot -> closing.attempt(slot::discard));

@@ -23,7 +23,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
-/** A short look at a ZooKeeper ensemble from outside. */
+/** A short-lived client for inspecting a ZooKeeper ensemble. */
 final class ZooKeeperProbe implements AutoCloseable {
   /** Not List.of, which throws when ZooKeeper asks whether it contains null. */
   private static final List<ACL> OPEN =
@@ -32,7 +32,7 @@ final class ZooKeeperProbe implements AutoCloseable {
   static final int SESSION_MS = 10_000;
   private static final int CLOSE_WAIT_MS = 2_000;
 
-  /** Asked for a session only to learn whether there is a quorum. */
+  /** How long to wait for a session, which shows that there is a quorum. */
   private static final long CONNECT_WAIT_MS = 30_000;
 
   private final String connect;
@@ -44,10 +44,9 @@ final class ZooKeeperProbe implements AutoCloseable {
   }
 
   /**
-   * Connects, and returns when the ensemble serves.
+   * Connects, and returns when the ensemble has granted a session.
    *
-   * @param connect its connect string
-   * @throws StartException when it does not within half a minute
+   * @throws StartException if that takes more than 30 s
    */
   static ZooKeeperProbe connect(String connect) throws StartException {
     return connect(connect, SESSION_MS, CONNECT_WAIT_MS);
@@ -76,7 +75,7 @@ final class ZooKeeperProbe implements AutoCloseable {
     return probe;
   }
 
-  /** Whether a server says that it leads its ensemble. One that does not answer does not. */
+  /** Whether a server reports that it leads its ensemble; false if it does not answer. */
   static boolean leads(Endpoint server) {
     try {
       return FourLetterWordMain.send4LetterWord(server.host(), server.port(), "srvr")
@@ -106,30 +105,18 @@ final class ZooKeeperProbe implements AutoCloseable {
     }
   }
 
-  /**
-   * The children of a znode; none when it does not exist.
-   *
-   * @param path the znode
-   */
+  /** The children of a znode; none when it does not exist. */
   List<String> children(String path) {
     return ask(path, () -> zooKeeper.getChildren(path, false)).orElse(List.of());
   }
 
-  /**
-   * A znode's content as text; empty when it does not exist.
-   *
-   * @param path the znode
-   */
+  /** A znode's content as text; empty when it does not exist. */
   Optional<String> text(String path) {
     return ask(
         path, () -> new String(zooKeeper.getData(path, false, null), StandardCharsets.UTF_8));
   }
 
-  /**
-   * The session that owns an ephemeral znode; empty when it does not exist.
-   *
-   * @param path the znode
-   */
+  /** The session that owns an ephemeral znode; empty when it does not exist. */
   OptionalLong owner(String path) {
     Optional<Stat> stat =
         ask(
@@ -144,11 +131,7 @@ final class ZooKeeperProbe implements AutoCloseable {
         : OptionalLong.empty();
   }
 
-  /**
-   * Deletes a znode and all below it.
-   *
-   * @param path the znode
-   */
+  /** Deletes a znode and its descendants. */
   void deleteTree(String path) {
     ask(path, () -> ZKUtil.deleteRecursive(zooKeeper, path, 1));
   }
@@ -196,7 +179,7 @@ final class ZooKeeperProbe implements AutoCloseable {
     }
   }
 
-  /** A question to ZooKeeper. */
+  /** A request to ZooKeeper. */
   private interface Question<T> {
     T ask() throws KeeperException, InterruptedException;
   }
