@@ -4,24 +4,24 @@ import java.util.SplittableRandom;
 
 /** When the operations of an open loop are meant to start. */
 public sealed interface Arrivals {
-  /** The highest rate taken, per second: past it a single sender could not keep its schedule. */
+  /** The highest allowed rate per second, above which one sender could not keep its schedule. */
   double RATE_MAX = 1_000_000;
 
   /** The mean rate, per second. */
   double ratePerSecond();
 
-  /** A fresh run of the schedule; two runs of equal arrivals are equal. */
+  /** Starts a new schedule. Equal arrivals give equal schedules. */
   Schedule schedule();
 
   /** Successive start times. */
   @FunctionalInterface
   interface Schedule {
-    /** The next start in nanoseconds after the begin of the load; never less than the last one. */
+    /** The next start, in nanoseconds since the start of the load. It never decreases. */
     long nextNs();
   }
 
   /**
-   * One operation each {@code 1/rate}.
+   * Evenly spaced operations.
    *
    * @param ratePerSecond above 0, at most {@link #RATE_MAX}
    */
@@ -33,7 +33,7 @@ public sealed interface Arrivals {
     @Override
     public Schedule schedule() {
       return new Schedule() {
-        // From the index and not by summing, so that the rounding does not add up.
+        // Times are computed from the index, so that rounding errors do not accumulate.
         private long index;
 
         @Override
@@ -45,7 +45,7 @@ public sealed interface Arrivals {
   }
 
   /**
-   * Independent users: exponential gaps, which bring the bursts that real traffic has.
+   * Exponential gaps, which model independent users and the bursts of real traffic.
    *
    * @param ratePerSecond the mean, above 0, at most {@link #RATE_MAX}
    * @param seed fixes the gaps
@@ -71,7 +71,7 @@ public sealed interface Arrivals {
   }
 
   /**
-   * As many at once, and then nothing until the next: what clients do that wake together.
+   * Evenly spaced bursts, as from clients that wake up together.
    *
    * @param ratePerSecond the mean, above 0, at most {@link #RATE_MAX}
    * @param size operations of one burst, 1 or more

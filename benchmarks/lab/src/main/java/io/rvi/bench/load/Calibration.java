@@ -6,22 +6,21 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this machine takes for the steps that every replicated log is made of, measured right before
- * a run. Plain data; serialises to JSON as it stands.
+ * This machine's times for the basic steps of any replicated log, measured just before a run. It
+ * serialises to JSON.
  *
- * @param fsync writing a record to the end of a file in the directory of nodes' data, and fsync
+ * @param fsync the time to append a record to a file in the nodes' data directory and fsync it
  * @param loopback a record's round trip between two threads over TCP on loopback, without delay
- * @param hiccup how much later than asked a thread wakes that does nothing but sleep 1 ms
+ * @param hiccup how late an otherwise idle thread wakes from a sleep of 1 ms
  * @param timerGrainNs the smallest step in which the clock was seen to advance
- * @param noise what an open loop shows of the in-memory backend in this JVM: what the harness adds;
- *     null where there is no such backend
+ * @param noise the harness's own latency, measured with an open loop on the in-memory backend in
+ *     this JVM; null without that backend
  */
 public record Calibration(
     Sample fsync, Sample loopback, Sample hiccup, long timerGrainNs, @Nullable Noise noise) {
   /**
-   * The shares whose quantiles are kept. Several replicas that all have to answer take a p99 far
-   * out into the tail of each, where a line from there to the longest time of all would be a
-   * fiction.
+   * The quantiles that are kept. The p99 of waiting for several replicas lies far out in the tail
+   * of each, where interpolating between the p99 and the maximum would be wrong.
    */
   private static final List<Double> SHARES =
       List.of(0.0, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.995, 0.999, 0.9999, 1.0);
@@ -29,7 +28,7 @@ public record Calibration(
   /**
    * A measured distribution.
    *
-   * @param count how many were measured
+   * @param count the number of samples
    * @param shares ascending from 0 to 1
    * @param quantilesUs the times at these shares, in microseconds
    */
@@ -51,10 +50,9 @@ public record Calibration(
     }
 
     /**
-     * One of the quantiles that are kept.
+     * The time at a stored quantile, such as 0.5.
      *
-     * @param share such as 0.5
-     * @throws IllegalArgumentException for another share
+     * @throws IllegalArgumentException if that quantile is not stored
      */
     public double quantileUs(double share) {
       int at = shares.indexOf(share);
@@ -64,7 +62,7 @@ public record Calibration(
       return quantilesUs.get(at);
     }
 
-    /** As a delay in seconds, linear between the quantiles. */
+    /** This distribution as a delay in seconds, interpolated linearly between the quantiles. */
     public Delay delay() {
       return Delay.ofQuantiles(
           shares.stream().mapToDouble(Double::doubleValue).toArray(),
@@ -73,20 +71,11 @@ public record Calibration(
   }
 
   /**
-   * What the harness adds.
-   *
-   * @param ratePerSecond of the open loop
-   * @param p50Us median response time in microseconds
-   * @param p99Us 99th percentile
-   * @param latenessP99Us how late the sender was
+   * The response times that the harness itself causes in an open loop, and the sender's lateness.
    */
   public record Noise(double ratePerSecond, double p50Us, double p99Us, double latenessP99Us) {}
 
-  /**
-   * With the harness's own noise.
-   *
-   * @param found null where it was not measured
-   */
+  /** Returns a copy with the harness's own latency, which is null if it was not measured. */
   public Calibration withNoise(@Nullable Noise found) {
     return new Calibration(fsync, loopback, hiccup, timerGrainNs, found);
   }

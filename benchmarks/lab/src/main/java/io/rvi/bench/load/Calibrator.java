@@ -14,14 +14,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
-/**
- * Measures a {@link Calibration}. One step after the other, on a machine that does nothing else.
- */
+/** Measures a {@link Calibration}, one part at a time. The machine should be idle. */
 public final class Calibrator {
   private static final long HICCUP_SLEEP_NS = 1_000_000;
   private static final int TIMER_STEPS = 1_000;
 
-  /** Nobody learns more from a hundred thousandth round trip. */
+  /** More samples would not improve the estimate. */
   private static final int SAMPLES_MAX = 20_000;
 
   private static final int SOCKET_WAIT_MS = 2_000;
@@ -31,7 +29,7 @@ public final class Calibrator {
   private final Duration each;
 
   /**
-   * A calibrator.
+   * Creates a calibrator.
    *
    * @param directory an existing directory on the disk that is to be measured
    * @param recordBytes payload of a record, 1 or more
@@ -44,10 +42,9 @@ public final class Calibrator {
   }
 
   /**
-   * Measures all but the harness's own noise. Leaves no file.
+   * Measures everything except the harness's own latency, and leaves no file behind.
    *
    * @throws IOException when the directory or loopback cannot be used
-   * @throws InterruptedException when the thread is interrupted
    */
   public Calibration measure() throws IOException, InterruptedException {
     return new Calibration(
@@ -131,7 +128,7 @@ public final class Calibrator {
         served.getOutputStream().write(record);
       }
     } catch (IOException e) {
-      // The other end has measured enough, or fails by itself and says why.
+      // The other end has finished measuring, or reports its own failure.
       return;
     }
   }

@@ -14,11 +14,11 @@ import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a fixed number of operations under way: the next one starts when one has ended.
+ * Keeps a fixed number of operations in flight, starting a new one whenever one ends.
  *
- * <p>This finds what a log can do at the most, and what one operation costs when it is alone. It
- * does <em>not</em> show what users wait: while the log stalls, this load stalls with it and sends
- * nothing that could be slow. Latency under load comes from {@link OpenLoop}.
+ * <p>This measures a log's maximum throughput, or the cost of a single operation. It does
+ * <em>not</em> measure the latency that users see, because it stops sending while the log stalls.
+ * Latency under load comes from {@link OpenLoop}.
  */
 public final class ClosedLoop {
   /** How long past the deadline the load waits for the last operations. */
@@ -39,21 +39,11 @@ public final class ClosedLoop {
   private volatile long fromNs;
   private volatile long toNs;
 
-  /**
-   * Prepares a load; it runs once.
-   *
-   * @param plan what to do
-   */
+  /** Prepares a load, which can run once. */
   public ClosedLoop(ClosedLoopPlan plan, Operation operation) {
     this(plan, operation, LoadClock.system());
   }
 
-  /**
-   * Prepares a load on a clock of its own.
-   *
-   * @param plan what to do
-   * @param clock the time it runs by
-   */
   ClosedLoop(ClosedLoopPlan plan, Operation operation, LoadClock clock) {
     this.plan = plan;
     this.operation = operation;
@@ -65,8 +55,8 @@ public final class ClosedLoop {
    * Runs the load and waits for its last operations until their deadline has passed. Each operation
    * is started by the calling thread.
    *
-   * @return what was achieved, with {@link Outcome#TIMED_OUT} for operations that never ended
-   * @throws InterruptedException when the thread is interrupted; operations under way go on
+   * @return the results, with {@link Outcome#TIMED_OUT} for operations that never ended
+   * @throws InterruptedException if interrupted; operations in flight continue
    */
   public Result run() throws InterruptedException {
     fromNs = clock.nowNs() + plan.warmUp().toNanos();
@@ -91,16 +81,16 @@ public final class ClosedLoop {
   }
 
   /**
-   * As {@link #run}, but an operation is started where the one before it ended, on the thread of
-   * the log's client. So no thread has to be woken for each, which would bound what is measured;
-   * and what ended together starts together, which with few under way makes batches that stay.
+   * Like {@link #run}, but each operation starts on the client thread that completed the previous
+   * one. This avoids a wake-up per operation, which would limit the throughput. Operations that end
+   * together also start together, so batches persist when few are in flight.
    */
   public Result saturate() throws InterruptedException {
     isChained = true;
     return run();
   }
 
-  /** What the first failed operation ended with, if any has failed. */
+  /** The error of the first failed operation, if any. */
   public Optional<Throwable> firstError() {
     return Optional.ofNullable(firstError);
   }
@@ -115,7 +105,7 @@ public final class ClosedLoop {
       permits.release();
       return;
     }
-    // What ends at once would start the next within itself, without an end.
+    // Chaining operations that complete immediately would recurse without limit.
     boolean isOverAlready = future.isDone();
     var unused =
         future.whenComplete(
@@ -155,14 +145,13 @@ public final class ClosedLoop {
   }
 
   /**
-   * What a closed loop achieved.
+   * The results of a closed loop.
    *
-   * @param plan what was to be done
    * @param counts operations that ended in the measured part, and those that never ended
    * @param service service times in nanoseconds of the committed ones
    */
   public record Result(ClosedLoopPlan plan, OutcomeCounts counts, Histogram service) {
-    /** Committed operations per second: failed ones, however fast, are none. */
+    /** Committed operations per second. Failed operations do not count. */
     public double committedPerSecond() {
       return counts.of(Outcome.COMMITTED) * 1e9 / plan.measured().toNanos();
     }

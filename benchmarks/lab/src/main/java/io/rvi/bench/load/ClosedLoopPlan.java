@@ -3,12 +3,12 @@ package io.rvi.bench.load;
 import java.time.Duration;
 
 /**
- * What a closed loop is to do.
+ * The parameters of a closed loop.
  *
- * @param inFlight operations kept under way, 1 or more; 1 for the cost of a single operation
- * @param warmUp not counted
- * @param measured counted, above 0
- * @param deadline within which each operation ends by the log's promise
+ * @param inFlight the number of concurrent operations, 1 or more; 1 measures a single operation
+ * @param warmUp the length of the unmeasured first part
+ * @param measured the length of the measured part, above 0
+ * @param deadline the time within which the log guarantees to end each operation
  */
 public record ClosedLoopPlan(int inFlight, Duration warmUp, Duration measured, Duration deadline) {
   public ClosedLoopPlan {

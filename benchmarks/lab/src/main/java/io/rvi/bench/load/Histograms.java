@@ -2,7 +2,7 @@ package io.rvi.bench.load;
 
 import org.HdrHistogram.Histogram;
 
-/** The one shape of histogram that is used here. */
+/** Creates histograms that all have the same range and precision. */
 final class Histograms {
   /** Values are kept to 3 digits: within 0.1 %. */
   private static final int DIGITS = 3;
@@ -10,8 +10,8 @@ final class Histograms {
   private Histograms() {}
 
   /**
-   * Nanoseconds from 1 on, without an upper limit that could turn a long outage into an error. A
-   * coarser lowest value would save memory and cost precision: steps of half a microsecond at 1 us.
+   * A histogram from 1 ns up, with no upper limit that could turn a long outage into an error. A
+   * lowest value of 1 us would save memory, but give steps of half a microsecond.
    */
   static Histogram empty() {
     Histogram histogram = new Histogram(DIGITS);

@@ -29,10 +29,10 @@ public final class IntervalLog {
   private static final long NS_PER_MS = 1_000_000L;
   private static final long FINE_INTERVAL_NS = 100_000_000L;
 
-  /** Around an event intervals are fine: from this long before it ... */
+  /** Short intervals begin this long before an event. */
   private static final long FINE_BEFORE_NS = 100_000_000L;
 
-  /** ... to this long after it; each operation of a longer outage is in the operations' file. */
+  /** Short intervals end this long after an event. The operations file covers longer outages. */
   private static final long FINE_AFTER_NS = 1_500_000_000L;
 
   private final OperationLog operations;
@@ -43,10 +43,9 @@ public final class IntervalLog {
   /**
    * Prepares a log.
    *
-   * @param operations of the load
    * @param prefix of the tags, such as {@code write}; without comma, space or line break
-   * @param startEpochMs the wall-clock time of the begin of the load
-   * @param eventsNs events around which intervals are 100 ms, nanoseconds after the begin
+   * @param startEpochMs the wall-clock time at which the load started
+   * @param eventsNs the times, since that start, of events around which intervals last 100 ms
    */
   public IntervalLog(
       OperationLog operations, String prefix, long startEpochMs, List<Long> eventsNs) {
@@ -59,12 +58,7 @@ public final class IntervalLog {
     this.eventsNs = List.copyOf(eventsNs);
   }
 
-  /**
-   * Writes the log.
-   *
-   * @param file where; replaced when it exists
-   * @throws IOException when it can't be written
-   */
+  /** Writes the log, replacing any existing file. */
   public void write(Path file) throws IOException {
     try (OutputStream bytes = Files.newOutputStream(file);
         PrintStream out = new PrintStream(bytes, false, StandardCharsets.US_ASCII)) {
@@ -155,7 +149,7 @@ public final class IntervalLog {
     return bounds.stream().mapToLong(Long::longValue).toArray();
   }
 
-  /** How long the interval is that begins here: it ends where the time around an event begins. */
+  /** The length of the interval that starts here. It ends early if short intervals begin. */
   private long lengthNs(long fromNs) {
     long lengthNs = INTERVAL_NS;
     for (long event : eventsNs) {

@@ -2,49 +2,40 @@ package io.rvi.bench.load;
 
 import java.util.concurrent.Semaphore;
 
-/** The time a load runs by: monotonic nanoseconds from an arbitrary origin, and waiting. */
+/** The clock of a load, in monotonic nanoseconds from an arbitrary origin. */
 public interface LoadClock {
-  /** Now, in nanoseconds; never goes back. */
+  /** The current time, which never decreases. */
   long nowNs();
 
   /**
-   * Waits until a time has come; returns at once when it has.
+   * Waits until a time on this clock, and returns at once if it has passed.
    *
-   * @param timeNs the time to wait for, on this clock
-   * @throws InterruptedException when the thread is interrupted
    * @implSpec Must not return before the time, and must sleep for nearly all of it: a spinning
    *     sender takes a core from the system that it measures.
    */
   void parkUntil(long timeNs) throws InterruptedException;
 
-  /**
-   * Waits for permits, no longer than until a time.
-   *
-   * @param permits where from
-   * @param untilNs when to give up, on this clock
-   * @return whether they were taken
-   * @throws InterruptedException when the thread is interrupted
-   */
+  /** Waits for permits until a time on this clock, and returns whether it acquired them. */
   boolean acquire(Semaphore permits, int count, long untilNs) throws InterruptedException;
 
-  /** Processor time of the calling thread so far, in nanoseconds; negative where nobody knows. */
+  /** The calling thread's CPU time so far; negative if it is unknown. */
   default long processorNs() {
     return -1;
   }
 
-  /** Has the calling thread woken as exactly as can be, until it closes what is returned. */
+  /** Makes the calling thread's wake-ups as precise as possible, until the result is closed. */
   default Promptness prompt() {
     return () -> {};
   }
 
-  /** What was done for a thread that is to be woken exactly. */
+  /** The scheduling settings that give a thread precise wake-ups. */
   interface Promptness extends AutoCloseable {
-    /** Whether it goes before ordinary threads. */
+    /** Whether the thread has real-time priority. */
     default boolean realTime() {
       return false;
     }
 
-    /** To be called by the same thread, which is then an ordinary one again. */
+    /** Restores normal scheduling. The same thread must call it. */
     @Override
     void close();
   }

@@ -9,14 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/**
- * What became of the operations of an open loop. All figures are over the operations that were
- * meant to start in the measured part.
- *
- * @param plan what was to be done
- * @param operations a line for each operation
- * @param sender what sending them took
- */
+/** The results of an open loop. All figures cover the operations due in its measured part. */
 public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost sender) {
   /** A load that commits less than this share of its target rate is saturated. */
   public static final double SATURATED_BELOW = 0.95;
@@ -35,7 +28,7 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   /** The middle third may overshoot by this factor, so that a fall to a plateau is a trend too. */
   private static final double TREND_SLACK = 1.1;
 
-  /** The response time of an operation without success, where times are ranked. */
+  /** The response time by which a failed operation is ranked. */
   private static final long FAILED = Long.MAX_VALUE;
 
   /** Operations per outcome. */
@@ -47,7 +40,7 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
     return new OutcomeCounts(counts);
   }
 
-  /** Operations that were meant to start in the measured part, whatever became of them. */
+  /** The number of operations that were due in the measured part, whatever their outcome. */
   public long intended() {
     return Math.max(0, operations.size() - first());
   }
@@ -63,8 +56,8 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * A percentile of the response time over every intended operation, those without success as
-   * infinite; by nearest rank, so always a time that was seen.
+   * A percentile of the response time over all intended operations, with failures counted as
+   * infinite. It uses the nearest rank, so it never interpolates.
    *
    * @param quantile above 0, below 1
    */

@@ -12,18 +12,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts operations when a schedule says, whether or not earlier ones have ended, and times each
- * from its intended start. A stall of the log is thus seen by every operation that was due in it,
- * and not by one alone.
+ * Starts operations on a schedule, whether or not earlier ones have ended, and times each from its
+ * intended start. A stall therefore affects every operation that was due during it.
  *
- * <p>One instance runs once, in the thread that calls {@link #run}; the other methods may be called
- * from any thread meanwhile.
+ * <p>An instance runs once, in the thread that calls {@link #run}. Any thread may call the other
+ * methods meanwhile.
  */
 public final class OpenLoop {
   /** How long past the deadline the load waits for the last operations, in nanoseconds. */
   private static final long GRACE_NS = 1_000_000_000L;
 
-  /** The step in which the end of the last operations is awaited, in nanoseconds. */
+  /** The polling interval while waiting for the last operations. */
   private static final long DRAIN_STEP_NS = 1_000_000L;
 
   private final OpenLoopPlan plan;
@@ -41,12 +40,7 @@ public final class OpenLoop {
   private volatile long startNs;
   private volatile boolean stopped;
 
-  /**
-   * Prepares a load.
-   *
-   * @param plan what to do
-   * @param clock the time
-   */
+  /** Prepares a load. */
   public OpenLoop(OpenLoopPlan plan, Operation operation, LoadClock clock) {
     this.plan = plan;
     this.operation = operation;
@@ -71,8 +65,7 @@ public final class OpenLoop {
    * Runs the load to its end, or to {@link #stop}, and waits for its last operations until their
    * deadline has passed.
    *
-   * @return what became of the operations
-   * @throws InterruptedException when the thread is interrupted; operations under way go on
+   * @throws InterruptedException if interrupted; operations in flight continue
    */
   public LoadResult run() throws InterruptedException {
     SenderCost cost = sendAll();
@@ -133,30 +126,26 @@ public final class OpenLoop {
     inFlight.decrementAndGet();
   }
 
-  /** Sends no more; {@link #run} returns after the last operations have ended. */
+  /** Stops sending. {@link #run} returns after the last operations have ended. */
   public void stop() {
     stopped = true;
   }
 
-  /**
-   * Waits until {@link #run} has begun, from when on {@link #elapsedNs} means something.
-   *
-   * @throws InterruptedException when the thread is interrupted
-   */
+  /** Waits until {@link #run} has started, after which {@link #elapsedNs} is valid. */
   public void awaitBegin() throws InterruptedException {
     begun.await();
   }
 
-  /** Nanoseconds since the begin of the load. */
+  /** Nanoseconds since the start of the load. */
   public long elapsedNs() {
     return clock.nowNs() - startNs;
   }
 
   /**
-   * Whether an operation sent after a time has been committed: whether the log, which may have
-   * failed at that time, has worked since.
+   * Whether an operation sent after the given time has committed, which shows that the log has
+   * recovered from any failure at that time.
    *
-   * @param timeNs nanoseconds after the begin of the load
+   * @param timeNs nanoseconds since the start of the load
    */
   public boolean committedSince(long timeNs) {
     return latestCommittedSendNs.get() > timeNs;
@@ -184,7 +173,7 @@ public final class OpenLoop {
     return other;
   }
 
-  /** What the first failed operation ended with, if any has failed. */
+  /** The error of the first failed operation, if any. */
   public Optional<Throwable> firstError() {
     return Optional.ofNullable(firstError);
   }

@@ -3,19 +3,19 @@ package io.rvi.bench.load;
 import java.time.Duration;
 
 /**
- * What an open loop is to do.
+ * The parameters of an open loop.
  *
  * @param arrivals when operations are meant to start
- * @param warmUp operations meant to start in this first part are sent and not counted
- * @param measured the part that counts, after the warm-up
- * @param inFlightMax an operation whose turn comes while this many are under way is not sent and
- *     counts as {@link Outcome#OVERFLOWED}, 1 or more
- * @param deadline within which each operation ends by the log's promise; also what a percentile
- *     that falls among failed operations is said to be at least
+ * @param warmUp the first part, whose operations are sent but not measured
+ * @param measured the length of the part after the warm-up
+ * @param inFlightMax 1 or more; an operation that is due while this many are in flight is not sent,
+ *     and counts as {@link Outcome#OVERFLOWED}
+ * @param deadline the time within which the log guarantees to end each operation; also the lower
+ *     bound reported for a percentile that falls among failed operations
  */
 public record OpenLoopPlan(
     Arrivals arrivals, Duration warmUp, Duration measured, int inFlightMax, Duration deadline) {
-  /** The most operations in one load: their lines take 26 bytes each, so about 200 MB. */
+  /** The most operations in one load. At 26 bytes each, their entries take about 200 MB. */
   public static final int OPERATIONS_MAX = 8_000_000;
 
   public OpenLoopPlan {

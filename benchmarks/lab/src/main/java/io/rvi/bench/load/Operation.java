@@ -2,15 +2,15 @@ package io.rvi.bench.load;
 
 import java.util.concurrent.CompletableFuture;
 
-/** What a load does again and again. */
+/** The operation that a load repeats. */
 @FunctionalInterface
 public interface Operation {
   /**
    * Starts one operation.
    *
-   * @param index which of the load, from 0, each once
-   * @return ends when the operation ends; exceptionally when it failed
-   * @implSpec Must not wait for the operation: the sender of an open loop stands still meanwhile.
+   * @param index the operation's unique number within the load, from 0
+   * @return a future that completes when the operation ends, exceptionally if it failed
+   * @implSpec Must not wait for the operation, because that would block an open loop's sender.
    */
   CompletableFuture<?> start(long index);
 }

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * One line for each intended operation of a load: when it was meant to start, when it was sent,
- * when and how it ended. Times are nanoseconds after the begin of the load.
+ * Records when each operation of a load was due, when it was sent, and when and how it ended. Times
+ * are nanoseconds since the start of the load. Indexes run from 0 to below {@link #size}.
  *
- * <p>The sender writes a line's start, any one thread its end; readers may come at any time and see
- * a line either ended as a whole or not yet ended.
+ * <p>The sender writes an entry's start, and any one thread writes its end. Concurrent readers
+ * never see a partly written end.
  */
 public final class OperationLog {
   private static final long NOT_ENDED = Long.MIN_VALUE;
@@ -16,16 +16,12 @@ public final class OperationLog {
   private final long[] intendedNs;
   private final long[] sentNs;
   private final Outcome[] outcome;
-  // Published last: a line whose end is set has all its other fields.
+  // This is written last, so an entry with an end has all its other fields.
   private final AtomicLongArray endedNs;
-  // 0 <= size <= intendedNs.length; volatile, as it publishes the start of its lines.
+  // 0 <= size <= intendedNs.length. It is volatile because it publishes each entry's start.
   private volatile int size;
 
-  /**
-   * Creates a log for the given starts.
-   *
-   * @param intendedNs ascending; taken over
-   */
+  /** Creates a log for ascending start times, and takes ownership of the array. */
   OperationLog(long[] intendedNs) {
     this.intendedNs = intendedNs;
     this.sentNs = new long[intendedNs.length];
@@ -50,70 +46,42 @@ public final class OperationLog {
     endedNs.setRelease(index, timeNs);
   }
 
-  /** The operations whose turn has come so far, 0 or more. */
+  /** The number of operations that have been due so far. */
   public int size() {
     return size;
   }
 
-  /**
-   * When an operation was meant to start.
-   *
-   * @param index 0 or more, below {@link #size}
-   */
+  /** When an operation was meant to start. */
   public long intendedNs(int index) {
     return intendedNs[index];
   }
 
-  /**
-   * When an operation was sent; for one that overflowed, when its turn came.
-   *
-   * @param index 0 or more, below {@link #size}
-   */
+  /** When an operation was sent or, if it overflowed, when it would have been. */
   public long sentNs(int index) {
     return sentNs[index];
   }
 
-  /**
-   * When an operation ended.
-   *
-   * @param index of an operation that has ended: {@link #outcome} is not {@link Outcome#TIMED_OUT}
-   */
+  /** When an operation ended. Its {@link #outcome} must not be {@link Outcome#TIMED_OUT}. */
   public long endedNs(int index) {
     return endedNs.getAcquire(index);
   }
 
-  /**
-   * How an operation ended; {@link Outcome#TIMED_OUT} while it has not.
-   *
-   * @param index 0 or more, below {@link #size}
-   */
+  /** How an operation ended; {@link Outcome#TIMED_OUT} while it has not. */
   public Outcome outcome(int index) {
     return endedNs.getAcquire(index) == NOT_ENDED ? Outcome.TIMED_OUT : outcome[index];
   }
 
-  /**
-   * From the intended start to the end: what a user waits.
-   *
-   * @param index of an operation that has ended
-   */
+  /** The time that a user waited for an ended operation, from its intended start. */
   public long responseNs(int index) {
     return endedNs(index) - intendedNs[index];
   }
 
-  /**
-   * From the actual send to the end: what the log took.
-   *
-   * @param index of an operation that has ended
-   */
+  /** The time that the log took for an ended operation, from the actual send. */
   public long serviceNs(int index) {
     return endedNs(index) - sentNs[index];
   }
 
-  /**
-   * From the intended start to the actual send: how late the generator itself was.
-   *
-   * @param index 0 or more, below {@link #size}
-   */
+  /** How long after its intended start an operation was sent. */
   public long latenessNs(int index) {
     return sentNs[index] - intendedNs[index];
   }

@@ -10,19 +10,14 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.zip.GZIPOutputStream;
 
-/** Writes every operation of a load as a line of a gzipped CSV file: what all figures come from. */
+/** Writes a load's operations to a gzipped CSV file, from which all figures are derived. */
 public final class OperationsFile {
   private OperationsFile() {}
 
   /**
-   * Writes the file. Columns, in nanoseconds: from the intended start of the operation before (of
-   * the first one: from the begin of the load) to that of this one; from that to the actual start;
-   * from the intended start to the end, empty where there was none. Times since the begin of the
-   * load would say the same in nearly twice the bytes.
-   *
-   * @param operations of the load
-   * @param file where; replaced when it exists
-   * @throws IOException when it can't be written
+   * Writes the file, replacing any existing one. Its times are in nanoseconds: the gap since the
+   * previous intended start (or the start of the load), the sender's lateness, and the response
+   * time, which is empty if the operation never ended. Absolute times would nearly double the size.
    */
   public static void write(OperationLog operations, Path file) throws IOException {
     try (Writer out =

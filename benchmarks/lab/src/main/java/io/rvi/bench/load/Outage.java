@@ -4,25 +4,22 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The time without success after an event, as an open loop sees it: the longest gap between
- * successive acknowledgements, beginning with the last one before the event. It is resolved to the
- * time between operations. The worst latency would not do: a client's deadline cuts it off, and an
- * operation may fail without having waited long.
+ * The longest gap between an open loop's acknowledgements, starting from the last one before an
+ * event. Its resolution is the interval between operations. The worst latency cannot replace it,
+ * because the client's deadline caps that, and an operation may fail quickly.
  *
- * @param eventNs when it happened, nanoseconds after the begin of the load
+ * @param eventNs the time of the event, since the start of the load
  * @param fromNs the acknowledgement before the gap
- * @param toNs the acknowledgement after it; where not {@code ended}, the end of the observation
- * @param ended whether an acknowledgement followed: else the outage is longer than was watched
+ * @param toNs the acknowledgement after it or, unless {@code ended}, the end of the observation
+ * @param ended whether writes resumed during the observation
  */
 public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
   /**
    * Measures the outage after an event.
    *
-   * @param operations of the load
-   * @param eventNs when it happened, nanoseconds after the begin of the load
+   * @param eventNs the time of the event, since the start of the load
    * @param untilNs the end of the observation: the next event, or the end of the load
-   * @return empty when no operation succeeded before the event: such an event came before the load
-   *     did and shows nothing, which is not the same as no outage
+   * @return empty if no operation succeeded before the event, which leaves the outage unknown
    */
   public static Optional<Outage> after(OperationLog operations, long eventNs, long untilNs) {
     long[] acks = acksNs(operations, untilNs);
@@ -39,7 +36,7 @@ public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {
     return Optional.of(worst);
   }
 
-  /** How long it was, in nanoseconds; where not {@code ended}, at least. */
+  /** The length of the outage. It is a lower bound unless {@code ended}. */
   public long lengthNs() {
     return toNs - fromNs;
   }

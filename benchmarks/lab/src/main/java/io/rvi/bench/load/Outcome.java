@@ -12,22 +12,18 @@ public enum Outcome {
   COMMITTED,
   /** The log said that the record will never appear. */
   NOT_COMMITTED,
-  /** The log could not say. */
+  /** The log could not tell whether the record was committed. */
   UNKNOWN,
   /** A read or another request failed. */
   FAILED,
-  /** It ended with something that the log's contract does not know: a fault of the backend. */
+  /** It failed with an error outside the log's contract, which is a bug in the backend. */
   BROKEN,
   /** It had not ended when the load stopped waiting, after its deadline. */
   TIMED_OUT,
   /** It was never sent, because the bound on operations in flight was reached. */
   OVERFLOWED;
 
-  /**
-   * The outcome that a future's end stands for.
-   *
-   * @param error what it ended with, or null
-   */
+  /** The outcome of a future that completed with this error, or with null on success. */
   public static Outcome of(@Nullable Throwable error) {
     Throwable cause =
         error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;

@@ -28,7 +28,7 @@ public record OutcomeCounts(Map<Outcome, Long> byOutcome) {
     return byOutcome.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Operations without success. */
+  /** The number of operations that did not succeed. */
   public long failures() {
     return total() - of(Outcome.COMMITTED);
   }

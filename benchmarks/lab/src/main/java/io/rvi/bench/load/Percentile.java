@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
  * One percentile of the response time over every intended operation.
  *
  * @param quantile above 0, below 1: 0.99 for p99
- * @param valueNs the response time in nanoseconds; where {@code atLeast}, the deadline
- * @param atLeast the percentile falls among operations that failed, timed out or were not sent: the
- *     response time is at least the deadline, and no shorter deadline can make it look better
- * @param carried whether there are operations enough for this percentile: {@link SampleSize}; where
- *     not, it is to be shown as not measured
- * @param samples the operations that it was taken over
- * @param serviceNs the same percentile with each operation's own lateness subtracted; null where
+ * @param valueNs the response time, or the deadline if {@code atLeast}
+ * @param atLeast whether it falls among operations that failed, timed out or were not sent; it is
+ *     then a lower bound, so a shorter deadline cannot make it look better
+ * @param carried whether {@link SampleSize} finds enough operations for this percentile; otherwise
+ *     it must be shown as not measured
+ * @param samples the number of operations
+ * @param serviceNs the same percentile with each operation's own lateness subtracted; null if
  *     {@code atLeast}, or if not recorded
  */
 public record Percentile(
@@ -29,7 +29,7 @@ public record Percentile(
     this(quantile, valueNs, atLeast, carried, samples, null);
   }
 
-  /** Such as {@code 1.234 ms}, {@code >= 10000.000 ms}, or {@code n/a} where not carried. */
+  /** Such as {@code 1.234 ms}, {@code >= 10000.000 ms}, or {@code n/a} for too small a sample. */
   public String text() {
     return carried
         ? (atLeast ? ">= " : "") + String.format(Locale.ROOT, "%.3f ms", valueNs / 1e6)

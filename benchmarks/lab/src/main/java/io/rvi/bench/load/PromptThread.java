@@ -5,20 +5,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the calling thread woken as exactly as the kernel can without spinning. Linux wakes an
- * ordinary sleeping thread up to 50 microseconds late (prctl(2), PR_SET_TIMERSLACK), and lets it
- * wait for a processor behind the nodes that share the machine; a sender on a machine of its own
- * would not wait for them. So it asks for the least slack and for the lowest real-time priority
- * (sched_setscheduler(2), SCHED_FIFO), which takes a processor at once and holds it no longer than
- * the thread has something to do. Where that is not allowed or not known, the thread stays as it
- * is, and the lateness of each operation says what that costs.
+ * Makes the calling thread's wake-ups as precise as possible without spinning. Linux wakes a normal
+ * thread up to 50 microseconds late (prctl(2), PR_SET_TIMERSLACK), and queues it behind the nodes,
+ * which a sender on its own machine would not wait for. This class therefore requests the minimum
+ * slack and the lowest real-time priority (sched_setscheduler(2), SCHED_FIFO), which gets a CPU at
+ * once and keeps it only while the thread has work. If that is forbidden or unsupported, the thread
+ * is unchanged, and each operation's lateness shows the cost.
  */
 final class PromptThread implements LoadClock.Promptness {
   private static final Logger LOG = LoggerFactory.getLogger(PromptThread.class);
   private static final int PR_SET_TIMERSLACK = 29;
   private static final long LEAST_SLACK = 1;
 
-  /** What the thread began with. */
+  /** Restores the thread's initial slack. */
   private static final long DEFAULT_SLACK = 0;
 
   private static final int CALLING_THREAD = 0;
@@ -38,7 +37,7 @@ final class PromptThread implements LoadClock.Promptness {
     this.realTime = realTime;
   }
 
-  /** Asks for it, for the calling thread, until that closes what is returned. */
+  /** Applies the settings to the calling thread, until it closes the result. */
   static PromptThread enter() {
     return new PromptThread(slack(LEAST_SLACK), schedule(SCHED_FIFO | SCHED_RESET_ON_FORK, LOWEST));
   }
@@ -47,7 +46,7 @@ final class PromptThread implements LoadClock.Promptness {
     return Linux.call("prctl", PR_SET_TIMERSLACK, ns, 0L, 0L, 0L);
   }
 
-  /** Whether the system has done it. */
+  /** Returns whether the call succeeded. */
   private static boolean schedule(int policy, int priority) {
     return Linux.call("sched_setscheduler", CALLING_THREAD, policy, new int[] {priority});
   }
@@ -59,11 +58,11 @@ final class PromptThread implements LoadClock.Promptness {
 
   @Override
   public void close() {
-    // Threads and processes that this one starts inherit it: nodes would be woken unlike others.
+    // New threads and processes inherit the slack, which would give some nodes better timers.
     if (exact && !slack(DEFAULT_SLACK)) {
       LOG.warn("the sender's thread, and what it starts, keep their exact timers");
     }
-    // With the flag that cannot be taken back; it says nothing of an ordinary thread's children.
+    // The reset flag cannot be cleared, but it does not affect a normal thread's children.
     if (realTime && !schedule(SCHED_OTHER | SCHED_RESET_ON_FORK, 0)) {
       LOG.warn("the sender's thread keeps its real-time priority");
     }

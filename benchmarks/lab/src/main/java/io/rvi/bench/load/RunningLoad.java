@@ -5,7 +5,7 @@ import java.util.concurrent.ExecutionException;
 
 /** An open loop in a thread of its own, so that faults can be injected while it runs. */
 public final class RunningLoad implements AutoCloseable {
-  /** How long a stopped load may take to end beyond its deadline before that is a fault. */
+  /** How long to wait for a stopped sender's thread to end. */
   private static final long END_MAX_MS = 5_000;
 
   private final OpenLoop loop;
@@ -18,12 +18,7 @@ public final class RunningLoad implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /**
-   * Starts a load and returns when it has begun.
-   *
-   * @param plan what to do
-   * @throws InterruptedException when the calling thread is interrupted
-   */
+  /** Starts a load and returns when it has begun. */
   public static RunningLoad start(OpenLoopPlan plan, Operation operation)
       throws InterruptedException {
     return start(plan, operation, LoadClock.system());
@@ -48,17 +43,12 @@ public final class RunningLoad implements AutoCloseable {
     }
   }
 
-  /** The loop: its time, its operations so far, and whether they have been committed since. */
+  /** The running loop, which reports its elapsed time and its operations so far. */
   public OpenLoop loop() {
     return loop;
   }
 
-  /**
-   * Waits for the end of the load.
-   *
-   * @return what became of the operations
-   * @throws InterruptedException when the calling thread is interrupted
-   */
+  /** Waits for the end of the load. */
   public LoadResult await() throws InterruptedException {
     try {
       return result.get();
@@ -67,18 +57,13 @@ public final class RunningLoad implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends no more and waits for the last operations.
-   *
-   * @return what became of the operations
-   * @throws InterruptedException when the calling thread is interrupted
-   */
+  /** Stops sending and waits for the last operations. */
   public LoadResult stop() throws InterruptedException {
     loop.stop();
     return await();
   }
 
-  /** Ends the sender whatever it does; operations under way are left to the log's client. */
+  /** Interrupts the sender. Operations in flight are left to the log's client. */
   @Override
   public void close() {
     loop.stop();

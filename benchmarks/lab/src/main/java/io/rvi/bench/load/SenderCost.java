@@ -3,21 +3,18 @@ package io.rvi.bench.load;
 import java.util.OptionalDouble;
 
 /**
- * What the sender of an open loop took of the machine, from the first operation that counts to the
- * last one sent: its own thread, which also does what a client does within the call that starts an
- * operation.
+ * The CPU use of an open loop's sender thread, from the first measured operation to the last one
+ * sent. It includes the client's work within the call that starts an operation.
  *
- * @param processorNs processor time of the thread; where nobody knows, 0 or less
+ * @param processorNs the thread's CPU time; 0 or less if it is unknown
  * @param lengthNs how long it sent, 0 or more
- * @param realTime whether it went before ordinary threads
+ * @param realTime whether the thread had real-time priority
  */
 public record SenderCost(long processorNs, long lengthNs, boolean realTime) {
-  /**
-   * The most that a sender may take of a core, before its load is one on the system it measures.
-   */
+  /** The share of a core above which the sender disturbs the system that it measures. */
   public static final double CORES_MAX = 0.15;
 
-  /** Cores that it kept busy on the mean, 0 to 1; empty where nobody knows. */
+  /** The average share of a core that it used, from 0 to 1; empty if it is unknown. */
   public OptionalDouble cores() {
     return processorNs <= 0 || lengthNs <= 0
         ? OptionalDouble.empty()

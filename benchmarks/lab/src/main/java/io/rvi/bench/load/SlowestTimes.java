@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The slowest operations of a load, from which a percentile of several loads together follows. Each
- * list is descending and ranked on its own.
+ * The slowest operations of a load, from which a percentile over several loads can be computed.
+ * Each list is sorted separately, in descending order.
  *
  * @param operations all that were intended
  * @param failed those that did not commit, which rank above every listed time

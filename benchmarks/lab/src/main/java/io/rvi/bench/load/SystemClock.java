@@ -11,8 +11,8 @@ final class SystemClock implements LoadClock {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /**
-   * The last two digits are noise, finer than any wake-up or socket; and noise is what compression
-   * cannot take out of files that hold millions of times.
+   * The last two digits are noise, far below the time of any wake-up or socket call. Dropping them
+   * lets files with millions of times compress better.
    */
   private static final long GRAIN_NS = 100;
 

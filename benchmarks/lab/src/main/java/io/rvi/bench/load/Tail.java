@@ -11,9 +11,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A consumer that follows a log, in a thread of its own, and tells of each record when it has read
- * it. It reads again as soon as a read has brought something, and {@link #PAUSE_NS} after one that
- * has not: the log has no way to wait for a record.
+ * A consumer that follows a log in its own thread, and reports when it has read each record. Reads
+ * cannot wait for records, so it polls: at once after a read with records, and {@link #PAUSE_NS}
+ * after an empty one.
  */
 public final class Tail implements AutoCloseable {
   /** Without a pause the consumer alone would keep a core busy. */
@@ -29,12 +29,7 @@ public final class Tail implements AutoCloseable {
   // Only grows.
   private volatile long next;
 
-  /**
-   * Starts a consumer.
-   *
-   * @param log what it follows
-   * @param fromOffset its first record, at most the high watermark
-   */
+  /** Starts a consumer at an offset, which must not exceed the high watermark. */
   public Tail(ReplicatedLog log, long fromOffset) {
     this.log = log;
     this.next = fromOffset;
@@ -43,16 +38,15 @@ public final class Tail implements AutoCloseable {
   }
 
   /**
-   * Tells when a record has been read.
-   *
-   * @return completes then; at once when it has been; never when the consumer was closed before
+   * A future that is complete once a record has been read. It never completes if the consumer is
+   * closed first.
    */
   public CompletableFuture<Void> read(long offset) {
     if (offset < next) {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Void> seen = awaited.computeIfAbsent(offset, o -> new CompletableFuture<>());
-    // It may have been read between the look above and the entry.
+    // The record may have been read between the check above and the registration.
     if (offset < next) {
       tell(next);
     }
@@ -71,7 +65,7 @@ public final class Tail implements AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       } catch (ExecutionException e) {
-        // The log is away; records that come meanwhile are seen late, which is the truth.
+        // The log is unavailable, so records appended meanwhile correctly count as late.
         TimedWaits.parkUntil(System.nanoTime() + PAUSE_NS);
       }
     }
@@ -84,7 +78,7 @@ public final class Tail implements AutoCloseable {
     }
   }
 
-  /** Reads no more. */
+  /** Stops reading. */
   @Override
   public void close() {
     thread.interrupt();
