@@ -10,9 +10,8 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * Sets single appends, one after the other, beside the floor: floor, cell, floor, each alone on the
- * machine. Both are timed in the thread that waits for the answer, so that waking it counts in
- * both.
+ * Compares the latency of sequential appends with the baseline, which runs before and after the
+ * cell. Each runs alone and is timed in the waiting thread, so both include that thread's wake-up.
  */
 public final class FloorTrial {
 
@@ -23,7 +22,7 @@ public final class FloorTrial {
   /**
    * Prepares a trial.
    *
-   * @param base an existing directory for the floor's files, on the file system of the lab
+   * @param base an existing directory for the baseline's files, on the lab's file system
    */
   public FloorTrial(Lab lab, Path base, Cell cell) {
     this.lab = lab;
@@ -43,38 +42,20 @@ public final class FloorTrial {
         .latency(measured);
   }
 
-  /**
-   * A cell and the floors around it; times in nanoseconds.
-   *
-   * @param floorBefore the floor, measured before the cell
-   * @param cell the cell's appends
-   * @param floorAfter the floor, measured after the cell
-   */
+  /** The times of the cell and of the baseline before and after it, in nanoseconds. */
   public record Result(Histogram floorBefore, Histogram cell, Histogram floorAfter) {
-    /**
-     * A percentile of the cell, in nanoseconds.
-     *
-     * @param percent 0 to 100
-     */
+    /** A percentile (0 to 100) of the cell. */
     public double cellNs(double percent) {
       return cell.getValueAtPercentile(percent);
     }
 
-    /**
-     * The mean of the two floors' percentile, in nanoseconds.
-     *
-     * @param percent 0 to 100
-     */
+    /** The mean of a percentile (0 to 100) over the two baseline runs. */
     public double floorNs(double percent) {
       return (floorBefore.getValueAtPercentile(percent) + floorAfter.getValueAtPercentile(percent))
           / 2.0;
     }
 
-    /**
-     * The cell's percentile as a multiple of the floor's.
-     *
-     * @param percent 0 to 100
-     */
+    /** A percentile (0 to 100) of the cell as a multiple of the baseline's. */
     public double ratio(double percent) {
       return cellNs(percent) / floorNs(percent);
     }

@@ -8,15 +8,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The floor under a cell, at the cell's rate: what bare sockets and files make users wait here. A
- * percentile of the cell that is no longer than the floor's says nothing of the log, but of the
- * machine: of what else runs on it, and of when it runs at all.
+ * The latency of bare sockets and files at a cell's rate, measured just before and after the cell.
+ * A percentile of the cell that does not exceed this baseline reflects the machine's other work and
+ * pauses, not the log.
  *
- * <p>It sends each record separately, so it saturates at lower rates than a log that batches
- * appends; it then reports no percentile.
- *
- * @param before as measured right before the cell
- * @param after as measured right after it
+ * <p>The baseline sends each record separately, so it saturates at lower rates than a log that
+ * batches appends. It then reports no percentile.
  */
 public record PacedFloor(LoadResult before, LoadResult after) {
 
@@ -32,11 +29,7 @@ public record PacedFloor(LoadResult before, LoadResult after) {
     return new Baselines(base).paced(cell, ratePerSecond, measured);
   }
 
-  /**
-   * Whether both kept the rate and carry a percentile.
-   *
-   * @param quantile above 0, below 1
-   */
+  /** Whether both runs kept the rate and have enough samples for a quantile between 0 and 1. */
   public boolean carries(double quantile) {
     return !before.saturated()
         && !after.saturated()
@@ -44,11 +37,7 @@ public record PacedFloor(LoadResult before, LoadResult after) {
         && after.percentile(quantile).carried();
   }
 
-  /**
-   * The mean of both, in nanoseconds from the intended start.
-   *
-   * @param quantile above 0, below 1
-   */
+  /** Both runs' mean response time at a quantile between 0 and 1, from the intended start. */
   public double ns(double quantile) {
     Percentile first = before.percentile(quantile);
     Percentile second = after.percentile(quantile);

@@ -9,12 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Sets the most appends a second that one client reaches beside the saturated floor: floor, cell,
- * floor, each alone on the machine.
+ * Compares one client's maximum append rate with the saturated baseline, which runs before and
+ * after the cell. Each runs alone on the machine.
  *
- * <p>The floor's payload is a batch as large as the cell's can be on average: the appends under way
- * divided by the requests under way, at most {@code batchBytes}. It has as many under way as the
- * cell has requests.
+ * <p>The baseline's payload is the cell's largest possible average batch: the appends in flight
+ * divided by the requests in flight, up to {@code batchBytes}. Both keep the same number of
+ * requests in flight.
  */
 public final class SaturationTrial {
 
@@ -26,8 +26,8 @@ public final class SaturationTrial {
   /**
    * Prepares a trial.
    *
-   * @param base an existing directory for the floor's files, on the file system of the lab
-   * @param cell which cell; of flush class {@code none}
+   * @param base an existing directory for the baseline's files, on the lab's file system
+   * @param cell must have the flush class {@code none}
    */
   public SaturationTrial(Lab lab, Path base, Cell cell, int underWay) {
     BaselineTrials.requireNoFlush(cell);
@@ -50,19 +50,17 @@ public final class SaturationTrial {
   }
 
   /**
-   * A cell and the floors around it, in records a second.
+   * The records per second of the cell and of the baseline before and after it.
    *
-   * @param batchRecords records whose bytes a payload of the floor has
-   * @param floorBefore the floor, measured before the cell
-   * @param floorAfter the floor, measured after the cell
+   * @param batchRecords the number of records that one payload of the baseline stands for
    */
   public record Result(int batchRecords, double floorBefore, double cell, double floorAfter) {
-    /** The mean of the two floors. */
+    /** The mean of the two baseline runs. */
     public double floor() {
       return (floorBefore + floorAfter) / 2;
     }
 
-    /** What part of the floor's rate the cell reaches. */
+    /** The cell's rate as a fraction of the baseline's. */
     public double ratio() {
       return cell / floor();
     }

@@ -7,14 +7,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the checker found of a trial's history, of which the whole is kept as a raw file.
+ * The checker's findings on a trial's history. The full history is kept as a raw file.
  *
  * @param acked appends that were acknowledged
- * @param lost acknowledged, and gone
- * @param unavailable acknowledged, and not readable when the trial ended
+ * @param lost acknowledged records that are gone
+ * @param unavailable acknowledged records that were unreadable when the trial ended
  * @param duplicated records that are in the log more than once
- * @param unknownFound in the log though their outcome was unknown: allowed, at most once
- * @param violations how many there are of each broken promise, by the checker's name of it
+ * @param unknownFound appends with an unknown outcome that are in the log, where each may appear
+ *     once
+ * @param violations the number of violations of each kind, by the checker's name for it
  * @param lines the checker's verdict in words
  * @param lastFault null in bundles older than rules version 5
  */
@@ -49,11 +50,7 @@ public record AckAudit(
     lines = List.copyOf(lines);
   }
 
-  /**
-   * Of a verdict.
-   *
-   * @param verdict the checker's
-   */
+  /** Summarises the checker's verdict. */
   public static AckAudit of(Verdict verdict) {
     Map<String, Long> violations = new TreeMap<>();
     verdict.violations().forEach((kind, count) -> violations.put(kind.name(), count));
@@ -75,7 +72,7 @@ public record AckAudit(
     return lastFault == null ? acked : Math.max(lastFault.ackedBefore(), lost);
   }
 
-  /** Whether the log kept every promise it made, as far as the history tells. */
+  /** Whether the history shows no violation and no unavailable record. */
   public boolean clean() {
     return violations.isEmpty() && unavailable == 0;
   }

@@ -4,7 +4,7 @@ import io.rvi.bench.internal.experiments.latency.analysis.ResourceTables;
 import java.util.List;
 
 /**
- * What each cell stored and sent for a byte of payload, beside the copies that it keeps.
+ * The bytes that each cell stored and sent per byte of payload.
  *
  * @param rows one for each cell that was counted
  */
@@ -17,9 +17,9 @@ public record BytesTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param replicas copies that it keeps, and one more than its leader sends
-   * @param stored bytes on all disks for a byte of payload
-   * @param sent bytes between nodes for a byte of payload
+   * @param replicas the number of copies kept, which is one more than the leader sends
+   * @param stored bytes on all disks per byte of payload
+   * @param sent bytes sent between nodes per byte of payload
    */
   public record Row(String cell, int replicas, Figure stored, Figure sent) {}
 

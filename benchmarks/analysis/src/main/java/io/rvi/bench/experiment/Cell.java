@@ -21,12 +21,11 @@ import java.util.TreeMap;
 /**
  * One combination to measure, each time on a fresh cluster.
  *
- * @param backend the backend's name
  * @param replicas replicas of each partition, and nodes of the cluster, 1 or more
- * @param flush when a replica's copy counts
+ * @param flush whether a replica fsyncs its copy before it counts
  * @param recordBytes payload bytes of a record, {@value #RECORD_BYTES_MIN} or more
  * @param topology where the nodes run
- * @param settings the backend's settings, text by key, without {@code flush}
+ * @param settings the backend's settings, except {@code flush}
  * @param crashes whether replicas are killed and restarted after the latency part
  * @param declaration what the backend declared; stored so that a bundle opens without the backend
  */
@@ -39,10 +38,10 @@ public record Cell(
     Map<String, String> settings,
     boolean crashes,
     Declaration declaration) {
-  /** A record says by whom it was appended, and as which. */
+  /** Each record must have room for its writer and its sequence number. */
   public static final int RECORD_BYTES_MIN = Payload.BYTES_MIN;
 
-  /** The setting that trades writes that resume for copies that an append has. */
+  /** The setting that trades write availability for the number of copies of each append. */
   public static final String MIN_IN_SYNC = "min.insync.replicas";
 
   /** A backend's protocol, whether its clusters include ZooKeeper, and its other traits. */
@@ -174,8 +173,8 @@ public record Cell(
   }
 
   /**
-   * Its name in plan and results, such as {@code isr-n3-none-1024}, or {@code isr-n3-m2-none-1024}
-   * where more than one replica must be in sync.
+   * The name in plans and results, such as {@code isr-n3-none-1024}, or {@code isr-n3-m2-none-1024}
+   * if min ISR is above 1.
    */
   public String name() {
     return (backend + "-n" + replicas)

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 public final class CellCluster {
   private CellCluster() {}
 
-  /** The cluster to start for a cell, everything but its settings at the lab's default. */
+  /** The cluster to start for a cell, with the cell's settings and otherwise the lab's defaults. */
   public static ClusterSpec spec(Cell cell) {
     Map<String, String> settings = new TreeMap<>(cell.settings());
     settings.put(

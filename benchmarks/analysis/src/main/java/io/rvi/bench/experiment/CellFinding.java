@@ -4,16 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition of a cell showed.
+ * The results of one repetition of a cell.
  *
  * @param cell the cell's name
  * @param fork repetition, from 0
- * @param load under load; null when that part failed
- * @param crash with crashes; null when the cell has none or that part failed
- * @param loss with permanent losses; null when the cell has none or that part failed
- * @param failure why a part is missing, one line naming what is at fault; null when all is there
- * @param highRateLoad under the open loop at {@link LoadScope#highRatePerSecond}; null when the
- *     plan has none or that part failed
+ * @param load the load test; null if it failed
+ * @param crash the crash trial; null if the cell has none or it failed
+ * @param loss the disk-loss trial; null if the cell has none or it failed
+ * @param failure one line that says why a part is missing; null if none is
+ * @param highRateLoad the open loop at {@link LoadScope#highRatePerSecond}; null if the plan has
+ *     none or it failed
  */
 public record CellFinding(
     String cell,

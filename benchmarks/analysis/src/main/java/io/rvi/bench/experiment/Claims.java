@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The verdicts of a run on claims C01 to C40. {@code docs/reference/claims.md} has the rules.
  *
- * @param claims all of them, by id
+ * @param claims ordered by id
  */
 public record Claims(List<Claim> claims) {
   public Claims {
     claims = List.copyOf(claims);
   }
 
-  /** What became of a claim. */
+  /** The verdict on a claim. */
   public enum Status {
-    /** The data agree, and there are as many of them as the claim takes. */
+    /** The data agree with the claim, and the sample is large enough. */
     CONFIRMED,
     /** The data contradict it. */
     REFUTED,
-    /** There are data, and they decide nothing. */
+    /** The data neither confirm nor refute it. */
     INCONCLUSIVE,
     /** The run has no data on it. */
     NOT_RUN;
@@ -36,15 +36,14 @@ public record Claims(List<Claim> claims) {
   /**
    * One claim.
    *
-   * @param id as in C01
-   * @param claim in words
-   * @param status what became of it
-   * @param expected what theory says should be seen
-   * @param seen what was seen, with its numbers; where it was not run, why, or what would run it
-   * @param trials how many trials that rests on
-   * @param data the derived files that hold them
+   * @param id such as C01
+   * @param expected what theory predicts
+   * @param seen the observation with its numbers; if the claim was not tested, why not or how to
+   *     test it
+   * @param trials the number of trials behind the observation
+   * @param data the derived files that hold the data
    * @param direction whether a predicted effect exists; null if the claim has no separate size
-   * @param size whether it is as large as predicted; null likewise
+   * @param size whether it is as large as predicted; null in the same case
    */
   public record Claim(
       String id,

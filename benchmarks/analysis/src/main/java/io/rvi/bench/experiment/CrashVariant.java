@@ -2,11 +2,11 @@ package io.rvi.bench.experiment;
 
 /** How replicas are killed in a crash trial; repetitions go through these in turn. */
 public enum CrashVariant {
-  /** One after the other, whoever leads first. */
+  /** One at a time, starting with the current leader. */
   IN_TURN_LEADER_FIRST,
-  /** One after the other, followers while there are any. */
+  /** One at a time, starting with the followers. */
   IN_TURN_FOLLOWERS_FIRST,
-  /** Several at once, the leader among them. */
+  /** Several at once, including the leader. */
   AT_ONCE_WITH_LEADER,
   /** Several followers at once. */
   AT_ONCE_WITHOUT_LEADER

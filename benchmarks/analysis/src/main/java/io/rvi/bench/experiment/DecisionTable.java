@@ -4,23 +4,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a design review asks of a replicated log, by backend and replica count. Plain data; it
- * serialises to JSON as it stands.
+ * The figures that a design review needs, by backend and replica count. It serialises to JSON.
  *
- * @param stamp how far the figures may be trusted: {@code PREVIEW} for fewer repetitions than an
- *     interval needs, {@code DEGRADED PAIR} with the list for backends that differ in settings that
- *     they could share, else empty
+ * @param stamp {@code PREVIEW} if there are too few repetitions for intervals; {@code DEGRADED
+ *     PAIR} and the differences if the backends' settings differ avoidably; otherwise empty
  * @param notes what a reader must know, one sentence each: topology, load, method, limits
  * @param rows one for each cell, by replicas, backend and flush
  */
 public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
-  /** The stamp of a run whose repetitions carry no intervals. */
+  /** The stamp of a run with too few repetitions for intervals. */
   public static final String PREVIEW = "PREVIEW";
 
   /** The stamp, and the mark of a row, of backends that were allowed to differ in a setting. */
   public static final String DEGRADED_PAIR = "DEGRADED PAIR";
 
-  /** How a mark begins that names a condition of the cell which was asked for. */
+  /** The prefix of the mark for a link delay that the user configured. */
   public static final String LINKS_DELAYED = "LINKS DELAYED";
 
   public DecisionTable {
@@ -32,14 +30,12 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
    * One cell.
    *
    * @param cell its name in plan and bundle, such as {@code isr-n3-none-1024}
-   * @param backend the backend's name
-   * @param replicas replicas, 1 or more
    * @param flush the flush class: none, group or each
    * @param recordBytes payload bytes of a record
    * @param topology embedded or processes
    * @param load latency and throughput
-   * @param faults what crashes did
-   * @param marks what is wrong with the row, such as {@code SATURATED}; empty for a good one
+   * @param faults the results of the failure trials
+   * @param marks the row's warnings, such as {@code SATURATED}
    */
   public record Row(
       String cell,
@@ -56,8 +52,8 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
     }
 
     /**
-     * Whether load, crashes or losses were tried, or should have been: of a run of outages alone,
-     * say, a row only names the cell.
+     * Whether load, crash or disk-loss trials were run or planned. In a run of only outages, for
+     * example, a row just names its cell.
      */
     public boolean tried() {
       return !marks.isEmpty()
@@ -69,15 +65,15 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
   }
 
   /**
-   * A cell under load, all replicas up.
+   * A cell's figures under load, with all replicas up.
    *
    * @param ratePerSecond the target rate of the open loop
-   * @param achievedPerSecond what was committed of it
+   * @param achievedPerSecond the rate of committed operations
    * @param p50 median response time
    * @param p99 99th percentile of the response time
    * @param throughput saturation throughput, pipelined
-   * @param floorP50 the floor's median response time at the same rate and flush class
-   * @param floorRatio p50 as a multiple of the floor's
+   * @param floorP50 the baseline's median response time at the same rate and flush class
+   * @param floorRatio p50 as a multiple of the baseline's
    */
   public record Load(
       double ratePerSecond,
@@ -92,16 +88,16 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
    * What a cell survived.
    *
    * @param writesResume W: crashes after which writes resume by themselves
-   * @param permanentLoss L: permanent losses that a record acked by the smallest legal set survives
+   * @param permanentLoss L: disk losses survived by a record that the fewest allowed replicas
+   *     acknowledged
    * @param lost acked records that could not be read back after all replicas had been restarted
    * @param duplicated records read back more than once
-   * @param acked acked records that were looked for
+   * @param acked acknowledged records that were checked
    * @param trials crash-and-restart trials
-   * @param lostShareMax95 with 0 losses: the upper 95 % bound on the share of trials that lose;
-   *     null without trials, or with losses
-   * @param outage after a kill of the leader, from the last ack before to the first one after
-   * @param permanentLossFull L_full: the same as L, of a record that every replica has; null when
-   *     permanent loss was not tried
+   * @param lostShareMax95 the upper 95% bound on the share of trials that lose records; null if
+   *     there were no trials or a record was lost
+   * @param outage from the last acknowledgement before the leader was killed to the first after it
+   * @param permanentLossFull L_full: L for a record that every replica has; null if not tested
    */
   public record Faults(
       Tolerance writesResume,
@@ -118,9 +114,8 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
    * A number of failures survived.
    *
    * @param theory what the protocol promises; {@link #NO_THEORY} if the backend declares none
-   * @param measured the least that was seen, or null when the preset does not measure it
-   * @param trials those that it is the least of; 0 where it was not measured, and in bundles of
-   *     versions that did not say it
+   * @param measured the minimum over all trials; null if the preset does not measure it
+   * @param trials the number of trials; 0 if not measured, and in older bundles
    * @param remark such as {@code not measured in this preset}, or how measured and theory differ
    */
   public record Tolerance(int theory, @Nullable Integer measured, int trials, String remark) {
@@ -132,7 +127,7 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
       return theory != NO_THEORY;
     }
 
-    /** A tolerance that theory alone speaks of. */
+    /** A tolerance that is known only from theory. */
     public static Tolerance notMeasured(int theory, String remark) {
       return new Tolerance(theory, null, 0, remark);
     }

@@ -3,35 +3,35 @@ package io.rvi.bench.experiment;
 import io.rvi.api.Flush;
 import java.util.Locale;
 
-/** What happens to replicas after they have acknowledged records, and what may be lost by it. */
+/** A failure that hits replicas after they have acknowledged records. */
 public enum DurabilityEvent {
-  /** One follower of a level cluster loses power. */
+  /** One follower loses power while all replicas are caught up. */
   FOLLOWER(2),
-  /** The leader of a level cluster loses power. */
+  /** The leader loses power while all replicas are caught up. */
   LEADER(2),
   /**
-   * All others are down while a majority (or min ISR, if larger), the leader among it,
-   * acknowledges; then that majority loses power at once. An in-sync set has shrunk to it.
+   * A majority (or min ISR, if larger) that includes the leader acknowledges records, and then
+   * loses power at once. The other replicas are down, and have left any in-sync set.
    */
   ACK_SET(2),
-  /** All replicas of a level cluster lose power at once. */
+  /** All replicas are caught up, and lose power at once. */
   ALL(1),
   /**
-   * As {@link #ACK_SET}, but of the majority one follower loses power and the others die. The
-   * follower comes back together with those that were down, and the rest after them.
+   * Like {@link #ACK_SET}, but one follower of the majority loses power and the others crash. That
+   * follower restarts together with the replicas that were down, and the rest restart later.
    */
   ACKER_WITH_LAGGARDS(3),
   /** All others are down while the leader alone acknowledges; then it loses power. */
   LAST_STANDING(2),
   /**
-   * All others are down while the leader alone acknowledges; then it dies, they come back without
-   * it, and may lead by {@code unclean.leader.election.enable}.
+   * The leader acknowledges alone and then crashes. The others restart without it, and {@code
+   * unclean.leader.election.enable} lets one of them lead.
    */
   UNCLEAN_ELECTION(2),
-  /** All replicas die at once, each of which cuts its log to its high watermark as it starts. */
+  /** All replicas crash at once, and each truncates its log to its high watermark on restart. */
   TRUNCATION(2);
 
-  /** What is promised of acknowledged records. */
+  /** The guarantee for acknowledged records. */
   public enum Promise {
     /** None is lost. */
     KEPT,
@@ -52,15 +52,15 @@ public enum DurabilityEvent {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether somebody loses power, so that data has to lie on volumes that can lose it. */
+  /** Whether a node loses power, which needs volumes that can discard unsynced data. */
   public boolean takesPower() {
     return this != UNCLEAN_ELECTION && this != TRUNCATION;
   }
 
   /**
-   * Whether it says something of a cell. A leader alone acknowledges in an in-sync set only; what a
-   * setting shows that has nothing to do with disks is shown without an fsync, and only on nodes
-   * that rvi implements.
+   * Whether this event is meaningful for a cell. Only an in-sync set lets a leader acknowledge
+   * alone. Unsafe settings that do not involve disks are tested only without fsync, and only on
+   * nodes that rvi implements.
    */
   public boolean appliesTo(Cell cell) {
     boolean inSync = Replication.of(cell) == Replication.IN_SYNC_SET;
@@ -78,9 +78,9 @@ public enum DurabilityEvent {
   }
 
   /**
-   * What a cell's protocol and flush class promise. Class {@code none} promises nothing of power
-   * losses by itself: there the copies that others have count, and an in-sync set's rule that a
-   * replica that may have lost bytes is a new one. That rule is of no use to a backend that {@link
+   * The guarantee of a cell's protocol and flush class. Without fsync, records survive a power loss
+   * only through other replicas' copies, and through ISR's rule that a replica that may have lost
+   * data rejoins as a new one. That rule does not help a backend that {@link
    * Cell.Trait#ELECTS_LAST_LEADER} once the intact replicas have crashed too.
    */
   public Promise promise(Cell cell) {

@@ -6,14 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one durability trial showed.
+ * The results of one durability trial.
  *
  * @param cell the cell's name
- * @param event what happened
- * @param fork which trial of the event in the cell, from 0
- * @param seed of every choice in it
- * @param trial what it showed; null when it failed
- * @param failure why it shows nothing, one line; null when it does
+ * @param fork the index among the cell's trials of this event, from 0
+ * @param seed decides all random choices
+ * @param trial null if the trial failed
+ * @param failure one line that says why it failed; otherwise null
  */
 public record DurabilityFinding(
     String cell,
@@ -28,30 +27,28 @@ public record DurabilityFinding(
   }
 
   /**
-   * A trial that was carried through. Lost and unavailable are apart: a lost record is nowhere, or
-   * was replaced; an unavailable one was not served when the trial ended and is on some disk.
+   * A completed trial. A lost record is on no disk or was overwritten. An unavailable record is on
+   * some disk, but could not be read when the trial ended.
    *
    * @param acknowledging the replicas that were up when the last records were acknowledged, their
    *     leader first
-   * @param victims who lost power, or died where nobody did
-   * @param proofs how it is known that each fault landed
-   * @param acked records acknowledged, those after the restarts among them
-   * @param heldByVictims how many of these each victim's disk held afterwards, before anybody
-   *     started; -1 where its log could not be read
+   * @param victims the nodes that lost power or, in an event without power loss, crashed
+   * @param proofs the evidence that each fault took effect
+   * @param acked all acknowledged records, including those after the restarts
+   * @param heldByVictims how many of them each victim's disk held before any restart; -1 if its log
+   *     was unreadable
    * @param servedWithoutRest whether appends were acknowledged before the last replicas came back;
-   *     null where all came back at once
+   *     null if all came back at once
    * @param served whether the log was read to its end when all had come back
-   * @param outageMs from the fault, the restarts among it, to the first acknowledgement; null when
-   *     there was none in time
+   * @param outageMs from the fault to the first acknowledgement, including the restarts; null if
+   *     none came in time
    * @param audit the checker's verdict
-   * @param countedLost acknowledged records that were found missing by comparing payloads, apart
-   *     from the checker
-   * @param nodesCountLost the records that replicas said they cut though they knew that they were
-   *     committed; null where no unclean election is allowed, and where nodes keep no log of their
-   *     own
-   * @param nodesCountCut the records that they said they cut, those among them: no more than these
-   *     are lost; null likewise
-   * @param remarks what else was seen, such as a replica that refused to start
+   * @param countedLost lost records as counted by comparing payloads, independently of the checker
+   * @param nodesCountLost the records that replicas reported truncating although they knew them to
+   *     be committed; null without unclean elections, or if nodes have no log file of their own
+   * @param nodesCountCut all records that replicas reported truncating, which is an upper bound on
+   *     the loss; null in the same cases
+   * @param remarks other observations, such as a replica that refused to start
    * @param lostSeconds from sending the first lost record to acknowledging the last, 0 if none was
    *     lost; null unless power was cut, and in bundles older than rules version 5
    * @param heldBefore the records that each victim reported holding shortly before it lost power,
@@ -155,7 +152,7 @@ public record DurabilityFinding(
       heldBefore = heldBefore == null ? Map.of() : Map.copyOf(heldBefore);
     }
 
-    /** Whether checker, the count of payloads and, where they say anything, nodes agree. */
+    /** Whether the checker, the payload comparison and any reports of the nodes agree. */
     public boolean countsAgree() {
       boolean nodesAgree =
           nodesCountLost == null

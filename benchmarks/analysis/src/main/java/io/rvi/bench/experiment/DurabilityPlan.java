@@ -5,12 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trials of what power losses and unsafe settings take, each on a cluster of its own.
+ * Trials of the data lost to power losses and unsafe settings, each on its own cluster.
  *
- * @param cells where; an event of a cell that it does not apply to is left out
- * @param events which, each once
+ * @param cells each skips the events that do not apply to it
+ * @param events without duplicates
  * @param trials of each event in each cell, 1 or more
- * @param records acknowledged while all replicas are up, and as many again by those that count
+ * @param records the number acknowledged with all replicas up, and again by the event's
+ *     acknowledging replicas
  * @param writeBack null if no trial waits for it, and in plans older than rules version 5
  */
 public record DurabilityPlan(

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What power losses and unsafe settings took, beside what is promised. Follows from plan and
- * findings alone.
+ * The data lost to power losses and unsafe settings, compared with the guarantees. It is derived
+ * only from the plan and the findings.
  *
  * @param rows by cell, in the plan's order, then by event
  */
@@ -20,29 +20,26 @@ public record DurabilityTable(List<Row> rows) {
    * One event in one cell, over its trials.
    *
    * @param cell the cell's name
-   * @param backend the backend's name
-   * @param flush the flush class
-   * @param event what happened
-   * @param promise what is promised of acknowledged records
-   * @param trials that were carried through
-   * @param voids that were not
+   * @param trials completed trials
+   * @param voids trials that did not complete
    * @param acked records acknowledged before the fault, in all trials
-   * @param lost of these, by the checker
-   * @param lostMost in one trial
-   * @param losing trials with a record lost
-   * @param countedLost by comparing payloads
-   * @param nodesCountLost at the least, by what nodes said they cut; null where none was said or
-   *     kept
-   * @param nodesCountCut at the most, likewise
+   * @param lost how many of them the checker found lost
+   * @param lostMost the largest loss in one trial
+   * @param losing trials that lost a record
+   * @param countedLost lost records as counted by comparing payloads
+   * @param nodesCountLost a lower bound from the truncations that nodes reported; null without
+   *     reports
+   * @param nodesCountCut the corresponding upper bound
    * @param disagreeing trials in which the counts differ
-   * @param unavailable neither served nor known to be lost, in the end
+   * @param unavailable records that ended up neither readable nor known to be lost
    * @param served trials in which the log was read to its end once all had come back
    * @param resumed trials in which an append was acknowledged afterwards
-   * @param servedWithoutRest trials in which one was before the last replicas came back
+   * @param servedWithoutRest trials in which writes resumed before the last replicas came back
    * @param triedWithoutRest trials in which that was tried
    * @param outageMs the median time to the first acknowledgement; null when there was none
-   * @param broken trials in which what is promised was broken
-   * @param losingShareMax95 with no loss: the upper 95 % bound on the share of such trials
+   * @param broken trials that violated the guarantee
+   * @param losingShareMax95 if nothing was lost, the upper 95% bound on the share of trials that
+   *     lose records
    */
   public record Row(
       String cell,
@@ -68,7 +65,7 @@ public record DurabilityTable(List<Row> rows) {
       @Nullable Double outageMs,
       int broken,
       @Nullable Double losingShareMax95) {
-    /** Whether in every trial the checker's count is that of the payloads and fits the nodes'. */
+    /** Whether the checker, the payload comparison and the nodes agree in every trial. */
     public boolean countsAgree() {
       return disagreeing == 0;
     }

@@ -10,17 +10,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One number of a table, with what is needed to read it rightly. Serialises to JSON without NaN or
- * infinity: a missing value is null and says why.
+ * One number of a table, with the context needed to interpret it. Its JSON has no NaN or infinity:
+ * a missing value is null, and the remark says why.
  *
- * @param value the value, or null when there is none
  * @param unit such as {@code ms}, {@code records/s} or {@code x} for a ratio
- * @param low the lower end of its interval, or null when the run does not carry one
+ * @param low the lower end of its interval; null if the sample is too small for one
  * @param high the upper end of its interval, or null
- * @param atLeast the true value is this or more: a percentile among failed operations, an outage
- *     that outlasted its observation
- * @param forks the sample size, 0 or more: the fresh clusters that it was measured on, or, where
- *     several trials share one, the trials
+ * @param atLeast whether the value is a lower bound, as for a percentile among failed operations or
+ *     an outage that outlasted the observation
+ * @param forks the sample size: the number of fresh clusters, or of trials if they share clusters
  * @param remark why there is no value, or how to read it; may be empty
  * @param marks warnings that are printed with the value
  * @param intervalKind what the interval's ends mean; bundles store it only with the cited figure

@@ -3,14 +3,14 @@ package io.rvi.bench.experiment;
 import java.util.List;
 
 /**
- * What a run showed, in the order of its steps; plain data that serialises to JSON.
+ * The results of a run, in the order of its steps. It serialises to JSON.
  *
  * @param cells one for each cell and repetition that was run
- * @param floors one for each floor and repetition that was run
- * @param outages one for each cluster of outages that was run
+ * @param floors one for each baseline and repetition that was run
+ * @param outages one for each cluster that ran outage trials
  * @param durability one for each durability trial that was run
- * @param slow one for each cluster with something slow in it that was run
- * @param rate one for each cluster that rates were offered to
+ * @param slow one for each cluster that ran slowdown trials
+ * @param rate one for each cluster that ran a rate sweep
  * @param complete whether every step of the plan was run
  */
 public record Findings(
@@ -21,7 +21,7 @@ public record Findings(
     List<SlowFinding> slow,
     List<RateFinding> rate,
     boolean complete) {
-  /** Copies the lists; a bundle that is older than an experiment has none of it. */
+  /** Copies the lists. A bundle that predates an experiment lacks its list. */
   @SuppressWarnings("ConstantValue") // JSON without the list gives null.
   public Findings {
     cells = List.copyOf(cells);
@@ -32,7 +32,7 @@ public record Findings(
     rate = rate == null ? List.of() : List.copyOf(rate);
   }
 
-  /** Without durability trials, levels of slowness and climbs. */
+  /** Findings without durability trials, slowdowns or rate sweeps. */
   public Findings(
       List<CellFinding> cells,
       List<FloorFinding> floors,

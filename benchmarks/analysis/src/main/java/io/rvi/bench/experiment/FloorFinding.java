@@ -4,16 +4,16 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition of a floor showed.
+ * The results of one repetition of a baseline.
  *
- * @param floor the floor's name, followed by {@code -delayed}, {@code -jitter} or a slow level
- *     where one applied; none applies to the closed loop
+ * @param floor the baseline's name, followed by {@code -delayed}, {@code -jitter} or a slowdown if
+ *     one applied; none applies to the closed loop
  * @param fork repetition, from 0
- * @param closedP50Ns median, one operation after the other
- * @param closedP99Ns 99th percentile of the same
+ * @param closedP50Ns the median with one operation at a time
+ * @param closedP99Ns the 99th percentile with one operation at a time
  * @param pacedP50Ns median response time of an open loop at the cells' rate
  * @param operations timed in the closed loop
- * @param failure why there are no values, which are then 0; else null
+ * @param failure why the measurement failed, in which case the values are 0; otherwise null
  * @param pacedP99Ns 99th percentile of the open loop; null in older bundles
  * @param pacedOperations timed in the open loop; null in older bundles, whose baseline had only one
  *     append in flight

@@ -4,19 +4,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How long a JVM stood still while a load was measured.
+ * How long a JVM was paused while a load was measured.
  *
  * @param process the node's name, or {@value #HARNESS}
- * @param collectorNs pauses of the collector, summed; 0 or more
- * @param stoppedNs all stops of all threads, those of the collector among them; of the harness
- *     those of the collector alone
- * @param longestNs the longest of these stops; 0 for the harness, whose JVM gives sums alone
+ * @param collectorNs the sum of its garbage collection pauses
+ * @param stoppedNs the sum of all stop-the-world pauses; for the harness, only garbage collection
+ * @param longestNs the longest pause; 0 for the harness, whose JVM reports only sums
  */
 public record JvmPauses(String process, long collectorNs, long stoppedNs, long longestNs) {
   /** The process that sends the load. */
   public static final String HARNESS = "harness";
 
-  /** A JVM that stands still for this share of the time may have made a p99 by itself. */
+  /** Pauses for this share of the time can determine a p99 by themselves. */
   public static final double SHARE_MAX = 0.01;
 
   private static final double NS_PER_MS = 1e6;
@@ -31,11 +30,8 @@ public record JvmPauses(String process, long collectorNs, long stoppedNs, long l
   private static final Pattern STOP = Pattern.compile("\\] Safepoint \".*Total: +(\\d+) ns");
 
   /**
-   * From a part of a JVM's log of tags {@code gc} and {@code safepoint}. Lines of other forms, and
-   * the first or last one where it is cut, say nothing.
-   *
-   * @param process whose log it is
-   * @param log its lines
+   * Parses part of a JVM's log with the tags {@code gc} and {@code safepoint}. It ignores other
+   * lines, and a first or last line that is incomplete.
    */
   public static JvmPauses of(String process, String log) {
     long collector = 0;

@@ -3,12 +3,12 @@ package io.rvi.bench.experiment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log made of the payload that it took in one load. Plain data.
+ * The bytes that a log stored and sent during one load.
  *
  * @param payloadBytes payload of the records that the load appended, above 0
- * @param storedBytes by how much the files of all replicas grew meanwhile
- * @param sentBytes what passed between nodes meanwhile, without the headers of TCP and below; null
- *     where nothing counts it: links count, when they are delayed
+ * @param storedBytes the growth of all replicas' files
+ * @param sentBytes the TCP payload between nodes; null unless links were delayed, since only their
+ *     proxies count it
  */
 public record LoadBytes(long payloadBytes, long storedBytes, @Nullable Long sentBytes) {
   /** Bytes on all disks for each byte of payload. */
@@ -16,7 +16,7 @@ public record LoadBytes(long payloadBytes, long storedBytes, @Nullable Long sent
     return (double) storedBytes / payloadBytes;
   }
 
-  /** Bytes between nodes for each byte of payload; null where nothing counted them. */
+  /** Bytes sent between nodes per byte of payload; null if they were not counted. */
   public @Nullable Double sent() {
     return sentBytes == null ? null : (double) sentBytes / payloadBytes;
   }

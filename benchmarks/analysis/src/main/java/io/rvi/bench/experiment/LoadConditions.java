@@ -5,21 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What went on besides the log's own work while a load was measured: whether its figures are those
- * of the log. Plain data.
+ * The circumstances of a load, which show whether anything but the log affected its figures.
  *
- * @param measuredNs how long it was watched: the part of the load that counts, until its last
- *     operation had ended
- * @param senderRealTime whether the sender's thread went before ordinary ones
- * @param senderCores cores that the sender's thread kept busy on the mean; null where its JVM does
- *     not tell
- * @param harnessCores likewise the whole process that sends: the client's threads too, and in
- *     topology {@code EMBEDDED} the nodes; null where its JVM does not tell
- * @param leaderMoves how much the partition's epoch grew from before the load to after it; null
- *     when the cluster did not say
+ * @param measuredNs from the start of the measured part to the end of its last operation
+ * @param senderRealTime whether the sender's thread had real-time priority
+ * @param senderCores the average number of cores that the sender's thread used; null if unknown
+ * @param harnessCores the same for the whole sending process, including the client's threads and
+ *     any embedded nodes; null if unknown
+ * @param leaderMoves the growth of the partition's epoch during the load; null if unknown
  * @param jvms pauses of the harness and of each node that is a process
- * @param processors what the same processes took of the processors; null where the kernel did not
- *     count it for all of them, and in bundles of earlier versions
+ * @param processors the CPU use of those processes; null unless the kernel counted it for all of
+ *     them, and in older bundles
  * @param cores the CPUs available to those processes; null if not recorded
  * @param machines replaces {@code cores} where the processes ran on hosts; otherwise null
  * @param steal what the hypervisor took from the harness's machine; null if not recorded

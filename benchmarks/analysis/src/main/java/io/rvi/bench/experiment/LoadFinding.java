@@ -12,26 +12,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition of a cell showed under load, all replicas up.
+ * The results of one repetition of a cell under load, with all replicas up.
  *
  * @param targetPerSecond rate of the open loop
- * @param achievedPerSecond committed of it
+ * @param achievedPerSecond the rate of committed operations
  * @param p50 of the response time, over every intended operation
- * @param serviceP50Ns median from the actual send, committed operations
- * @param latenessP99Ns how late the sender was; by nearest rank where there are conditions
+ * @param serviceP50Ns the median time of committed operations, from the actual send
+ * @param latenessP99Ns how late the sender was; by nearest rank if {@code conditions} is present
  * @param counts the open loop's operations by outcome
  * @param saturated whether the rate was missed
  * @param senderLate whether the sender's lateness shows in the response times
  * @param unsteady whether the response time was still falling or rising while it was measured; with
  *     slices, this alone marks nothing
- * @param throughputPerSecond committed a second, pipelined at full speed; 0 when not measured
+ * @param throughputPerSecond commits per second, pipelined at full speed; 0 if not measured
  * @param throughputCounts that load's operations by outcome
- * @param conditions what else went on meanwhile; null where that was not recorded, as in bundles of
- *     earlier versions
- * @param bytes what the log stored and sent of the load; null where that was not counted
- * @param ownNs where links were delayed: what appends at this rate had taken on the same cluster
- *     before they were, as quantiles at even distances, which is the implementation's own time;
- *     else null
+ * @param conditions null if not recorded, as in older bundles
+ * @param bytes null if not counted
+ * @param ownNs evenly spaced quantiles of the implementation's own latency, measured on the same
+ *     cluster and at the same rate before its links were delayed; null without a delay
  * @param warmUp the warm-up before the open loop; null if not recorded
  * @param throughputWarmUp the warm-up before the throughput load; null if not recorded
  * @param endToEnd the same appends timed to their receipt by a consumer, where committed means
@@ -39,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param slowest what a p99 pooled over repetitions needs; null if the load has its own p99, or if
  *     not recorded
  * @param audit of the open loop; null if it was not checked
- * @param throughputAudit of the throughput load, by a sample of its records; null likewise
+ * @param throughputAudit of the throughput load, by a sample of its records; null in the same case
  * @param slices null if the load ran alone, or before rules version 7
  */
 public record LoadFinding(

@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cells have a part under load, and how often, where that is not as often as all else: an
- * interval of a percentile needs more fresh clusters than a count of crashes.
+ * Which cells get a load test, and how often, if that differs from the rest of the plan. A
+ * percentile's interval needs more fresh clusters than a count of crashes survived.
  *
  * @param cells their names
- * @param repetitions fresh clusters of each under load, 1 or more
+ * @param repetitions the number of fresh clusters per cell, 1 or more
  * @param oneJvm true if their nodes run in the client's JVM while under load; otherwise null
  * @param highRatePerSecond the rate of a second open loop on the same clusters; null for none
  */
@@ -18,7 +18,7 @@ public record LoadScope(
     int repetitions,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean oneJvm,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer highRatePerSecond) {
-  /** At the plan's rate alone. */
+  /** A scope without a second rate. */
   public LoadScope(List<String> cells, int repetitions, @Nullable Boolean oneJvm) {
     this(cells, repetitions, oneJvm, null);
   }

@@ -5,22 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one trial of permanent losses showed. Two topics were written: one while every replica was
- * up and in sync, one while the smallest legal set alone was up. Then all replicas were stopped,
- * their directories emptied one after the other, and what was left was read after each.
+ * The results of one disk-loss trial. It writes one topic while all replicas are in sync, and
+ * another while only the fewest replicas that may acknowledge are up. It then stops all replicas,
+ * wipes their directories one at a time, and reads what is left after each loss.
  *
- * @param seed of every choice in the trial
- * @param variant in which order, and how, replicas were taken
- * @param ackSet the smallest legal set that acknowledged the second topic, its leader first
- * @param cutOff the others, down when it was written
+ * @param seed decides all random choices
+ * @param ackSet the replicas that acknowledged the second topic, leader first
+ * @param cutOff the replicas that were down at that time
  * @param order in which directories were emptied, the acknowledging set first
  * @param ackedFull records that all replicas had when they were acknowledged or soon after
  * @param ackedLeast records that the smallest set acknowledged
- * @param stages what was left after each number of losses, from none on
- * @param proofs how it is known that each fault landed
- * @param leftBehind what the replicas that were cut off did alone; null when that was not tried
- * @param revived what the replicas left did after so many losses as theory grants; null when that
- *     was not tried
+ * @param stages what was left after each number of losses, starting with zero
+ * @param proofs the evidence that each fault took effect
+ * @param leftBehind the result of restarting only the replicas in {@code cutOff}; null if not
+ *     tested
+ * @param revived the result of restarting the survivors after as many losses as theory allows; null
+ *     if not tested
  * @param replaced what a second, healthy cluster did after all its replicas but one had lost their
  *     disks and restarted empty; null when that was not tried
  */
@@ -74,7 +74,7 @@ public record LossFinding(
   }
 
   /**
-   * What is left after some losses, as the disks of the replicas left have it.
+   * What the remaining disks hold after some losses.
    *
    * @param losses disks that count as lost so far
    * @param read the replicas whose disks were read to their end
@@ -88,9 +88,9 @@ public record LossFinding(
   }
 
   /**
-   * Some replicas brought back, without the others or with empty disks.
+   * A restart of some replicas, either without the others or with empty disks.
    *
-   * @param losses directories emptied before
+   * @param losses the number of directories wiped before the restart
    * @param served whether they served the log to its end; with empty disks, they must also have
    *     acknowledged an append
    * @param lost acked records that a finished scan did not find
@@ -104,8 +104,8 @@ public record LossFinding(
   }
 
   /**
-   * L as measured: the most losses, in the trial's order, after each of which every record that the
-   * smallest set acknowledged was still on a disk; -1 when one was missing before any loss.
+   * The disk losses survived (L): the most losses, in the trial's order, after which every record
+   * of the second topic was still on a disk. It is -1 if one was missing before any loss.
    */
   public int permanentLoss() {
     int survived = -1;
@@ -115,7 +115,7 @@ public record LossFinding(
     return survived;
   }
 
-  /** L_full as measured: likewise, of records that all replicas had. */
+  /** The disk losses survived by records that all replicas had (L_full). */
   public int permanentLossFull() {
     int survived = -1;
     while (survived + 1 < stages.size() && stages.get(survived + 1).lostFull() == 0) {
@@ -128,13 +128,13 @@ public record LossFinding(
    * Whether a number of losses survived is final: a record was missing after one more, or only one
    * replica was left.
    *
-   * @param survived as {@link #permanentLoss} and {@link #permanentLossFull} tell
+   * @param survived the result of {@link #permanentLoss} or {@link #permanentLossFull}
    */
   public boolean decides(int survived) {
     return survived + 1 < stages.size() || stages.size() == order.size();
   }
 
-  /** Whether records were lost that no replica's loss explains, or by replicas brought back. */
+  /** Whether records were missing before any disk was lost, or restarted replicas lost some. */
   public boolean promiseBroken() {
     Revival back = revived;
     Revival behind = leftBehind;

@@ -4,12 +4,10 @@ package io.rvi.bench.experiment;
 public enum LossVariant {
   /** The acknowledging set dies at once; the leader's disk is lost first. */
   AT_ONCE_LEADER_FIRST,
-  /** One after the other, the leader last. Those that were cut off are tried alone before. */
+  /** One at a time, the leader last. The replicas that were cut off are first tested alone. */
   IN_TURN_LEADER_LAST,
-  /**
-   * One after the other, the leader first. Who is left when theory's limit is met is brought back.
-   */
+  /** One at a time, the leader first. The survivors restart at the theoretical limit. */
   IN_TURN_LEADER_FIRST,
-  /** At once, the leader's disk last. Who is left at theory's limit is brought back. */
+  /** All at once, the leader's disk last. The survivors restart at the theoretical limit. */
   AT_ONCE_LEADER_LAST
 }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** A class of events that may stop writes for a while. */
 public enum OutageEvent {
-  /** Nothing: the longest gap that there is without an event, with all else the same. */
+  /** The control, which measures the longest gap without any fault. */
   NONE,
   /** SIGKILL of the leader. */
   LEADER_KILL,
@@ -12,21 +12,21 @@ public enum OutageEvent {
   FOLLOWER_KILL,
   /** SIGKILL of the controller, which may be the leader too. */
   CONTROLLER_KILL,
-  /** The leader cut from everybody: servers, ZooKeeper and clients. */
+  /** The leader is cut off from all servers, ZooKeeper and clients. */
   LEADER_ISOLATED,
-  /** The leader cut from all servers and ZooKeeper, while clients still reach it. */
+  /** The leader is cut off from all servers and ZooKeeper, but clients still reach it. */
   LEADER_CUT_OFF,
-  /** The leader's process frozen (SIGSTOP). */
+  /** The leader's process is paused (SIGSTOP). */
   LEADER_PAUSED,
-  /** One of three ZooKeeper servers killed. */
+  /** One of three ZooKeeper servers is killed. */
   ZOOKEEPER_SERVER_LOST,
-  /** Two of three ZooKeeper servers killed. */
+  /** Two of three ZooKeeper servers are killed. */
   ZOOKEEPER_QUORUM_LOST,
-  /** The same, and then a follower killed: nobody can store that it left the in-sync set. */
+  /** A follower is killed while ZooKeeper has no quorum, so the in-sync set cannot shrink. */
   QUORUM_AND_FOLLOWER_LOST,
-  /** The leader stopped in order. */
+  /** The leader shuts down gracefully. */
   LEADER_STOP,
-  /** Every node in turn stopped in order, started and waited for. */
+  /** Each node in turn shuts down gracefully, restarts and catches up. */
   ROLLING_RESTART;
 
   /** Such as {@code leader-kill}. */
@@ -34,7 +34,7 @@ public enum OutageEvent {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Whether another replica is to lead after it: then it is watched for a new leader. */
+  /** Whether the event should change the leader, so that the trial watches for a new one. */
   public boolean takesTheLeader() {
     return switch (this) {
       case LEADER_KILL, LEADER_ISOLATED, LEADER_CUT_OFF, LEADER_PAUSED, LEADER_STOP -> true;

@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the outage trials on one cluster showed.
+ * The results of the outage trials on one cluster.
  *
  * @param cell the cell's name
- * @param fork which of its clusters, from 0
- * @param seed of every choice on it
- * @param detectionMs the failure detection that its backend was set to
- * @param trials one after the other, on one load
+ * @param fork the index of the cluster, from 0
+ * @param seed decides all random choices
+ * @param detectionMs the backend's configured failure detection time
+ * @param trials in order, all under the same load
  * @param audit the checker's verdict on every append of the load; null when the load did not end
- * @param counts the load's operations by outcome; null likewise
+ * @param counts the load's operations by outcome; null in the same case
  * @param failure why trials are missing; null when all were run
  */
 public record OutageFinding(
@@ -32,12 +32,11 @@ public record OutageFinding(
   /**
    * One event.
    *
-   * @param what what was done to whom
-   * @param proof how it is known that it landed
+   * @param what the fault and its victims
+   * @param proof the evidence that the fault took effect
    * @param voidBecause why the trial does not count; null when it does
-   * @param victimControlled whether the leader that it took was the controller too
-   * @param times when what happened
-   * @param gap the outage, as the load's acknowledgements have it; null in a void trial
+   * @param victimControlled whether the affected leader was also the controller
+   * @param gap the gap in the load's acknowledgements; null if the trial does not count
    * @param setup what preceded it; null before rules 5
    */
   public record Trial(
@@ -73,16 +72,16 @@ public record OutageFinding(
   public record Setup(int restarts, long phaseNs, String timer, @Nullable Double timerMs) {}
 
   /**
-   * Nanoseconds after the begin of the load.
+   * The times of a trial, in nanoseconds since the start of the load.
    *
-   * @param injectedNs when it was begun to do the event
-   * @param effectiveNs when it was done
-   * @param healedNs when it was begun to undo it: the end of the observation
+   * @param injectedNs when the injection began
+   * @param effectiveNs when the injection was complete
+   * @param healedNs when healing began, which ends the observation
    * @param levelNs when all replicas were in sync again
-   * @param epochSeenNs when a replica was first seen to know of a later epoch; null where not
-   *     watched or not seen
-   * @param leaderSeenNs when a leader of a later epoch was first seen; null likewise
-   * @param lookEveryMaxNs the longest time between two looks before that: how exact these two are
+   * @param epochSeenNs when a replica first reported a later epoch; null if not watched or not seen
+   * @param leaderSeenNs when a leader of a later epoch was first seen; null in the same case
+   * @param lookEveryMaxNs the longest polling interval until then, which is the precision of those
+   *     two times
    */
   public record Times(
       long injectedNs,
@@ -94,16 +93,16 @@ public record OutageFinding(
       @Nullable Long lookEveryMaxNs) {}
 
   /**
-   * What the acknowledgements show.
+   * The longest gap between acknowledgements after an event.
    *
-   * @param fromNs the last one before the longest gap after the event
-   * @param toNs the first one after it; where not {@code ended}, the end of the observation
-   * @param ended whether one followed before the event was undone
-   * @param bandNs up to this response time the log counts as back in its band: twice the longest of
-   *     the last half second before the event
-   * @param backNs from the event until every append met the band again; null when it did not, or
-   *     was not watched for long enough
-   * @param healGapNs the longest gap from the undoing until all replicas were in sync
+   * @param fromNs the last acknowledgement before the gap
+   * @param toNs the first one after it or, unless {@code ended}, the end of the observation
+   * @param ended whether writes resumed before the fault was healed
+   * @param bandNs the highest response time that counts as recovered: twice the maximum of the half
+   *     second before the event
+   * @param backNs from the event until all appends were within {@code bandNs} again; null if that
+   *     was not observed
+   * @param healGapNs the longest gap between healing and all replicas being in sync
    */
   public record Gap(
       long fromNs,
@@ -112,7 +111,7 @@ public record OutageFinding(
       long bandNs,
       @Nullable Long backNs,
       @Nullable Long healGapNs) {
-    /** How long no append was acknowledged, in nanoseconds; where not {@code ended}, at least. */
+    /** How long no append was acknowledged. It is a lower bound unless {@code ended}. */
     public long lengthNs() {
       return toNs - fromNs;
     }

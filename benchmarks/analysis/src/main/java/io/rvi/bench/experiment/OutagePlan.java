@@ -4,11 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outages to measure: on one cluster event after event, each healed before the next.
+ * The outages to measure. Events share a cluster, and each is healed before the next.
  *
- * @param cells where, with how many trials
- * @param ratePerSecond appends a second during all of it: outages are resolved to their spacing
- * @param events what happens; null for every class
+ * @param ratePerSecond the append rate, which determines the resolution of an outage
+ * @param events null for all kinds
  */
 public record OutagePlan(
     List<Scope> cells, double ratePerSecond, @Nullable List<OutageEvent> events) {
@@ -27,9 +26,9 @@ public record OutagePlan(
    * each with the full number of trials.
    *
    * @param clusters fresh clusters, 1 or more; trials are spread over them
-   * @param trials of each class of events that applies, 1 or more, on all clusters together; of the
-   *     control and of a leader cut off a third
-   * @param events those that happen here, of the plan's; null for all of them
+   * @param trials per applicable kind of event, over all clusters, 1 or more; the control and
+   *     {@code LEADER_CUT_OFF} get a third as many
+   * @param events a subset of the plan's events; null for all of them
    */
   public record Scope(Cell cell, int clusters, int trials, @Nullable List<OutageEvent> events) {
     public Scope {
@@ -40,7 +39,7 @@ public record OutagePlan(
       }
     }
 
-    /** Trials of every class of the plan's. */
+    /** A scope with all of the plan's events. */
     public Scope(Cell cell, int clusters, int trials) {
       this(cell, clusters, trials, null);
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long writes stopped after each class of events, over all trials of a cell. Intervals resample
- * the clusters that trials share, and then their trials. Follows from plan and findings alone.
+ * How long writes stopped after each kind of event, over all trials of a cell. Intervals resample
+ * clusters first and then their trials. It is derived only from the plan and the findings.
  *
  * @param rows by cell, then by class of events
  */
@@ -20,23 +20,22 @@ public record OutageTable(List<Row> rows) {
    * One class of events in one cell. Times are in milliseconds.
    *
    * @param cell the cell's name
-   * @param event the class
-   * @param detectionMs the failure detection that the backend was set to
-   * @param trials that count
+   * @param detectionMs the backend's configured failure detection time
+   * @param trials valid trials
    * @param voids trials that do not count
    * @param resumed trials in which writes resumed before the event was undone
-   * @param outage the median of the longest gap between acknowledgements, from the last one before
-   *     the event on; at least that where half or more did not resume
-   * @param longest the longest of them
+   * @param outage the median of each trial's longest gap between acknowledgements, starting from
+   *     the last one before the event; a lower bound if half or more did not resume
+   * @param longest the longest such gap
    * @param detections the median as a multiple of the failure detection
-   * @param longOnes outages above three times the failure detection, those that did not end among
-   *     them
-   * @param back the median time from the event until response times were in their band again
-   * @param toEpoch the median time from the event until a replica was seen to know of a later
-   *     epoch: detection, and for a majority the candidate's decision
+   * @param longOnes the number of outages above three failure detection times, including those that
+   *     did not end
+   * @param back the median time from the event until response times had recovered
+   * @param toEpoch the median time from the event until a replica reported a later epoch, which
+   *     covers detection and, in a majority protocol, the decision to stand for election
    * @param toLeader the median time from there until a leader of a later epoch was seen
    * @param toAck the median time from there to the first acknowledgement: the client's rediscovery
-   *     and the first commit; 0 where the acknowledgement was seen before the leader was
+   *     and the first commit; 0 if the acknowledgement was seen before the leader was
    */
   public record Row(
       String cell,

@@ -4,7 +4,7 @@ import io.rvi.bench.internal.experiments.latency.analysis.ResourceTables;
 import java.util.List;
 
 /**
- * What each cell took of the processors for an operation of its open loop.
+ * Each cell's CPU time per operation of its open loop.
  *
  * @param rows one for each cell whose nodes are processes
  */
@@ -17,10 +17,10 @@ public record ProcessorTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param perSecond the rate that it was loaded at: an idle node takes processor time too, which a
-   *     lower rate has fewer operations to spread over
-   * @param nodes processor time of all nodes for an operation
-   * @param client that of the process which sends, its client's threads among others
+   * @param perSecond the load's rate; a lower rate spreads the nodes' idle CPU time over fewer
+   *     operations
+   * @param nodes the CPU time of all nodes per operation
+   * @param client the same for the sending process, including the client's threads
    * @param waited how long threads of the nodes waited for a processor, as a multiple of the time
    *     that they ran
    */

@@ -1,8 +1,8 @@
 package io.rvi.bench.experiment;
 
-/** Hears how a run goes on. */
+/** A listener for the progress of a run. */
 public interface Progress {
-  /** Hears nothing. */
+  /** Ignores all progress. */
   Progress SILENT =
       new Progress() {
         @Override
@@ -12,17 +12,9 @@ public interface Progress {
         public void ended(Step step, String summary) {}
       };
 
-  /**
-   * A step begins.
-   *
-   * @param number from 1
-   */
+  /** Called when a step begins. Steps are numbered from 1. */
   void began(Step step, int number, int of);
 
-  /**
-   * A step has ended, well or not.
-   *
-   * @param summary its main figures or its failure, in one line
-   */
+  /** Called when a step has ended, with its main figures or its failure in one line. */
   void ended(Step step, String summary);
 }

@@ -6,12 +6,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the rates offered to one cluster showed.
+ * The results of a rate sweep on one cluster.
  *
  * @param cell the cell's name
- * @param fork which of its clusters, from 0
- * @param rungs in the order in which they were offered
- * @param failure why rungs are missing; null when the climb came to its end
+ * @param fork the index of the cluster, from 0
+ * @param rungs the rates in the order in which they were offered
+ * @param failure why rates are missing; null if the sweep finished
  */
 public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable String failure) {
   public RateFinding {
@@ -21,12 +21,12 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
   /**
    * One rate.
    *
-   * @param rate appends a second that were offered
-   * @param step whether it is of no ladder but between two rates tried before
-   * @param load what the cluster made of it; without a part at full speed
+   * @param rate the offered appends per second
+   * @param step whether it lies between two earlier rates instead of being one of the planned rates
+   * @param load the results, which include no throughput test
    */
   public record Rung(int rate, boolean step, LoadFinding load) {
-    /** How the names of the raw files of a rate begin. */
+    /** The prefix of a rate's raw files. */
     public static String raw(int rate) {
       return "rung-" + rate;
     }

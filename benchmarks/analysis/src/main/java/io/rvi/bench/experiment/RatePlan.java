@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Rates offered to one cluster after the other, on each from the lowest up: latency against offered
- * rate, and the highest rate that is sustained.
+ * A sweep of rising rates on each cluster, which measures latency by offered rate and the highest
+ * sustained rate.
  *
- * @param ladder appends a second, ascending; the climb ends with the first one that is missed
+ * @param ladder appends per second, ascending; the sweep ends at the first rate that is missed
  * @param length of the load at each rate; its first third does not count
- * @param warmUp the least length of the warm-up before each rate
- * @param latencyMax the p99 that a rate may have, at the most, to count as sustained
- * @param steps further rates offered after the climb, to narrow down where it ended; 0 for none
- * @param clusters fresh clusters of each cell, 1 or more, each with a climb of its own
+ * @param warmUp the minimum warm-up before each rate
+ * @param latencyMax the highest p99 at which a rate counts as sustained
+ * @param steps the number of further rates that narrow down the limit afterwards; 0 for none
+ * @param clusters the number of fresh clusters per cell, 1 or more, each with its own sweep
  */
 public record RatePlan(
     List<Cell> cells,
@@ -23,10 +23,10 @@ public record RatePlan(
     Duration latencyMax,
     int steps,
     int clusters) {
-  /** The quantile that {@code latencyMax} is about. */
+  /** The quantile that {@code latencyMax} limits. */
   static final double BOUND_QUANTILE = 0.99;
 
-  /** One part in so many of a load does not count. */
+  /** The first third of a load is not measured. */
   private static final int UNCOUNTED_PART = 3;
 
   public RatePlan {
@@ -47,7 +47,7 @@ public record RatePlan(
     }
   }
 
-  /** The part of each load that does not count: queues of the rate before it are gone by then. */
+  /** The unmeasured start of each load, in which the previous rate's queues drain. */
   public Duration uncounted() {
     return length.dividedBy(UNCOUNTED_PART);
   }
@@ -57,12 +57,12 @@ public record RatePlan(
     return length.minus(uncounted());
   }
 
-  /** Whether a load at some rate carries the percentile that decides. */
+  /** Whether a load at this rate has enough appends for a p99. */
   public boolean carries(int rate) {
     return SampleSize.carries(BOUND_QUANTILE, rate * counted().toMillis() / 1_000);
   }
 
-  /** Appends that the percentile that decides takes, in each load. */
+  /** The number of appends that each load needs for a p99. */
   public static long appendsMin() {
     return SampleSize.carriedFrom(BOUND_QUANTILE);
   }

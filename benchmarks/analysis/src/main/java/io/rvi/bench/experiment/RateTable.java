@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Latency against offered rate, and the highest rate sustained, over all clusters of a cell.
- * Follows from plan and findings alone.
+ * Latency by offered rate, and the highest sustained rate, over all clusters of a cell. It is
+ * derived only from the plan and the findings.
  *
- * @param latencyMaxMs the p99 that a sustained rate may have, at the most
- * @param rows by cell, in the plan's order, then by rate: each of the ladder, offered or not, and
- *     each that was offered in between
+ * @param latencyMaxMs the highest p99 at which a rate counts as sustained
+ * @param rows by cell, in the plan's order, then by rate; it has every planned rate, even if not
+ *     offered, and every intermediate rate that was offered
  * @param sustained one for each cell, in the plan's order
  */
 public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sustained) {
@@ -28,18 +28,18 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
    * start of an append to its acknowledgement, over every intended append.
    *
    * @param cell the cell's name
-   * @param rate appends a second, offered
-   * @param step whether it is between rates of the ladder
+   * @param rate the offered appends per second
+   * @param step whether it lies between planned rates
    * @param trials clusters that it was offered to
-   * @param held of these, those that sustained it
-   * @param missed of these, those that missed the rate; what is left was above the bound
-   * @param achieved appends a second that were acknowledged
-   * @param p50 of the response time; none where a cluster missed the rate
-   * @param p99 likewise, and none where the appends do not carry it
+   * @param held how many of them sustained it
+   * @param missed how many missed the rate; the remainder exceeded the latency limit
+   * @param achieved appends per second that were acknowledged
+   * @param p50 the median response time; missing if a cluster missed the rate
+   * @param p99 also missing if there are too few appends
    * @param latenessP99 how late the sender was
    * @param outcomes appends by outcome, of all clusters
-   * @param marks what went on besides
-   * @param remark why it was not offered everywhere; empty where it was
+   * @param marks warnings about the conditions
+   * @param remark why some clusters were not offered this rate; otherwise empty
    */
   public record Row(
       String cell,
@@ -62,7 +62,7 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
       marks = List.copyOf(marks);
     }
 
-    /** Appends without success. */
+    /** The number of appends that did not commit. */
     public long failures() {
       return outcomes.entrySet().stream()
           .filter(entry -> entry.getKey() != Outcome.COMMITTED)
@@ -72,14 +72,14 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
   }
 
   /**
-   * The highest rate that a cell sustained, in every repetition: each cluster that was offered it
-   * held it, and the others, whose steps were elsewhere, held a higher one.
+   * The highest rate that a cell sustained in every repetition. Each cluster either sustained this
+   * rate, or was not offered it and sustained a higher one.
    *
    * @param cell the cell's name
-   * @param rate it; none where there is none, or the appends at it do not carry the p99 that was to
-   *     be bounded; at least so high where no higher one failed
+   * @param rate missing if no rate was sustained or it has too few appends for a p99; a lower bound
+   *     if no higher rate failed
    * @param next the next higher rate that was tried, which a cluster did not hold
-   * @param marks what went on besides, over all loads
+   * @param marks warnings about the conditions of any load
    */
   public record Sustained(String cell, Figure rate, Figure next, List<String> marks) {
     public Sustained {

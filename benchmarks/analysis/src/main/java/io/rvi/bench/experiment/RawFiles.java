@@ -7,11 +7,9 @@ import java.nio.file.Path;
 @FunctionalInterface
 public interface RawFiles {
   /**
-   * The place of a file; its directory exists on return.
+   * Returns the path for a step's file, such as {@code latency.hlog}, and creates its directory.
    *
-   * @param step the cell or floor, and repetition, that it belongs to
-   * @param name such as {@code latency.hlog}
-   * @throws IOException when the directory can't be made
+   * @throws IOException if the directory cannot be created
    */
   Path file(Step step, String name) throws IOException;
 }

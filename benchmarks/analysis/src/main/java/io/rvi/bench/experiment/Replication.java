@@ -2,7 +2,7 @@ package io.rvi.bench.experiment;
 
 import io.rvi.spi.ReplicationProtocol;
 
-/** Whom a leader waits for before it acknowledges: what theory needs to know of a cell. */
+/** The replicas that a leader waits for before it acknowledges, which decides the theory. */
 public enum Replication {
   /** For every member of the in-sync set. */
   IN_SYNC_SET,

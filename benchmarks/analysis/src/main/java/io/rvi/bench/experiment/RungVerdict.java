@@ -10,11 +10,8 @@ public enum RungVerdict {
   MISSED;
 
   /**
-   * The verdict on a load. Whether its appends are enough for a p99 is another matter: a sustained
-   * rate is reported only where they are.
-   *
-   * @param load at the rate
-   * @param plan says the bound
+   * Judges a load against the plan's latency limit. It does not check that there are enough appends
+   * for a p99, although a sustained rate is reported only if there are.
    */
   public static RungVerdict of(LoadFinding load, RatePlan plan) {
     if (load.saturated() || (load.endToEnd() != null && load.endToEnd().saturated())) {

@@ -8,18 +8,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * How each cell is measured.
  *
- * @param ratePerSecond intended appends a second of the open loop, above 0
- * @param warmUp the least length of the warm-up, and the uncounted lead-in of the open loop
- * @param measured open loop that is counted
+ * @param ratePerSecond intended appends per second of the open loop, above 0
+ * @param warmUp the minimum warm-up, and the unmeasured lead-in of the open loop
+ * @param measured the length of the measured open loop
  * @param saturation pipelined load at full speed; its first third is warm-up; zero for none
- * @param resumeMax how long prompt survivors must fail to commit before writes count as stopped
- * @param lossRecords records of each topic of a loss trial; 0 or null when permanent loss is not
- *     tried
- * @param linkDelay of every link between nodes, each way, as {@link Delay#parse} reads it; null for
- *     links as they are
+ * @param resumeMax how long responsive survivors must fail to commit before writes count as stopped
+ * @param lossRecords the records per topic in a disk-loss trial; 0 or null for no such trial
+ * @param linkDelay the one-way delay between nodes, as {@link Delay#parse} reads it; null for none
  * @param warmUpMax the limit of a warm-up that waits for a steady state; null fixes its length at
  *     {@code warmUp}
- * @param workload what the open loop asks for, and in which rhythm; null for evenly spaced appends
+ * @param workload the open loop's operations and arrival pattern; null for evenly spaced appends
  * @param rounds interleaved rounds in which replica counts are measured on one cluster; null gives
  *     each cell its own cluster
  */
@@ -59,7 +57,7 @@ public record Shape(
         null);
   }
 
-  /** Over links as they are. */
+  /** A shape without a link delay. */
   public Shape(
       double ratePerSecond,
       Duration warmUp,
@@ -70,7 +68,7 @@ public record Shape(
     this(ratePerSecond, warmUp, measured, saturation, resumeMax, lossRecords, null);
   }
 
-  /** Evenly spaced appends after the warm-up alone. */
+  /** A shape with evenly spaced appends and a warm-up of fixed length. */
   public Shape(
       double ratePerSecond,
       Duration warmUp,
@@ -83,7 +81,7 @@ public record Shape(
         ratePerSecond, warmUp, measured, saturation, resumeMax, lossRecords, linkDelay, null, null);
   }
 
-  /** The same with other operations. */
+  /** This shape with another workload. */
   public Shape with(Workload other) {
     return new Shape(
         ratePerSecond,
@@ -99,9 +97,7 @@ public record Shape(
   }
 
   /**
-   * The same with a load that goes on, uncounted, until it is steady.
-   *
-   * @param max for how long at the most, the warm-up included
+   * This shape with a warm-up that continues until it is steady, for at most {@code max} in all.
    */
   public Shape warmingUpTo(Duration max) {
     return new Shape(

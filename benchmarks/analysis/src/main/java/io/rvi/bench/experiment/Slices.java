@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The short turns in which a load was measured, between those of other loads. Plain data.
+ * The short slices in which a load was measured, interleaved with those of other loads.
  *
- * @param set loads of one repetition with the same number were alive together, and their slices of
- *     equal index belong to the same round
- * @param each in order
- * @param cpu null where the nodes have no processes of their own, or the kernel does not count
+ * @param set within a repetition, loads with the same number had their clusters running together,
+ *     and their slices of equal index belong to the same round
+ * @param each the slices in order
+ * @param cpu null if the nodes have no processes of their own, or the kernel does not count
  */
 public record Slices(
     int set, List<Slice> each, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Cpu cpu) {
@@ -19,7 +19,7 @@ public record Slices(
   }
 
   /**
-   * The counted operations of one turn. A failed one takes {@link Long#MAX_VALUE}.
+   * The measured operations of one slice. A failed one takes {@link Long#MAX_VALUE}.
    *
    * @param p50Ns 0 without operations
    * @param slowestNs the times of rank 1, 2, 3, 4, 6, 9, 13 and so on from the slowest, each rank

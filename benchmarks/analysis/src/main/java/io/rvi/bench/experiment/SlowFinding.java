@@ -9,15 +9,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the levels on one cluster showed.
+ * The results of the slowdowns on one cluster.
  *
  * @param cell the cell's name
- * @param fork which of its clusters, from 0
- * @param seed of every choice on it
- * @param detectionMs the failure detection that its backend was set to
- * @param levels one after the other, on one load
+ * @param fork the index of the cluster, from 0
+ * @param seed decides all random choices
+ * @param detectionMs the backend's configured failure detection time
+ * @param levels the slowdowns in order, all under the same load
  * @param audit the checker's verdict on every append of the load; null when the load did not end
- * @param counts the load's operations by outcome; null likewise
+ * @param counts the load's operations by outcome; null in the same case
  * @param failure why levels are missing; null when all were tried
  * @param warmUp the warm-up before the load; null if not recorded
  */
@@ -59,17 +59,16 @@ public record SlowFinding(
   }
 
   /**
-   * One level.
+   * The results of one slowdown.
    *
-   * @param what what was done to whom
-   * @param proof how it is known that it landed
+   * @param what the fault and its victims
+   * @param proof the evidence that the fault took effect
    * @param voidBecause why it does not count; null when it does
-   * @param times when what happened
-   * @param rolesBefore what leader and in-sync set did before it
-   * @param rolesDuring and what during it
-   * @param before appends that were meant to start before it
-   * @param during appends that were meant to start during it
-   * @param settled those of them that came one failure detection after its begin or later
+   * @param rolesBefore changes of the leader and the in-sync set before the slowdown
+   * @param rolesDuring the same during the slowdown
+   * @param before the appends that were due before it
+   * @param during the appends that were due during it
+   * @param settled those that were due at least one failure detection time after it began
    */
   public record Level(
       SlowLevel level,
@@ -84,38 +83,38 @@ public record SlowFinding(
       Window settled) {}
 
   /**
-   * Nanoseconds after the begin of the load.
+   * The times of a slowdown, in nanoseconds since the start of the load.
    *
-   * @param fromNs from when on the cluster was watched before it
-   * @param injectedNs when it was begun to do it
-   * @param effectiveNs when it was done
-   * @param healedNs when it was begun to undo it, the last time where it comes again and again
+   * @param fromNs when the observation before it began
+   * @param injectedNs when the injection began
+   * @param effectiveNs when the injection was complete
+   * @param healedNs when healing began; for a repeated fault, the last time
    * @param levelNs when all replicas were in sync again
    */
   public record Times(
       long fromNs, long injectedNs, long effectiveNs, long healedNs, long levelNs) {}
 
   /**
-   * What was seen, past all links, of the partition's leader and in-sync set.
+   * Changes of the partition's leader and in-sync set, polled over direct connections.
    *
-   * @param evictions replicas that left the in-sync set, each time counted
-   * @param returns replicas that came back, each time counted
-   * @param leaderChanges how often another replica led than before
-   * @param epochs by how much the leader epoch rose, elections that nobody won among it
-   * @param looks how often was looked
-   * @param lookEveryMaxNs the longest time between two looks so far on this level: what lasted
-   *     longer was seen
+   * @param evictions how often a replica left the in-sync set
+   * @param returns how often a replica rejoined it
+   * @param epochs the growth of the leader epoch, including elections without a winner
+   * @param looks the number of polls
+   * @param lookEveryMaxNs the longest polling interval so far in this slowdown; any state that
+   *     lasted longer was seen
    */
   public record Roles(
       int evictions, int returns, int leaderChanges, long epochs, int looks, long lookEveryMaxNs) {}
 
   /**
-   * Appends that were meant to start in a time.
+   * The appends that were due in a time window.
    *
-   * @param acked how many of them were acknowledged, ever
-   * @param ackedWithin acknowledgements that came in that time, whenever they were meant to start
-   * @param p50Ns the response time at that quantile of all intended ones; null where it lies among
-   *     those that were not acknowledged
+   * @param acked how many of them were eventually acknowledged
+   * @param ackedWithin the acknowledgements that arrived in the window, whenever their appends were
+   *     due
+   * @param p50Ns the median response time of all intended appends; null if it falls among the
+   *     unacknowledged ones
    */
   public record Window(
       long intended, long acked, long ackedWithin, @Nullable Long p50Ns, @Nullable Long p99Ns) {}

@@ -3,21 +3,20 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.experiment.internal.cell.SlowLevels;
 
 /**
- * What is wrong with a cluster for a while though no server is down.
+ * A temporary slowdown of a cluster in which all servers stay up.
  *
- * @param kind what it is
  * @param millis the one-way delay, the length of each pause, or how long the link is cut
- * @param followers how many followers are slow, 1 or more; of a cut link 1
+ * @param followers the number of slow followers, 1 or more; 1 for a cut link
  */
 public record SlowLevel(Kind kind, long millis, int followers) {
 
-  /** What is wrong. */
+  /** The kind of slowdown. */
   public enum Kind {
-    /** The links between some followers and all other nodes carry bytes later, both ways. */
+    /** The links between some followers and all other nodes are delayed in both directions. */
     DELAY,
-    /** The processes of some followers are frozen, shortly and again and again. */
+    /** The processes of some followers are paused briefly and repeatedly. */
     PAUSES,
-    /** The one link between the leader and a follower carries nothing, either way. */
+    /** The link between the leader and one follower is cut in both directions. */
     LINK_CUT
   }
 

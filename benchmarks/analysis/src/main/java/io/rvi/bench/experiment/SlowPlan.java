@@ -4,15 +4,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Clusters with something slow or cut in them, while nothing dies: on one cluster level after
- * level, each undone before the next.
+ * The slowdowns to measure. They share a cluster, and each is healed before the next.
  *
- * @param cells where; a level that does not apply to a cell is left out
- * @param levels what is wrong, each once
- * @param length of a level, but of a cut link, which says its own; the time without it that it is
- *     compared with is half of that
+ * @param cells each skips the slowdowns that do not apply to it
+ * @param levels the slowdowns, without duplicates
+ * @param length how long each lasts, except a cut link, which has its own length; it is compared
+ *     with an undisturbed period half as long
  * @param clusters fresh clusters of each cell, 1 or more, each with all levels
- * @param ratePerSecond appends a second during all of it
+ * @param ratePerSecond the append rate throughout
  */
 public record SlowPlan(
     List<Cell> cells, List<SlowLevel> levels, Duration length, int clusters, double ratePerSecond) {

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What slow followers, pauses and a cut link did, over all clusters of a cell. Follows from plan
- * and findings alone.
+ * The effects of slow followers, pauses and a cut link, over all clusters of a cell. It is derived
+ * only from the plan and the findings.
  *
  * @param rows by cell, in the plan's order, then by level
  */
@@ -17,28 +17,24 @@ public record SlowTable(List<Row> rows) {
   }
 
   /**
-   * One level in one cell, over its clusters. Times are medians in milliseconds, from the intended
-   * start of an append to its acknowledgement.
+   * One slowdown in one cell, over its clusters. Times are medians in milliseconds, from an
+   * append's intended start to its acknowledgement. Counts cover the slowdown in all trials.
    *
    * @param cell the cell's name
-   * @param trials that count
-   * @param voids that do not
-   * @param addedRoundTripMs what a round trip to a slow follower takes more, by injection
-   * @param p50Before the median before it
-   * @param p50During the median during it
-   * @param p50Settled the median from one failure detection after its begin on
-   * @param p99Before the 99th percentile before it
-   * @param p99During and during it
-   * @param kept acknowledgements a second during it, in parts of those before it
-   * @param ackedSettled the least share, of all trials, of the appends from one failure detection
-   *     after its begin on that were acknowledged; null without a trial
-   * @param evictions replicas that left the in-sync set during it, of all trials; of a majority,
-   *     whose voters do not change, 0
-   * @param returns replicas that came back during it
-   * @param leaderChanges of all trials, during it
-   * @param leaderChangesMost in one trial
-   * @param epochs by how much the leader epoch rose, of all trials
-   * @param watchedS for how long, in seconds, of all trials
+   * @param trials valid trials
+   * @param voids trials that do not count
+   * @param addedRoundTripMs the delay injected into a round trip to a slow follower
+   * @param p50Settled the median after the slowdown has lasted for one failure detection time
+   * @param kept the rate of acknowledgements during the slowdown, as a fraction of the rate before
+   *     it
+   * @param ackedSettled the lowest share, in any trial, of acknowledged appends after one failure
+   *     detection time; null without trials
+   * @param evictions how often a replica left the in-sync set; 0 for a majority, whose voters are
+   *     fixed
+   * @param returns how often a replica rejoined it
+   * @param leaderChangesMost the most leader changes in one trial
+   * @param epochs the growth of the leader epoch
+   * @param watchedS the total observation time in seconds
    */
   public record Row(
       String cell,

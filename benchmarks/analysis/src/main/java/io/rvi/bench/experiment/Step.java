@@ -3,9 +3,9 @@ package io.rvi.bench.experiment;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.util.List;
 
-/** One thing to do in a plan. */
+/** One step of a plan. */
 public sealed interface Step {
-  /** The name of the cell or floor; directories of raw files bear it. */
+  /** The name of the cell or baseline, which also names the directory of its raw files. */
   String name();
 
   /** Which repetition it is, from 0. */
@@ -14,11 +14,7 @@ public sealed interface Step {
   /** What steps of its kind measure, such as {@code outages}. */
   String kind();
 
-  /**
-   * Measure a cell on a fresh cluster.
-   *
-   * @param fork repetition, from 0
-   */
+  /** Measures a cell on a fresh cluster. */
   record CellStep(Cell cell, int fork) implements Step {
     @Override
     public String kind() {
@@ -32,11 +28,10 @@ public sealed interface Step {
   }
 
   /**
-   * Measure latency and throughput of several cells. From rules version 7 these are all cells of a
-   * repetition, on clusters that are alive together; before, they share one cluster.
+   * Measures the latency and throughput of several cells. From rules version 7, these are all cells
+   * of a repetition, on clusters that run together. Before that, they shared one cluster.
    *
    * @param cell the one with the most replicas
-   * @param fork repetition, from 0
    * @param cells all of them, {@code cell} first
    */
   record LoadStep(Cell cell, int fork, List<Cell> cells) implements Step {
@@ -56,12 +51,7 @@ public sealed interface Step {
     }
   }
 
-  /**
-   * Measure outages on a fresh cluster.
-   *
-   * @param fork which of the cell's clusters, from 0
-   * @param events one after the other
-   */
+  /** Measures the outage after each event in turn, on a fresh cluster. */
   record OutageStep(Cell cell, int fork, List<OutageEvent> events) implements Step {
     public OutageStep {
       events = List.copyOf(events);
@@ -78,12 +68,7 @@ public sealed interface Step {
     }
   }
 
-  /**
-   * Take power from replicas, or try an unsafe setting, on a fresh cluster.
-   *
-   * @param event what happens
-   * @param fork which trial of it, from 0
-   */
+  /** Cuts the power of replicas, or tests an unsafe setting, on a fresh cluster. */
   record DurabilityStep(Cell cell, DurabilityEvent event, int fork) implements Step {
     @Override
     public String kind() {
@@ -101,12 +86,7 @@ public sealed interface Step {
     }
   }
 
-  /**
-   * Make something slow or cut a link, while nothing dies, on a fresh cluster.
-   *
-   * @param fork which of the cell's clusters, from 0
-   * @param levels one after the other
-   */
+  /** Applies each slowdown in turn to a fresh cluster. */
   record SlowStep(Cell cell, int fork, List<SlowLevel> levels) implements Step {
     public SlowStep {
       levels = List.copyOf(levels);
@@ -128,11 +108,7 @@ public sealed interface Step {
     }
   }
 
-  /**
-   * Offer rates to a fresh cluster, one after the other.
-   *
-   * @param fork which of the cell's clusters, from 0
-   */
+  /** Runs a rate sweep on a fresh cluster. */
   record RateStep(Cell cell, int fork) implements Step {
     @Override
     public String kind() {
@@ -150,11 +126,7 @@ public sealed interface Step {
     }
   }
 
-  /**
-   * Measure a floor, while no cluster runs.
-   *
-   * @param fork repetition, from 0
-   */
+  /** Measures a baseline while no cluster runs. */
   record FloorStep(FloorSpec spec, int fork) implements Step {
     @Override
     public String kind() {

@@ -5,8 +5,8 @@ import io.rvi.bench.analysis.internal.DecisionTables;
 /** The entry point to the decision table. */
 public final class Tables {
   /**
-   * Fewer forks than this carry no interval, and a run of fewer repetitions is a preview: claims
-   * ask for so many in every cell.
+   * The repetitions that an interval needs, and that claims require in every cell. A run with fewer
+   * is a preview.
    */
   public static final int FORKS_FOR_INTERVAL = 10;
 

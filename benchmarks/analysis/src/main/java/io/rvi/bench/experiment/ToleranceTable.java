@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Failures tolerated, measured beside what theory promises. Follows from plan and findings alone.
+ * The failures survived, in trials and in theory. It is derived only from the plan and findings.
  *
  * @param rows one for each cell with crashes, in the plan's order
  */
@@ -17,23 +17,23 @@ public record ToleranceTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param backend the backend's name
    * @param replicas n
    * @param minInSync m; 1 where the backend has no such setting
    * @param ackSet the fewest replicas that may acknowledge a record
-   * @param writesResume W
-   * @param permanentLoss L
-   * @param permanentLossFull L_full
+   * @param writesResume the crashes survived (W)
+   * @param permanentLoss the disk losses survived in the worst case (L)
+   * @param permanentLossFull the disk losses survived with all replicas in sync (L_full)
    * @param writesPlusLoss W + L as measured; null unless both are
    * @param identity whether that is n - 1; null unless both are measured
-   * @param crashTrials crash-and-restart trials, in none of which may a record be lost
-   * @param lossTrials trials of permanent loss
+   * @param crashTrials crash-and-restart trials, which must not lose records
+   * @param lossTrials disk-loss trials
    * @param lost acked records lost in crash-and-restart trials
-   * @param brokenTrials trials of either kind in which a promise was broken
-   * @param brokenShareMax95 with no broken trial: the upper 95 % bound on their share; else null
-   * @param servedAtLimit trials in which the replicas left after theory's L losses served all of it
-   * @param revivedAtLimit trials in which that was tried: the others hold the records on disk alone
-   * @param lostAtLimit records that those replicas, once they served, did not have
+   * @param brokenTrials trials of either kind that violated a guarantee
+   * @param brokenShareMax95 the upper 95% bound on their share if there were none; otherwise null
+   * @param servedAtLimit trials in which the survivors of the predicted L losses served the whole
+   *     log
+   * @param revivedAtLimit trials that tested this; the others only checked the disks
+   * @param lostAtLimit records missing from the log that those survivors served
    * @param servedLeftBehind trials in which the replicas that had been cut off served without the
    *     acknowledging set, which they must not
    * @param triedLeftBehind trials in which that was tried

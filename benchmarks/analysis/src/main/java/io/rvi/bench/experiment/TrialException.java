@@ -2,7 +2,7 @@ package io.rvi.bench.experiment;
 
 import org.jspecify.annotations.Nullable;
 
-/** A trial that shows nothing, and why: one line that names what is at fault. */
+/** Thrown when a trial produces no result. */
 public final class TrialException extends Exception {
   /** The message is one line that names the cause. */
   public TrialException(String message, @Nullable Throwable cause) {

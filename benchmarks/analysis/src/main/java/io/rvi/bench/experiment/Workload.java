@@ -2,13 +2,7 @@ package io.rvi.bench.experiment;
 
 import java.util.Objects;
 
-/**
- * What an open loop asks of a log, and in which rhythm.
- *
- * @param kind the operations
- * @param rhythm when they start
- * @param layout over how many partitions and clients
- */
+/** The operations of an open loop, their arrival pattern, and its partitions and clients. */
 public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
   /** Evenly spaced appends. */
   public static final Workload APPENDS = new Workload(Kind.APPEND, Rhythm.CONSTANT);
@@ -60,9 +54,9 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
   public enum Rhythm {
     /** Evenly spaced. */
     CONSTANT,
-    /** As independent users do, by exponential gaps. */
+    /** With exponential gaps, as from independent users. */
     POISSON,
-    /** Ten at once, evenly spaced. */
+    /** In evenly spaced bursts of ten. */
     BURSTS
   }
 }
