@@ -19,6 +19,7 @@ import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.report.internal.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,7 +170,9 @@ final class ArchitectureTest {
                 .collect(Collectors.joining("|", "\"/?(", ")([\"/]|, [a-z]+[\",]|\\.csv)")));
     List<String> found = new ArrayList<>();
     for (JavaClass type : all) {
+      // The table of metrics is the one place that selects figures across experiments.
       if (type.isTopLevelClass()
+          && !type.isEquivalentTo(Metrics.class)
           && !type.getPackageName().matches(".*(internal.(experiments|legacy).*|jmh_generated)")) {
         String source = Files.readString(Sources.file(type));
         names

@@ -1,9 +1,13 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.report.internal.ConditionsText;
+import io.rvi.bench.report.internal.FirstScreen;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Citation;
@@ -25,7 +29,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Prints citations. */
-@Command(description = "Print citations for bundles or figures.")
+@Command(description = "Print a run's main table in Markdown, or the citation of a figure.")
 final class CiteCommand implements Callable<Integer> {
   @Mixin private final BundleOptions options;
 
@@ -82,9 +86,25 @@ final class CiteCommand implements Callable<Integer> {
     BundleText.warnIfUnusable(bundle, context.terminal());
   }
 
-  private static String text(ResolvedId found, Citation.Style chosen) throws BundleException {
+  private String text(ResolvedId found, Citation.Style chosen) throws BundleException {
     Citation citation = new Citation(found.bundle());
     CitedFigure figure = found.figure();
+    Bundle bundle = found.bundle();
+    if (figure == null
+        && chosen == Citation.Style.TEXT
+        && !json
+        && bundle.isComplete()
+        && bundle.has(RunJson.TABLE_PATH)) {
+      String source =
+          "Source: "
+              + ConditionsText.join(
+                  BundleText.key(bundle),
+                  bundle.started().orElse("").replaceFirst("T.*", ""),
+                  bundle.supersededBy().map(key -> "superseded by " + key).orElse(""));
+      return new FirstScreen(RunReport.reports(), StoredReport.summary(bundle))
+              .quotation(source + ".")
+          + "\n";
+    }
     return figure == null
         ? citation.of(chosen)
         : citation.of(chosen, figure, StoredReport.meaning(found.bundle(), figure));

@@ -2,10 +2,12 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.report.internal.Metrics;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
+import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.result.internal.meaning.Meanings;
 import io.rvi.bench.result.internal.stored.Catalog;
@@ -23,12 +25,13 @@ import java.util.stream.Stream;
 /** Finds the figures whose id, meaning, cell or bundle contains all of some words. */
 final class FigureSearch {
   /**
-   * Figures whose ids hold the words come first. Measurements come before theory, and results with
-   * an interval before counts of trials. A shorter metric is the more general one, and three
-   * replicas are the usual deployment.
+   * Figures whose ids hold the words come first. Those of the summary come before the others,
+   * measurements before theory, and results with an interval before counts of trials. A shorter
+   * metric is the more general one, and three replicas are the usual deployment.
    */
   private static final Comparator<Match> BEST_FIRST =
       Comparator.comparingLong((Match match) -> -match.wordsInId())
+          .thenComparingInt(Match::rank)
           .thenComparing(match -> !match.basis().has(Basis.Trait.MEASURED))
           .thenComparing(match -> match.figure().low() == null)
           .thenComparingInt(match -> match.figure().id().metric().length())
@@ -36,7 +39,13 @@ final class FigureSearch {
 
   /** A figure that has all the words; {@code text} is its value with the unit in words. */
   record Match(
-      Bundle bundle, String name, CitedFigure figure, String text, Basis basis, long wordsInId) {
+      Bundle bundle,
+      String name,
+      CitedFigure figure,
+      String text,
+      Basis basis,
+      long wordsInId,
+      int rank) {
     String id() {
       return BundleText.key(bundle) + "#" + figure.id();
     }
@@ -59,8 +68,12 @@ final class FigureSearch {
   }
 
   /** Searches the bundle that each name stands for, and leaves out figures of single trials. */
-  List<Match> in(BundleOptions options) throws BundleException {
+  List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();
+    if (typed.contains(Catalog.LATEST)) {
+      addMatches(options.findIntact(Catalog.LATEST), Catalog.LATEST, matches);
+      return matches.stream().sorted(BEST_FIRST).toList();
+    }
     Set<String> names = new HashSet<>();
     for (Catalog.Entry entry : options.catalog().current()) {
       boolean isNamed =
@@ -93,7 +106,8 @@ final class FigureSearch {
                 figure,
                 wording.text(figure),
                 match.basis(),
-                match.wordsInId()));
+                match.wordsInId(),
+                match.rank()));
       }
     }
     return List.copyOf(byId.values());
@@ -106,9 +120,17 @@ final class FigureSearch {
     for (CitedFigure figure : bundle.figures()) {
       if (figure.value() != null && !figure.id().isSingleTrial()) {
         Basis basis = meanings.basis(figure);
-        String id = names + " " + figure.id();
+        String id = names + " " + figure.id() + " " + Metrics.name(figure.id());
         if (count(String.join(" ", id, basis.meaning(), basis.cell())) == words.size()) {
-          matches.add(new Match(bundle, name, figure, wording.text(figure), basis, count(id)));
+          matches.add(
+              new Match(
+                  bundle,
+                  name,
+                  figure,
+                  wording.text(figure),
+                  basis,
+                  count(id),
+                  Metrics.rank(figure.id())));
         }
       }
     }

@@ -5,7 +5,6 @@ import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
-import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Validity;
@@ -16,18 +15,10 @@ import java.util.Optional;
 
 /** What a run prints last: its results, what they are good for, and the command to run next. */
 record RunEnding(Terminal terminal, RunConfig config) {
-  /** Prints the tables and the conclusions. */
+  /** Prints the summary. */
   void results(RunReport report) {
-    int width = RunProgress.width(terminal);
-    Optional<List<String>> brief =
-        config.preset() == Preset.BRIEF ? report.brief(width) : Optional.empty();
     terminal.say("");
-    brief.orElseGet(() -> report.summary(width)).forEach(terminal::print);
-    if (config.preset() == Preset.BRIEF) {
-      say(
-          "Each stall is one noisy trial. Published times differ: they come from another machine"
-              + (config.value(OneJvm.KEY) ? " and separate processes." : " and longer loads."));
-    }
+    report.summary(RunProgress.width(terminal)).forEach(terminal::print);
   }
 
   /** Prints the verdict, the report's path and the next command. */
@@ -38,6 +29,7 @@ record RunEnding(Terminal terminal, RunConfig config) {
       say(hasPassed ? "The installation works." : "The installation check failed.");
     }
     terminal.say("Report: " + bundle.resolve(Rederivation.HTML_PATH));
+    terminal.say("To quote this table: " + ShellCommand.of(List.of("cite", bundle.toString())));
     if (hasPassed && verdict.validity() == Validity.VALID) {
       terminal.say("For a design review with these results: " + review());
     }

@@ -7,10 +7,11 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.report.Provenance;
 import io.rvi.bench.report.RunJson;
-import io.rvi.bench.report.internal.DecisionView;
+import io.rvi.bench.report.internal.FirstScreen;
 import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.ReportDocument;
+import io.rvi.bench.report.internal.Summary;
 import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Items;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
@@ -34,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Lists bundles, shows one or one of its figures, or searches the figures. */
 @Command(description = "List bundles, show one bundle or figure, or search the figures by words.")
 final class ShowCommand implements Callable<Integer> {
-  private static final int REASONS_MAX = 2;
+
   private static final int RAW_FILES_MAX = 3;
 
   /** At two lines each, these fit on one screen. */
@@ -208,11 +209,8 @@ final class ShowCommand implements Callable<Integer> {
             ? blocks(all ? StoredReport.data(bundle) : StoredReport.summary(bundle))
             : List.of();
     context.terminal().print(BundleText.summary(bundle));
-    List<String> reasons = bundle.reasons();
-    int shown = all ? reasons.size() : Math.min(REASONS_MAX, reasons.size());
-    reasons.subList(0, shown).forEach(reason -> context.terminal().print("  " + reason));
-    if (shown < reasons.size()) {
-      context.terminal().print("  and " + (reasons.size() - shown) + " more");
+    if (all || tables.isEmpty()) {
+      bundle.reasons().forEach(reason -> context.terminal().print("  " + reason));
     }
     if (!bundle.conditions().isEmpty()) {
       context.terminal().print("  measured with " + String.join(", ", bundle.conditions()));
@@ -223,14 +221,17 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   private List<Block> blocks(ReportData data) {
+    Summary summary = Summary.of(data);
+    FirstScreen first =
+        new FirstScreen(RunReport.reports(), data, all ? summary.ofEverySize() : summary);
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph("")));
-    blocks.addAll(new ReportDocument(RunReport.reports(), data).decision());
+    blocks.addAll(first.terminal());
+    blocks.addAll(first.status());
     if (all) {
-      blocks.add(new Paragraph(""));
-      blocks.addAll(DecisionView.show(RunReport.reports(), data.table(), data.qualifiers()));
+      blocks.add(Items.of(data.table().notes()));
       blocks.addAll(data.tables());
     } else {
-      blocks.add(new Paragraph("Add --all for every configuration and table."));
+      blocks.add(new Paragraph("Add --all for every replica count and table."));
     }
     return blocks;
   }

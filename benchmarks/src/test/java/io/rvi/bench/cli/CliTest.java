@@ -165,7 +165,8 @@ final class CliTest {
 
     assertThat(run("cite", id, "-o", "../results")).isZero();
     assertThat(out.toString(UTF_8))
-        .startsWith("Median of the longest gap in writes after a crash trial's first leader kill: ")
+        .startsWith(
+            "Median of the longest gap in writes after a crash trial's first leader kill was ")
         .contains("for raft, 3 replicas");
   }
 

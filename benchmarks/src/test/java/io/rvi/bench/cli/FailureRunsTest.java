@@ -153,7 +153,8 @@ final class FailureRunsTest {
             "durabilityFlush=none",
             "resumeMax=3s",
             "writeBack=2s")
-        .expect(ExitCode.FINE, "one follower lags, the other loses power, and the leader crashes");
+        .expect(
+            ExitCode.FINE, "one follower is down, the other loses power, and the leader crashes");
 
     // Whether records are lost depends on which of two sessions expires first.
     Bundle bundle = verified();

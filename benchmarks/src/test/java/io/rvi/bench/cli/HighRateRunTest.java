@@ -52,7 +52,7 @@ final class HighRateRunTest {
     String summary =
         shell.run(ExitCode.FINE, "run", "-c", config, "-o", out, "-P", "work=" + temp.resolve("w"));
 
-    assertThat(shell.errors() + summary).contains("Latency at 500 appends/s");
+    assertThat(shell.errors() + summary).contains("Median latency (500 appends/s)");
     Bundle bundle = Bundle.open(new BundleShelf(out).directories().get(0));
     shell.run(ExitCode.FINE, "verify", bundle.directory());
     LoadFinding high =

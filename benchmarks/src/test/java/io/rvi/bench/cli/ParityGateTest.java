@@ -203,8 +203,7 @@ final class ParityGateTest {
     assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);
     assertThat(bundle.reasons()).anySatisfy(reason -> assertThat(reason).contains(stamp));
     assertThat(bundle.read("plan.json")).contains(DIFFERENCE);
-    assertThat(bundle.read("report/" + ReportFiles.HTML))
-        .contains("PREVIEW", "Reasons: PREVIEW. " + stamp);
+    assertThat(bundle.read("report/" + ReportFiles.HTML)).contains("PREVIEW", stamp);
     assertThat(bundle.read("report/" + ReportFiles.MARKDOWN)).contains("DEGRADED PAIR");
     assertThat(bundle.read("report/" + ReportFiles.DECISION_RECORD)).contains("DEGRADED PAIR");
     assertThat(bundle.files("report/figures"))

@@ -46,34 +46,22 @@ final class RunOutputTest {
   @TempDir Path temp;
 
   @Test
-  void shouldFitTheDefaultPlanOnOneScreen() {
+  void shouldFitTheDefaultPlansLatenciesOnOneScreen() {
     Plan plan = PlanDraft.plan(config()).plan();
     Findings findings = findings(plan, SampleLoads.late(500_000, 5_000_000));
-    try (RunProgress progress = new RunProgress(terminal)) {
-      for (Trial trial : Trial.of(plan)) {
-        progress.began(trial, 1, plan.steps().size());
-        progress.ended(trial, "a long summary; ".repeat(20), false);
-      }
-    }
 
     List<String> summary =
-        new RunReport(new RunData(plan, findings, null)).summary(RunProgress.width(terminal));
+        new RunReport(new RunData(plan, findings, null)).early(RunProgress.width(terminal));
     summary.forEach(terminal::print);
     BundleCloser.judge(new RunData(plan, findings, null), config(), false)
         .lines()
         .forEach(terminal::say);
 
-    // The session adds the step count, a line per extra trial, an empty line and the path of the
-    // report.
     assertThat(screen.toString(UTF_8).lines())
-        .hasSizeLessThanOrEqualTo(40 - 3 - plan.extras().size())
+        .hasSizeLessThanOrEqualTo(24)
         .allMatch(line -> line.length() <= 120);
-    assertThat(summary.get(0).split(" {2,}", -1))
-        .containsSubsequence("n", "backend", "p50", "p99", "burst/s");
-    assertThat(summary.get(1)).contains("1.00 ms [l]", "10.0 ms [l]", "12345");
-    assertThat(summary.subList(summary.indexOf("") + 1, summary.size()))
-        .hasSize(3)
-        .contains("[l] SENDER LATE");
+    assertThat(String.join("\n", summary))
+        .contains("1 ms*", "10 ms*", "12300 records/s", "sent late", "SENDER LATE");
   }
 
   @Test
@@ -113,10 +101,14 @@ final class RunOutputTest {
     assertThat(rvi("show", id)).contains(marked);
     assertThat(rvi("show", "--json", id)).contains("\"NOT_STEADY\"");
     String shown = rvi("show", bundle.id());
-    assertThat(shown).contains(" ms [n]", "[n] NOT STEADY");
+    assertThat(shown).contains(" ms*", "NOT STEADY");
     assertThat(shown.lines()).hasSizeLessThan(40);
-    assertThat(rvi("show", "--all", bundle.id()))
-        .contains("To survive", "W seen", "Times are cold");
+    assertThat(rvi("show", "--all", bundle.id())).contains("Crashes survived", "Times are cold");
+    assertThat(rvi("cite", "latest"))
+        .startsWith("|")
+        .contains("| Median latency", "NOT STEADY", "Conditions: ")
+        .containsOnlyOnce("rvi:");
+    assertThat(rvi("show", "latest", "isr", "latency")).startsWith(id + " ");
     assertThat(rvi("cite", id)).contains(marked);
     assertThat(rvi("compare", bundle.id(), bundle.id())).contains(marked);
     assertThat(bundle.read("derived/figures.csv")).contains(",ms,,NOT_STEADY");
@@ -175,5 +167,17 @@ final class RunOutputTest {
     assertThat(verdict.lines())
         .containsExactly(
             "DEGRADED: PREVIEW, preset quick; and 2 more [NOT STEADY], explained in the report");
+  }
+
+  @Test
+  void shouldKeepEachTrialToOneLine() {
+    List<Trial> trials = Trial.of(PlanDraft.plan(config()).plan());
+    try (RunProgress progress = new RunProgress(terminal)) {
+      trials.forEach(trial -> progress.ended(trial, "a long summary; ".repeat(20), false));
+    }
+
+    assertThat(screen.toString(UTF_8).lines())
+        .hasSizeBetween(1, trials.size())
+        .allMatch(line -> line.length() <= 120);
   }
 }

@@ -9,7 +9,6 @@ import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SampleLoads;
@@ -20,7 +19,6 @@ import io.rvi.bench.internal.experiments.distance.analysis.Design;
 import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.experiments.distance.analysis.DistanceAnalysis;
 import io.rvi.bench.internal.experiments.distance.analysis.DistanceFinding;
-import io.rvi.bench.internal.experiments.distance.analysis.DistanceIndex;
 import io.rvi.bench.internal.experiments.distance.analysis.DistanceReporter;
 import io.rvi.bench.internal.experiments.distance.analysis.Windows;
 import io.rvi.bench.lab.Lab;
@@ -29,26 +27,23 @@ import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;
 import io.rvi.spi.ReplicationProtocol;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What reports conclude about distant nodes and followers. The latencies are made up. */
+/** The figures of distant nodes and followers. The latencies are made up. */
 final class NetworkFindingsTest {
-  private static final String DISTANCE_BUNDLE = "20261228T180013Z-21d4c0a3";
 
   private static final Distance FAR = Distance.of(Duration.ofMillis(20));
   private static final Distance FOLLOWER = Distance.ofFollower(Duration.ofMillis(40));
@@ -73,57 +68,29 @@ final class NetworkFindingsTest {
 
   @Test
   void shouldFindEachFigureByDesignDistanceAndPercentile() throws IOException {
-    DistanceIndex index = new DistanceIndex(data(run(40, 25, 140, 20)));
+    ReportData data = data(run(40, 25, 140, 20));
 
-    assertThat(index.designs()).containsExactly(ISR, MATCHED, KAFKA, RAFT);
-    assertThat(index.distances()).containsExactly(FAR, FOLLOWER);
-    assertThat(index.latency(MATCHED, FOLLOWER, Design.Percentile.P50).orElseThrow().id())
-        .hasToString("distance/isr-n3-m2-none-1024/follower-40ms-matched.p50");
-    assertThat(index.ratio(RAFT, ISR, FAR).filter(Figures::hasInterval).map(Figures::value))
-        .contains(0.5);
-    assertThat(index.ratio(RAFT, MATCHED, FAR).map(Figures::value)).contains(0.8);
-    assertThat(index.ratio(MATCHED, ISR, FAR).map(Figures::value)).contains(0.625);
-    assertThat(index.ratio(KAFKA, ISR, FAR).map(Figures::value)).contains(3.5);
-    assertThat(index.windowShare(ISR, RAFT, FAR).map(Figures::value)).contains(75.0);
-    assertThat(index.windowShare(ISR, KAFKA, FAR)).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "40 | 25 | 140 | 20 | raft | 75 % | mixes protocol, implementation and flush class",
-        "40 | 25 | 20 | 140 | kafka | 75 % | is due to the implementation",
-        "25 | 40 | 140 | 20 | raft | no clear part | mixes protocol"
-      })
-  void shouldSayWhoseLeadTheWindowsRemove(
-      long isr, long matched, long kafka, long raft, String ahead, String share, String rest)
-      throws IOException {
-    assertThat(findings(data(run(isr, matched, kafka, raft))))
-        .noneMatch(finding -> finding.contains("Cause:"))
-        .anyMatch(
-            finding -> finding.contains("one follower's round trip") && finding.contains("kafka"))
-        .filteredOn(finding -> finding.startsWith("Of the lead"))
-        .singleElement()
-        .asString()
-        .startsWith("Of the lead of " + ahead)
-        .contains("matching the windows of isr removes " + share, "any rest " + rest);
+    assertThat(value(data, MATCHED, "follower-40ms-matched.p50")).isPresent();
+    assertThat(value(data, RAFT, "20ms.p50.against-isr-flush-none")).contains(0.5);
+    assertThat(value(data, RAFT, "20ms.p50.against-isr-flush-none-matched")).contains(0.8);
+    assertThat(value(data, MATCHED, "20ms-matched.p50.against-isr")).contains(0.625);
+    assertThat(value(data, KAFKA, "20ms.p50.against-isr")).contains(3.5);
+    assertThat(shareOfRaftsLead(run())).contains(75.0);
+    assertThat(value(data, ISR, "20ms.p50.window-share.against-kafka")).isEmpty();
+    assertThat(Samples.values(Samples.page(data), "Median latency with 40 ms")).hasSize(4);
   }
 
   @ParameterizedTest
   @CsvSource({"20, 40", "21, 20"})
   void shouldNotSplitALeadThatIsAbsentOrTiny(long isr, long raft) throws IOException {
-    assertThat(findings(data(run(isr, 18, 140, raft))))
-        .isNotEmpty()
-        .noneMatch(finding -> finding.contains("lead"));
+    assertThat(shareOfRaftsLead(run(isr, 18, 140, raft))).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"1, 20, 40", "6, 40, 20"})
   void shouldNeedALeadBothInEveryRepetitionAndOverall(int changed, long medianMs, long slicesMs)
       throws IOException {
-    assertThat(new DistanceIndex(data(run(40, 25, 140, 20))).windowShare(ISR, RAFT, FAR))
-        .isPresent();
+    assertThat(shareOfRaftsLead(run(40, 25, 140, 20))).isPresent();
 
     for (int fork = 0; fork < changed; fork++) {
       long scale = 1_000_000L * (fork + 1);
@@ -134,7 +101,7 @@ final class NetworkFindingsTest {
       write(RAFT, new DistanceFinding(RAFT.cell(), fork, loads, null, BOTH_CLASSES, Map.of()));
     }
 
-    assertThat(new DistanceIndex(data(run())).windowShare(ISR, RAFT, FAR)).isEmpty();
+    assertThat(shareOfRaftsLead(run())).isEmpty();
   }
 
   @Test
@@ -142,10 +109,10 @@ final class NetworkFindingsTest {
     store(ISR, 40, 0, List.of());
     store(KAFKA, 140, 0, List.of());
     store(RAFT, 20, 0, List.of());
-    DistanceIndex index = new DistanceIndex(data(run()));
+    ReportData data = data(run());
 
-    assertThat(index.ratio(KAFKA, ISR, FAR)).isPresent();
-    assertThat(index.ratio(RAFT, ISR, FAR)).isEmpty();
+    assertThat(value(data, KAFKA, "20ms.p50.against-isr")).isPresent();
+    assertThat(value(data, RAFT, "20ms.p50.against-isr-flush-none")).isEmpty();
   }
 
   @Test
@@ -155,7 +122,7 @@ final class NetworkFindingsTest {
     store(RAFT, 20, 1, BOTH_CLASSES);
 
     assertThat(verdict(run()).sentence()).startsWith("DEGRADED").contains("not paired");
-    assertThat(new DistanceIndex(data(run())).windowShare(ISR, RAFT, FAR)).isEmpty();
+    assertThat(shareOfRaftsLead(run())).isEmpty();
   }
 
   @Test
@@ -172,65 +139,18 @@ final class NetworkFindingsTest {
         .contains("matched windows: FAILED: no leader");
   }
 
-  @Test
-  void shouldSayThatTheBaselinesRatioFollowsFromTheJitter() throws IOException {
-    String page = SharedRuns.rendered(DISTANCE_BUNDLE, ReportFiles.HTML);
-
-    assertThat(Jsoup.parse(page).select(".findings li:contains(instead of a majority)").text())
-        .contains("1.11 x", "follows from the chosen jitter");
+  private static Optional<Double> value(ReportData data, Design design, String metric) {
+    return data.book().measured("distance", design.cell(), metric).map(Figures::value);
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "87 | 2 | MAJORITY | true | isr | rule alone takes 41 ms for isr (min ISR 1) and 1 ms for other.",
-        "2 | 87 | MAJORITY | true | other | rule alone takes 41 ms for isr (min ISR 1) and 1 ms for other.",
-        "87 | 2 | MAJORITY | false | isr | cannot tell protocol from implementation.",
-        "87 | 2 | IN_SYNC_SET | false | isr | Cause: the implementation, not the protocol."
-      })
-  void shouldNameTheCauseOfASlowFollowersCostOnlyIfNothingElseDiffers(
-      double isrMs,
-      double otherMs,
-      ReplicationProtocol protocol,
-      boolean hasBaselines,
-      String slower,
-      String ending) {
-    DecisionTable table = Samples.table(Samples.row("isr", 3, 2, 2), Samples.row("other", 3, 1, 1));
-    List<CitedFigure> figures = new ArrayList<>();
-    figures.addAll(List.of(slowed("isr", "", isrMs), slowed("other", "", otherMs)));
-    if (hasBaselines) {
-      figures.addAll(List.of(slowed("isr", ".baseline", 41), slowed("other", ".baseline", 1)));
-    }
-    ReportData data =
-        Samples.declaring(
-            Samples.data(table, figures, conditions()),
-            Map.of(
-                "isr", new Cell.Declaration(ReplicationProtocol.IN_SYNC_SET, true),
-                "other", new Cell.Declaration(protocol, false)));
-
-    assertThat(findings(data))
-        .filteredOn(finding -> finding.startsWith("One slow follower costs " + slower))
-        .singleElement()
-        .asString()
-        .endsWith(ending);
-  }
-
-  private static CitedFigure slowed(String backend, String suffix, double ms) {
-    return CitedFigure.of(
-        new FigureId("slow", backend + "-n3-none-1024", "delay-20ms.p50.settled" + suffix),
-        ms,
-        "ms");
+  private static Optional<Double> shareOfRaftsLead(RunData run) {
+    return value(data(run), ISR, "20ms.p50.window-share.against-raft-flush-group");
   }
 
   private static RunVerdict verdict(RunData run) {
     RunVerdict verdict = new RunVerdict();
     new DistanceAnalysis().judge(run, verdict);
     return verdict;
-  }
-
-  private static List<String> findings(ReportData data) {
-    return Samples.page(data).select(".findings li").eachText();
   }
 
   private static ReportData data(RunData run) {

@@ -143,8 +143,8 @@ final class ReportInBrowserTest {
     wide("light");
     WebElement button = browser.driver().findElement(By.cssSelector("button[data-series=s0]"));
     assertThat(button.getText()).isEqualTo("isr");
-    By own = By.cssSelector("#latency-by-replicas .wide .m.s0, .options tr.row.s0");
-    By other = By.cssSelector("#latency-by-replicas .wide .m.s1, .options tr.row.s1");
+    By own = By.cssSelector("#latency-by-replicas .wide .m.s0");
+    By other = By.cssSelector("#latency-by-replicas .wide .m.s1");
     assertThat(visibility(own)).containsOnly(true);
 
     button.click();

@@ -110,12 +110,11 @@ final class ReportLayoutTest {
 
   @ParameterizedTest
   @ValueSource(strings = {SharedRuns.DEFAULT, SharedRuns.STANDARD, SharedRuns.WARM})
-  void shouldAnswerOnTheFirstScreenAndEndWithinTen(String id) throws IOException {
+  void shouldHaveLossesAndProblemsOnTheFirstScreenAndEndWithinTen(String id) throws IOException {
     open(SharedRuns.rendered(id, ReportFiles.HTML), 1440);
 
-    assertThat(texts(".findings li")).hasSizeBetween(2, 5);
-    assertThat(find(".decision + p + p").getText()).startsWith("Conditions: one host with 2 CPUs");
-    assertThat(bottom(".decision + p + p + p")).isLessThan(SCREEN_HEIGHT);
+    assertThat(texts(".findings li")).isNotEmpty();
+    assertThat(bottom(".problems + .findings + .summary tbody tr")).isLessThan(SCREEN_HEIGHT);
     assertThat(bottom("body")).isLessThan(10 * SCREEN_HEIGHT);
   }
 
@@ -149,7 +148,7 @@ final class ReportLayoutTest {
   void shouldExpandTheListOfFiguresWhenANumberIsClicked() throws IOException {
     open(SharedRuns.rendered(SharedRuns.DEFAULT, ReportFiles.HTML), 1440);
 
-    find(".findings a.figure[data-id$='response.p50']").click();
+    find(".summary [data-id$='isr-n3-none-1024/append.response.p50'] a").click();
 
     assertThat(find("tr:target").getText()).contains("append.response.p50", "0.629267 ms");
   }
@@ -197,9 +196,7 @@ final class ReportLayoutTest {
     browser.driver().executeScript("document.querySelector('.m').focus()");
 
     assertThat(texts("img, b")).isEmpty();
-    assertThat(texts("h1, .findings, .decision, #tip"))
-        .hasSize(4)
-        .allMatch(one -> one.contains(text));
+    assertThat(texts("h1, .summary, #tip")).hasSize(3).allMatch(one -> one.contains(text));
   }
 
   @Test

@@ -1,10 +1,12 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.report.internal.DecisionView;
+import io.rvi.bench.report.internal.Summary;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Items;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.TextRenderer;
-import io.rvi.bench.result.internal.legacy.LegacyQualifiers;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The decision table as lines of a terminal. */
@@ -16,10 +18,16 @@ public final class DecisionText {
     this.table = table;
   }
 
-  /** The measured rows. Optional columns that exceed the width are dropped and named below. */
+  /** The stamp, the measured figures, and the marks and notes. */
   public List<String> lines(int width) {
-    return TextRenderer.render(
-        DecisionView.show(RunReport.reports(), table, LegacyQualifiers.of(table, List.of(), false)),
-        width);
+    Summary summary = Summary.of(table, DecisionFigures.of(table));
+    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(table.stamp())));
+    blocks.addAll(summary.table());
+    blocks.add(new Items(summary.warnings(false)));
+    for (DecisionTable.Row row : table.rows()) {
+      row.marks().forEach(mark -> blocks.add(new Paragraph("! " + row.cell() + ": " + mark)));
+    }
+    blocks.add(Items.of(table.notes()));
+    return TextRenderer.render(blocks, width);
   }
 }

@@ -38,13 +38,15 @@ final class CitationText {
       Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
       throws BundleException {
     CitedFigure shown = figure.rounded();
+    String[] sentences = oneLine(meaning).split("\\. ", 2);
     String value =
         (meaning.isBlank()
                 ? figure.id().experiment()
                     + " "
                     + figure.id().metric()
                     + (figure.atLeast() ? " " : " = ")
-                : oneLine(meaning).replaceFirst("\\.?$", ": "))
+                : sentences[0].replaceFirst(
+                    "\\.?$", figure.unit().matches("[num]?s|x") ? " was " : " came to "))
             + basis.text(shown);
     String sample = basis.sample(figure);
 
@@ -52,7 +54,9 @@ final class CitationText {
     List<String> details =
         phrases(
             List.of(
-                figure.likeControl() ? "the same gap occurs without a fault" : "", figure.note()));
+                figure.likeControl() ? "the same gap occurs without a fault" : "",
+                sentences.length > 1 ? sentences[1] : "",
+                figure.note()));
     // The sample is never shortened, unlike a phrase.
     if (hasSample) {
       details.add(0, shown.labelledInterval() + ", " + sample);

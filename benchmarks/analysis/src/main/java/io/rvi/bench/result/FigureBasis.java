@@ -44,7 +44,7 @@ public final class FigureBasis {
   /** The value with three digits and its unit in words, such as {@code 1 disk loss}. */
   public String text(CitedFigure figure) {
     return figure
-        .shortText(unit(figure))
+        .shortText(unit(figure).equals("kills") ? "crashes" : unit(figure))
         .replaceFirst(
             "^(1 (crash|(disk )?loss|record|trial|replica|change|kill))e?s\\b(?!/)", "$1");
   }

@@ -34,7 +34,7 @@ final class BackendCountTest {
     for (int i = 0; i < count; i++) {
       String name = rows[i].backend();
       assertThat(page.expectFirst("button[data-series=s" + i + "]").text()).isEqualTo(name);
-      assertThat(page.expectFirst("tr.row.s" + i).text()).contains(name);
+      assertThat(page.expectFirst(".summary thead").text()).contains(name);
       assertThat(page.expectFirst("style").data()).contains("--s" + i + ":", ".off-s" + i);
       assertThat(page.select("#latency-by-replicas .s" + i + " text").eachText()).contains(name);
       assertThat(page.expectFirst("h1").text()).contains(name);
@@ -49,12 +49,8 @@ final class BackendCountTest {
     assertThat(page.outerHtml())
         .contains("tolerance/other-n2-none-1024/writes-resume.measured")
         .doesNotContain("tolerance/other-n2-none-1024/writes-resume.theory");
-    assertThat(page.text()).doesNotContain("ZooKeeper", "differ from theory");
-    assertThat(page.select("tr.row.s0").eachText())
-        .as("in the decision table and the full table")
-        .hasSize(2)
-        .noneMatch(text -> text.contains("(!)") || text.contains("-1"));
-    assertThat(new DecisionText(Samples.table(other)).lines(200).get(3)).containsPattern(" - +1 ");
+    assertThat(page.text()).doesNotContain("ZooKeeper", "contrary to theory");
+    assertThat(Samples.values(page, "Crashes survived")).containsExactly("1*");
   }
 
   @Test

@@ -36,21 +36,16 @@ final class DecisionMarkdownTest {
     String text = text();
 
     assertThat(text)
-        .contains("**Status: DEGRADED. PREVIEW: ", "Reasons: preview.**")
+        .contains("**Status: DEGRADED. PREVIEW: ")
         .contains("## Method, limits and marks")
         .contains("tmpfs, in memory: fsync costs nothing here")
         .contains("rvi:0123456789ab#")
-        .contains("| 0.412 ms", "`latency/<cell>/append.response.p50`");
+        .contains("| 0.412 ms");
   }
 
   @Test
   void shouldShowTextOfTheConfigurationAsText() {
     assertThat(text()).doesNotContain("<script>").contains("&lt;script&gt;");
-  }
-
-  @Test
-  void shouldNameTheFewestReplicasThatSurvivedACrash() {
-    assertThat(text()).contains("isr survives 1 crash on 2 replicas, where raft needs 3");
   }
 
   @ParameterizedTest

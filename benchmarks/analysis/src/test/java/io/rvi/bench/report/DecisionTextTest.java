@@ -15,27 +15,24 @@ final class DecisionTextTest {
   @Test
   void shouldShowEveryColumnWhereThereIsRoom() {
     assertThat(WIDE.get(0)).isEqualTo("PREVIEW");
-    assertThat(WIDE.get(2)).contains("W theory", "W seen", "lost acked", "outage", "L theory");
-    assertThat(WIDE.get(3)).contains("isr", "0.412 ms", ">= 10000 ms", "0 of 1000", "612 ms");
+    assertThat(String.join("\n", WIDE))
+        .containsPattern("Crashes survived +2 +1")
+        .contains("0.412 ms", "at least 10000 ms", "612 ms");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {80, 100, 120, 140})
-  void shouldFitTheTerminalAndNameWhatWasLeftOut(int width) {
+  void shouldFitTheTerminal(int width) {
     List<String> lines = new DecisionText(Samples.table(Samples.row("isr", 3, 2, 2))).lines(width);
 
     assertThat(lines).allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(width));
-    assertThat(lines.get(2)).contains("p99", "W seen", "lost acked");
-    if (width < 110) {
-      assertThat(lines).anySatisfy(line -> assertThat(line).startsWith("Left out for width: "));
-    }
   }
 
   @Test
   void shouldFlagAMeasurementThatContradictsTheory() {
     List<String> lines = new DecisionText(Samples.table(Samples.row("raft", 3, 1, 0))).lines(200);
 
-    assertThat(lines.get(3)).contains("0 (!)");
+    assertThat(lines).anyMatch(line -> line.contains("0 instead of 1 on raft"));
   }
 
   @Test
@@ -44,7 +41,6 @@ final class DecisionTextTest {
         new DecisionText(Samples.table(Samples.row("raft", 5, 2, null, "FAILED: port in use")))
             .lines(200);
 
-    assertThat(lines.get(3)).contains("raft", "FAILED").doesNotContain("port in use");
     assertThat(lines).contains("! raft-n5-none-1024: FAILED: port in use");
   }
 

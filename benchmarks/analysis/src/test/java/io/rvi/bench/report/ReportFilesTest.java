@@ -50,7 +50,10 @@ final class ReportFilesTest {
 
   @BeforeAll
   static void write() throws IOException {
-    bundle = SharedRuns.of(10);
+    // The sample's own report was made without its findings, so it names fewer samples.
+    Bundle copy = SharedRuns.copy(SharedRuns.of(10).directory(), temp);
+    Renewal.of(copy);
+    bundle = Bundle.open(copy.directory());
   }
 
   @Test
@@ -145,9 +148,9 @@ final class ReportFilesTest {
   void shouldDrawTheMedianAndWorstOutageForEachClassOfEvents() throws IOException {
     String svg = bundle.read("report/figures/outage.svg");
 
-    assertThat(svg).contains(">Leader crash</text>", ">Follower crash</text>");
+    assertThat(svg).contains("leader crash</text>", "follower crash</text>");
     assertThat(svg.split("data-id=\"outage/isr-n3-none-1024/", -1)).hasSize(1 + 2);
-    assertThat(svg).contains("(max ≥ 3000)");
+    assertThat(svg).contains(", max ≥ 3000");
     assertThat(bundle.read("derived/outages.csv").lines()).hasSize(1 + 4);
     assertThat(html())
         .contains("<h3 id=\"outages\">", "Writes resumed while the event lasted in ")
@@ -171,9 +174,6 @@ final class ReportFilesTest {
     String svg = bundle.read("report/figures/offered-rate.svg");
 
     assertThat(svg)
-        .contains(
-            "2828 records/s [SHORT STEPS] for isr (min ISR 1) and 2828 records/s [SHORT STEPS] for raft",
-            ">limit 50 ms</text>")
         .contains("data-id=\"rate/isr-n3-none-1024/500.p50\"")
         .contains("data-id=\"rate/raft-n3-none-1024/2828.p99\"")
         .doesNotContain("/500.p99\"", "/4000.p50\"", "/8000.p50\"");
@@ -289,19 +289,16 @@ final class ReportFilesTest {
 
     Bundle nine = SharedRuns.of(9);
     String page = nine.read("report/report.html");
-    assertThat(page).contains("PREVIEW", "9 clusters each").doesNotContainPattern(interval);
+    assertThat(page).contains("PREVIEW", "on 9 clusters").doesNotContainPattern(interval);
     assertThat(Jsoup.parse(html()).select("#latency-by-replicas .ci")).isNotEmpty();
     assertThat(Jsoup.parse(page).select("#latency-by-replicas .ci")).isEmpty();
   }
 
   @Test
-  void shouldLeaveOutWhatARunDidNotMeasureAndSayWhatDoes() {
+  void shouldLeaveOutWhatARunDidNotMeasure() {
     String html = text(Samples.table(Samples.row("isr", 3, 2, 2), Samples.row("raft", 3, 1, 1)));
 
-    assertThat(html)
-        .containsOnlyOnce("<code>./rvi run -P experiment=rate</code>")
-        .containsOnlyOnce("<code>./rvi run -P experiment=slow</code>")
-        .doesNotContain("offered-rate", "slow-follower");
+    assertThat(html).doesNotContain("offered-rate", "slow-follower");
   }
 
   @Test

@@ -34,13 +34,13 @@ final class SampleLimitsTest {
       delimiter = '|',
       textBlock =
           """
-          outage/raft-n3-none-1024/follower-kill.p50 | : none (16.9 ms) (95% CI 15.0 to 21.0 for the measured clusters only, 13 trials on 2 clusters; the same gap occurs without a fault)
-          outage/raft-n5-none-1024/follower-kill.p50 | : 21.6 ms (range 20.7 to 67.0, 5 trials on 2 clusters)
+          outage/raft-n3-none-1024/follower-kill.p50 | was none (16.9 ms) (95% CI 15.0 to 21.0 for the measured clusters only, 13 trials on 2 clusters; the same gap occurs without a fault)
+          outage/raft-n5-none-1024/follower-kill.p50 | was 21.6 ms (range 20.7 to 67.0, 5 trials on 2 clusters)
           outage/raft-n5-none-1024/leader-kill.p50.detections | (range 1.43 to 1.69,
           outage/isr-n5-none-1024/leader-kill.overhead | (interval 95.4 to 200, too narrow for 95% confidence, 5 trials
           latency/isr-n3-none-1024/append.response.p50 | (95% CI 0.506 to 0.685, 5 repetitions
-          rate/raft-n3-none-1024/sustained | : 2960 records/s [SHORT STEPS]
-          rate/raft-n3-none-1024/sustained.median | : 12000 records/s [SHORT STEPS]
+          rate/raft-n3-none-1024/sustained | came to 2960 records/s [SHORT STEPS]
+          rate/raft-n3-none-1024/sustained.median | came to 12000 records/s [SHORT STEPS]
           """)
   void shouldCiteWhatTheSampleHolds(String id, String words) throws IOException {
     CitedFigure stored = new FigureIndex(bundle.figures()).find(FigureId.parse(id)).orElseThrow();
@@ -71,7 +71,7 @@ final class SampleLimitsTest {
   @Test
   void shouldStateTheLimitsInTheReport() throws IOException {
     assertThat(SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.MARKDOWN))
-        .contains("A follower crash stalls isr but not raft", "none (16.9 ms) for raft")
+        .contains("| none (16.9 ms)")
         .contains("| 21.6 ms (range 20.7 to 67.0) |")
         .contains("covers only the clusters measured", "SHORT STEPS means that");
     assertThat(Jsoup.parse(SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.HTML)).text())

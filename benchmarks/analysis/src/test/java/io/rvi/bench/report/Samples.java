@@ -125,4 +125,12 @@ final class Samples {
             .mapToObj(i -> row("a-rather-long-name-" + i % count, i < count ? 3 : 5, 1, 1))
             .toArray(Row[]::new));
   }
+
+  /** The values of the summary's rows that have this name, without their intervals. */
+  static List<String> values(Element page, String name) {
+    return page.expectFirst(".summary").select("tbody tr").stream()
+        .filter(row -> row.child(0).text().startsWith(name))
+        .flatMap(row -> row.select("td > a").eachText().stream())
+        .toList();
+  }
 }

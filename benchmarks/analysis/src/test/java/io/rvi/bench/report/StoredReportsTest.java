@@ -3,17 +3,17 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.engine.StoredReport;
-import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.FirstScreen;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.Summary;
+import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
-import io.rvi.bench.result.CitedFigure;
-import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.BundleIndex;
+import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
@@ -23,30 +23,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reports of bundles that earlier versions measured. */
 final class StoredReportsTest {
-  private static final Pattern BACKEND = Pattern.compile("\\b(isr|raft)\\b");
-  private static final Pattern ATTRIBUTION =
-      Pattern.compile(
-          "(at least )?[\\d.]+ \\S+( \\[.*?])? for (isr|raft)|(isr|raft) survives \\d in sync and \\d at worst");
-  private static final String FINDINGS = ".findings li, .answer > p";
 
   @ParameterizedTest
   @MethodSource("io.rvi.bench.report.SharedRuns#committedIds")
-  void shouldAnswerEachQuestionWithAChartATableAndOneSentence(String id) throws IOException {
+  void shouldAnswerEachQuestionWithAChartAndATable(String id) throws IOException {
     Element page = page(id);
 
     assertThat(page.select(".answer")).isNotEmpty();
     for (Element answer : page.select(".answer")) {
       assertThat(answer.select("figure")).hasSize(1);
       assertThat(answer.select("table")).hasSize(1);
-      assertThat(answer.select("p").text()).endsWith(".").doesNotContain(". ");
     }
     assertThat(page.select("details:not([open]) > summary > h3").eachAttr("id"))
         .contains("limits", "parity", "claims", "ids");
     assertThat(
             SharedRuns.rendered(id, ReportFiles.DECISION_RECORD)
                 .lines()
-                .filter(line -> line.matches("\\| (isr|raft),.*")))
-        .hasSameSizeAs(page.select(".decision tr.row"));
+                .filter(line -> line.startsWith("|"))
+                .skip(2))
+        .hasSameSizeAs(page.expectFirst(".summary").select("tbody tr"));
   }
 
   @ParameterizedTest
@@ -69,39 +64,23 @@ final class StoredReportsTest {
   void shouldKeepTheReservationsOfTheStandardRun() throws IOException {
     Element page = page(SharedRuns.STANDARD);
 
-    assertThat(page.select(FINDINGS).text())
-        .contains(
-            "0.452 ms for isr (min ISR 1) and 2.59 ms for raft (cold JVMs, SENDER LATE, NOT STEADY)")
-        .contains("on isr, writes resumed in 29 of 30")
-        .contains("756 ms for isr (min ISR 1) and 711 ms for raft (no clear difference")
-        .contains("469 ms for isr (min ISR 1) and 3.31 ms for raft (3 clusters each, cold JVMs)")
-        .contains("on isr without fsync; 3 trials per case cannot show");
+    assertThat(Samples.values(page, "Median latency")).contains("0.452 ms*", "2.59 ms*");
+    assertThat(page.expectFirst(".summary + p").text())
+        .contains("cold JVMs", "SENDER LATE", "NOT STEADY");
+    assertThat(page.select(".findings").text())
+        .contains("did not resume (leader crash)", "stayed unavailable");
     assertThat(page.select("#latency-by-replicas text").text())
         .contains("cold JVMs, SENDER LATE, NOT STEADY")
         .doesNotContain("Replicas");
     assertThat(page.select("#outage text").text())
-        .contains("756 (max ≥ 5023)", "longest single gap", "failure detection 600ms");
-    assertThat(page.select(".answer:has(#data-loss)").text()).contains("3 of 3, offline");
-    assertThat(page.select(".findings li:contains(power failures)").text())
-        .as("raft lost nothing in the same flush class, so that class is not the only difference")
-        .isNotEmpty()
-        .doesNotContain("Cause");
-    assertThat(page(SharedRuns.HEADLINE).select(".findings").text())
-        .contains("the flush class, not the protocol");
-    assertThat(page.select(".decision [data-label='Power loss']").eachText())
-        .as("trials without a loss do not make a design without fsync safe")
-        .contains(
-            "lost data lost in 3 of 3 trials",
-            "(may lose) lost in 0 of 3 trials",
-            "safe lost in 0 of 3 trials");
+        .contains("756, max ≥ 5023", "longest single gap", "failure detection 600ms");
   }
 
   @Test
   void shouldShowLargeRatesWithThreeDigitsAndBreakIdsAtASlash() throws IOException {
     Element answer = page(SharedRuns.STANDARD).expectFirst(".answer:has(#throughput-by-replicas)");
 
-    assertThat(answer.select("p a").eachText())
-        .containsExactly("168000 records/s", "18500 records/s");
+    assertThat(answer.select("td a").eachText()).contains("168000 records/s", "18500 records/s");
     assertThat(answer.select(".narrow text").eachText())
         .contains("168k", "18.5k", "rvi:560f7540229d#throughput/isr-n3-none-1024/");
   }
@@ -113,49 +92,52 @@ final class StoredReportsTest {
   }
 
   @Test
-  void shouldSwapTheFindingsWhenTheBackendsDataIsSwapped() throws IOException {
-    List<String> original = findings(UnaryOperator.identity());
-    List<String> swapped = findings(StoredReportsTest::swap);
+  void shouldNameEveryLossAndKeepEveryChartOfThePublishedRuns() throws IOException {
+    int losses = 0;
+    for (String id : new BundleIndex(Checkout.RESULTS).published().orElseThrow()) {
+      Bundle bundle = SharedRuns.committed(id);
+      ReportData data = StoredReport.summary(bundle);
+      List<String> lost =
+          data.book().all().stream()
+              .filter(
+                  one ->
+                      one.id().metric().matches(".*lost(\\.measured)?") && Figures.value(one) > 0)
+              .map(one -> one.id().toString())
+              .toList();
+      losses += lost.size();
 
-    assertThat(swapped).hasSameSizeAs(original).hasSizeGreaterThan(10);
-    assertThat(original)
-        .anyMatch(one -> one.startsWith("A follower crash stalls isr far longer than raft"));
-    for (int i = 0; i < original.size(); i++) {
-      assertThat(swapped.get(i)).isNotEqualTo(original.get(i));
-      assertThat(unordered(swapped.get(i))).isEqualTo(unordered(swap(original.get(i))));
+      assertThat(Summary.of(data).warnings(true).stream().flatMap(Sentence::figureIds))
+          .containsAll(lost);
+      // Only the first release drew the three charts that are left out here.
+      assertThat(ReportFiles.of(data).keySet().stream().map(name -> "report/" + name))
+          .containsAll(
+              bundle.files("report/").stream()
+                  .filter(name -> !name.matches(".*/(baseline|cost|timeline)\\..*"))
+                  .toList());
     }
+    assertThat(losses).isGreaterThan(8);
   }
 
-  /** A sentence's wording and its values by backend, which it lists in order of name. */
-  private static List<String> unordered(String sentence) {
-    Stream<String> values =
-        ATTRIBUTION.matcher(sentence).results().map(MatchResult::group).sorted();
-    return Stream.concat(Stream.of(ATTRIBUTION.matcher(sentence).replaceAll("X")), values).toList();
+  @Test
+  void shouldGiveJmhRunsTheOrdinaryTablesAndCharts() throws IOException {
+    Element failures = page("20261230T135159Z-61d5a8ac");
+    Element latency = page("20261230T135718Z-61dee558");
+
+    assertThat(failures.expectFirst(".summary").text())
+        .contains("Crashes survived", "Disk losses survived");
+    assertThat(failures.select("figure").eachAttr("id")).containsExactly("tolerance", "outage");
+    assertThat(Samples.values(latency, "Median latency (")).containsExactly("0.342 ms", "0.798 ms");
+    assertThat(latency.select("figure").eachAttr("id")).containsExactly("latency-by-replicas");
   }
 
-  private static String swap(String text) {
-    return BACKEND.matcher(text).replaceAll(name -> name.group().equals("isr") ? "raft" : "isr");
-  }
+  @ParameterizedTest
+  @ValueSource(ints = {80, 120})
+  void shouldShowEveryColumnInATerminal(int width) throws IOException {
+    ReportData data = StoredReport.summary(SharedRuns.committed("20261230T062655Z-fd431d2f"));
 
-  private static List<String> findings(UnaryOperator<String> rename) throws IOException {
-    Bundle bundle = SharedRuns.committed(SharedRuns.STANDARD);
-    List<CitedFigure> figures = new ArrayList<>();
-    for (CitedFigure one : bundle.figures()) {
-      FigureId id = FigureId.parse(rename.apply(one.id().toString()));
-      figures.add(
-          new CitedFigure(
-              id,
-              one.value(),
-              one.low(),
-              one.high(),
-              one.atLeast(),
-              one.forks(),
-              one.unit(),
-              one.note()));
-    }
-    DecisionTable table = RunJson.table(rename.apply(bundle.read(RunJson.TABLE_PATH)));
-    Conditions conditions = new Conditions(StoredReport.standing(bundle), List.of(), "./rvi run");
-    return Samples.page(Samples.data(table, figures, conditions)).select(FINDINGS).eachText();
+    assertThat(TextRenderer.render(new FirstScreen(List.of(), data).terminal(), width))
+        .allMatch(line -> line.length() <= width)
+        .anyMatch(line -> line.matches(".*0.667 ms +1.46 ms +1.86 ms +1.63 ms +2.22 ms"));
   }
 
   private static Element page(String id) throws IOException {

@@ -29,7 +29,8 @@ final class CitationTest {
   void shouldCiteAFigureWithItsOwnSampleAndConditions() throws IOException {
     assertThat(cite(STANDARD, "outage/raft-n3-none-1024/leader-kill.p50"))
         .matches("outage leader-kill.p50 = \\d{3} ms \\(95% CI \\d{3} to \\d{3}, .*\\.\n")
-        .contains("30 trials on 5 clusters", "for raft", "3 replicas, flush none, 1024 B records")
+        .contains(
+            "30 trials on 5 clusters", "for raft", "3 replicas, without fsync, 1024 B records")
         .contains("100 appends/s, failure detection 600ms", "DEGRADED by other figures")
         .doesNotContain("SENDER");
     assertThat(cite(STANDARD, "latency/" + CELL + "/append.response.p50"))

@@ -2,8 +2,9 @@ package io.rvi.bench.analysis.internal;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.OutageEvent;
 
-/** What a durability event does to a cluster of a given size. */
+/** What the events of trials do to a cluster. */
 public final class Scenarios {
   private Scenarios() {}
 
@@ -40,14 +41,32 @@ public final class Scenarios {
     };
   }
 
+  /** An event's name within a sentence. */
+  public static String describe(OutageEvent event) {
+    return switch (event) {
+      case NONE -> "no failure";
+      case LEADER_KILL -> "leader crash";
+      case FOLLOWER_KILL -> "follower crash";
+      case CONTROLLER_KILL -> "controller crash";
+      case LEADER_ISOLATED -> "full leader partition";
+      case LEADER_CUT_OFF -> "leader partition from other servers";
+      case LEADER_PAUSED -> "leader freeze";
+      case LEADER_STOP -> "graceful leader stop";
+      case ROLLING_RESTART -> "rolling restart (longest single gap)";
+      case ZOOKEEPER_SERVER_LOST -> "loss of one ZooKeeper server";
+      case ZOOKEEPER_QUORUM_LOST -> "loss of ZooKeeper's quorum";
+      case QUORUM_AND_FOLLOWER_LOST -> "loss of ZooKeeper's quorum and a follower";
+    };
+  }
+
   private static String onePowerLoss(int replicas, int lagging) {
     if (lagging == 0) {
       return "one follower loses power, and the other replicas crash";
     }
     if (replicas == 3) {
-      return "one follower lags, the other loses power, and the leader crashes";
+      return "one follower is down, the other loses power, and the leader crashes";
     }
-    return (lagging == 1 ? "one follower lags" : lagging + " followers lag")
+    return (lagging == 1 ? "one follower is down" : lagging + " followers are down")
         + ", another loses power, and the other replicas crash";
   }
 }

@@ -30,37 +30,15 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** The collapsed reference sections at the end of a report. */
-record Appendix(List<ExperimentReport> reports, ReportData data, Outline outline) {
+record Appendix(List<ExperimentReport> reports, ReportData data, Summary summary) {
   private static final List<String> LIMITS =
       List.of(
-          "Crashes tolerated (W) counts killed replica processes whose disks stay"
-              + " intact. Disk losses tolerated (L) assumes that a record was acknowledged by"
+          "Crashes survived (W in predictions and claims) counts killed replica processes whose disks stay"
+              + " intact. Disk losses survived (L) assumes that a record was acknowledged by"
               + " as few replicas as the protocol allows.",
           "Trials without data loss bound its probability; they do not prove that it"
               + " cannot happen.",
           "Each backend is one implementation, so a difference reflects both protocol and code.");
-
-  /** The marks whose names do not explain them. */
-  private static final Map<Mark, String> MARKS =
-      Map.of(
-          Mark.SENDER_LATE,
-          "the load generator sent late, so part of the latency is its own",
-          Mark.CPU_STARVED,
-          "the CPUs were overloaded, so latency includes waiting for one",
-          Mark.SENDER_BUSY,
-          "the load generator used more than 15% of a core",
-          Mark.NOT_STEADY,
-          "the warm-up did not reach a steady state, or latency drifted afterwards",
-          Mark.FEW_SLICES,
-          "one or two slices of the load decide this percentile",
-          Mark.JVM_PAUSES,
-          "a JVM was paused for more than 1% of the time",
-          Mark.SHORT_STEPS,
-          "each rate was offered for less than 30 s, so a sustained rate is not a capacity",
-          Mark.SATURATED,
-          "the offered rate was not reached, so no latency is reported",
-          Mark.QUOTA,
-          "the cluster throttled the client, so the figure describes a quota");
 
   /** The whole of it, for a page. */
   Section section() {
@@ -139,7 +117,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data, Outline outline
     lines.add(
         "Intervals are 95% confidence intervals unless they are labelled otherwise. One from trials on fewer than five clusters covers only the clusters measured. A range is the smallest and the largest observation.");
     lines.addAll(data.table().notes());
-    for (Map.Entry<Mark, String> mark : new TreeMap<>(MARKS).entrySet()) {
+    for (Map.Entry<Mark, String> mark : new TreeMap<>(Caveats.MARKS).entrySet()) {
       if (marks.contains(mark.getKey())) {
         lines.add(mark.getKey().label() + " means that " + mark.getValue() + ".");
       }
@@ -154,24 +132,10 @@ record Appendix(List<ExperimentReport> reports, ReportData data, Outline outline
   }
 
   private Optional<Section> decision() {
-    return hasCells() ? Optional.of(allCells()) : Optional.empty();
-  }
-
-  private Section allCells() {
-    List<Row> rows = data.table().rows();
-    Columns<Row> columns =
-        DecisionView.REPORT.columns(
-            reports,
-            rows,
-            data.book(),
-            data::marks,
-            data::usesInSyncSet,
-            backend -> data.has(backend, Cell.Trait.CONTROLLERS));
-    return new Section(
-        "decision",
-        "All configurations",
-        columns.table("Every cell of this run", rows, Row::backend),
-        new Paragraph(Style.SOFT, columns.legend() + columns.markLegend(rows).orElse("")));
+    Summary all = summary.ofEverySize();
+    return all.readings().size() == summary.readings().size()
+        ? Optional.empty()
+        : Optional.of(new Section("decision", "All replica counts", all.table()));
   }
 
   private Section conditions() {
@@ -252,7 +216,7 @@ record Appendix(List<ExperimentReport> reports, ReportData data, Outline outline
     Conditions.Standing standing = data.conditions().standing();
     String example =
         Stream.concat(
-                outline.findings().stream().flatMap(Sentence::figureIds),
+                summary.readings().stream().map(one -> one.figure().id().toString()),
                 data.book().all().stream()
                     .filter(figure -> figure.value() != null)
                     .map(figure -> figure.id().toString()))

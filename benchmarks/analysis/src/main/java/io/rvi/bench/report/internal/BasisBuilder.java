@@ -19,7 +19,6 @@ import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -133,7 +132,7 @@ public final class BasisBuilder {
         ", ",
         cell.backend(),
         Figures.count(cell.replicas(), "replica", "replicas"),
-        "flush " + cell.flush().name().toLowerCase(Locale.ROOT),
+        ConditionsText.flush(cell.flush()),
         cell.recordBytes() + " B records");
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.bench.report.internal;
 
+import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.report.Conditions;
@@ -12,9 +13,9 @@ import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.result.internal.meaning.Problem;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.stats.Mark;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -22,7 +23,32 @@ import java.util.stream.Stream;
 /** What restricts figures besides the marks that they carry themselves. */
 record Caveats(ReportData data) {
 
-  private static final int REASONS_MAX = 2;
+  /** The marks whose names do not explain them. */
+  static final Map<Mark, String> MARKS =
+      Map.of(
+          Mark.SENDER_LATE,
+          "the load generator sent late, so part of the latency is its own",
+          Mark.CPU_STARVED,
+          "the CPUs were overloaded, so latency includes waiting for one",
+          Mark.SENDER_BUSY,
+          "the load generator used more than 15% of a core",
+          Mark.NOT_STEADY,
+          "the warm-up did not reach a steady state, or latency drifted afterwards",
+          Mark.FEW_SLICES,
+          "one or two slices of the load decide this percentile",
+          Mark.JVM_PAUSES,
+          "a JVM was paused for more than 1% of the time",
+          Mark.SHORT_STEPS,
+          "each rate was offered for less than 30 s, so a sustained rate is not a capacity",
+          Mark.SATURATED,
+          "the offered rate was not reached, so no latency is reported",
+          Mark.QUOTA,
+          "the cluster throttled the client, so the figure describes a quota");
+
+  /** A mark's meaning, followed by its name. */
+  static String explained(Mark mark) {
+    return MARKS.containsKey(mark) ? MARKS.get(mark) + " (" + mark.label() + ")" : mark.label();
+  }
 
   boolean isInvalid() {
     return data.conditions().standing().validity() == Validity.INVALID;
@@ -90,20 +116,17 @@ record Caveats(ReportData data) {
   Paragraph status() {
     Conditions.Standing standing = data.conditions().standing();
     Sentence text = new Sentence();
-    List<Problem> problems = new ArrayList<>(data.meanings().problems());
+    List<Problem> problems = data.meanings().problems();
     boolean isPreview = standing.validity() == Validity.DEGRADED && Problem.onlyPreview(problems);
     if (isInvalid()) {
       text.say(" Do not use these figures.");
     } else if (isGrave()) {
       text.say(" A backend violated a safety guarantee.");
-    } else if (problems.removeIf(Problem::marksLoad)) {
-      text.say(" Marked figures are unreliable.");
     }
     if (data.qualifiers().preview()) {
       text.say(
           (isPreview ? " Too" : " PREVIEW: too")
               + " few repetitions for latency intervals, so do not cite differences.");
-      problems.removeIf(problem -> problem.scope().equals(Problem.Scope.LOADS));
     }
     cold()
         .filter(words -> data.book().all().stream().anyMatch(this::isTimed))
@@ -120,18 +143,42 @@ record Caveats(ReportData data) {
               + Figures.count(interruptions, "interruption", "interruptions")
               + ", so its trials did not all run in one sitting.");
     }
-    List<String> reasons = problems.stream().map(Problem::text).distinct().toList();
-    if (!reasons.isEmpty()) {
-      int shown = Math.min(REASONS_MAX, reasons.size());
-      text.say(" Reasons: " + String.join("; ", reasons.subList(0, shown)));
-      text.say(shown < reasons.size() ? "; and " + (reasons.size() - shown) + " more." : ".");
-    }
-    Style style = isGrave() ? Style.WARNING : text.isEmpty() ? Style.SOFT : Style.CAUTION;
+    Style style =
+        isGrave()
+            ? Style.WARNING
+            : text.isEmpty() && problems.isEmpty() ? Style.SOFT : Style.CAUTION;
     return new Paragraph(
         style,
         Sentence.of(
                 "Status: " + (isPreview ? DecisionTable.PREVIEW : standing.validity().name()) + ".")
             .append(text)
             .link("Details", "limits"));
+  }
+
+  /** Every problem that the status does not state. Each mark of loads gets one line. */
+  List<String> problems() {
+    List<Problem> all =
+        data.meanings().problems().stream()
+            .filter(one -> !(data.qualifiers().preview() && Problem.onlyPreview(List.of(one))))
+            .toList();
+    return Groups.by(
+            all,
+            one ->
+                one.marksLoad() && one.severity() == Severity.DEGRADED
+                    ? List.of(String.valueOf(one.mark()))
+                    : one.text())
+        .stream()
+        .map(Caveats::line)
+        .toList();
+  }
+
+  private static String line(List<Problem> alike) {
+    Mark mark = alike.get(0).mark();
+    String cells =
+        Sentence.names(
+            alike.stream().map(one -> one.scope().cell()).filter(cell -> !cell.isEmpty()));
+    return mark == null || alike.size() == 1 || cells.isEmpty()
+        ? alike.get(0).text()
+        : "In some loads of " + cells + ": " + explained(mark) + ".";
   }
 }

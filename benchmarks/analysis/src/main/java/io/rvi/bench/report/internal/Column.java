@@ -26,7 +26,7 @@ public final class Column<R> {
   Predicate<R> isLikeControl = row -> false;
   String csvName = "";
   @Nullable String metric;
-  String legend = "";
+
   String meaning = "";
   BiFunction<R, Measurement, Measurement> refine = (row, measurement) -> measurement;
   boolean isTotal;
@@ -136,12 +136,6 @@ public final class Column<R> {
   /** Lets a narrow terminal drop it, before the columns of a lower order. */
   public Column<R> dropOrder(int order) {
     dropOrder = order;
-    return this;
-  }
-
-  /** Explains it in the table's legend. */
-  public Column<R> legend(String meaning) {
-    legend = title + ": " + meaning + ". ";
     return this;
   }
 }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +23,6 @@ public final class Columns<R> {
   private final List<Column<R>> columns = new ArrayList<>();
   private final Function<R, String> idPrefix;
   private Function<R, String> subject = row -> "";
-
-  /** Whether a page shows the interval of a linked figure below it. */
-  boolean showsIntervals;
 
   /** Columns that define no figures. */
   public Columns() {
@@ -129,14 +125,11 @@ public final class Columns<R> {
 
   /** The displayed table. */
   public Table table(String caption, List<R> rows) {
-    return table(caption, rows, row -> "");
-  }
 
-  Table table(String caption, List<R> rows, Function<R, String> series) {
     return new Table(
         caption,
         shown().map(one -> new Table.Heading(one.title, one.isNumber, one.dropOrder)).toList(),
-        rows.stream().map(row -> new Table.Row(series.apply(row), "", cells(row))).toList());
+        rows.stream().map(row -> new Table.Row("", "", cells(row))).toList());
   }
 
   private List<Table.Cell> cells(R row) {
@@ -145,7 +138,7 @@ public final class Columns<R> {
 
   private Table.Cell cell(Column<R> column, R row) {
     List<CitedFigure> links = column.links.apply(row);
-    boolean hasInterval = showsIntervals && !links.isEmpty() && Figures.hasInterval(links.get(0));
+
     return new Table.Cell(
         column.showsInterval
             ? figure(column, row).map(Figures::withInterval).orElse("-")
@@ -153,27 +146,11 @@ public final class Columns<R> {
         column.metric == null
             ? links.stream().map(CitedFigure::id).toList()
             : List.of(FigureId.parse(idPrefix.apply(row) + column.metric)),
-        hasInterval ? links.get(0).shortInterval() : "");
+        "");
   }
 
   private Stream<Column<R>> shown() {
     return columns.stream().filter(column -> column.isShown);
-  }
-
-  /** Removes the columns after the first few that link to no value in any of these rows. */
-  void removeUnmeasured(int kept, List<R> rows) {
-    columns
-        .subList(kept, columns.size())
-        .removeIf(
-            column ->
-                column.isNumber
-                    && rows.stream()
-                        .flatMap(row -> column.links.apply(row).stream())
-                        .allMatch(figure -> figure.value() == null));
-  }
-
-  String legend() {
-    return shown().map(column -> column.legend).collect(Collectors.joining());
   }
 
   /** Explains the letters that follow marked figures. */

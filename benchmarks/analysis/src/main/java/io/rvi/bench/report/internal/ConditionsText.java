@@ -1,12 +1,15 @@
 package io.rvi.bench.report.internal;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.Plot;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.spi.CommonSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -73,25 +76,21 @@ public record ConditionsText(ReportData data) {
     return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
   }
 
-  /** The main conditions of the whole run. */
-  String line(Outline outline) {
-    List<Row> rows = data.table().rows();
-    boolean hasLatency =
-        rows.stream().anyMatch(row -> row.load().p50().value() != null) || outline.hasSteadyLoad;
+  /** The conditions that apply to every figure of the run. */
+  String ofRun() {
+    boolean syncs = data.table().rows().stream().anyMatch(row -> !row.flush().equals("none"));
+    String fsync =
+        data.conditions()
+            .value(Conditions.FSYNC)
+            .filter(time -> syncs)
+            .map(time -> "median fsync " + time)
+            .orElse("");
+    return join(host(), fsync, records(data.table().rows()));
+  }
 
-    return "Conditions: "
-        + join(
-            host(),
-            hasLatency && !latencyLoad().isEmpty()
-                ? "latency test at "
-                    + latencyLoad()
-                    + (oneJvm().isEmpty() ? "" : " with " + oneJvm())
-                : "",
-            records(rows),
-            minInSync(rows),
-            detection()
-                + (outline.variesDetection && !detection().isEmpty() ? " except where swept" : ""))
-        + ".";
+  /** The length of pauses that a configuration key sets; may be empty. */
+  String pauses(String key) {
+    return data.conditions().value(key).map(length -> "pauses of " + length).orElse("");
   }
 
   /** The setting of these cells; where it varies, the one that labels and cell names may omit. */
@@ -124,23 +123,18 @@ public record ConditionsText(ReportData data) {
         : Sentence.names(rows.stream().map(row -> row.recordBytes() + " B"))
             + " records, "
             + rows.stream()
-                .map(ConditionsText::withFlush)
+                .map(row -> flush(CommonSettings.FLUSH.parse(row.flush())))
                 .distinct()
                 .collect(Collectors.joining(" or "));
   }
 
-  /** A cell's flush class in words. */
-  public static String flush(Row row) {
-    return switch (row.flush()) {
-      case "none" -> "without fsync";
-      case "each" -> "fsync per request";
-      default -> row.flush() + " fsync";
+  /** A flush class in words. */
+  public static String flush(Flush flush) {
+    return switch (flush) {
+      case NONE -> "without fsync";
+      case GROUP -> "with fsync";
+      case EACH -> "with fsync per request";
     };
-  }
-
-  /** The same as part of a sentence, such as {@code with group fsync} or {@code without fsync}. */
-  public static String withFlush(Row row) {
-    return row.flush().equals("none") ? flush(row) : "with " + flush(row);
   }
 
   /**
@@ -151,17 +145,19 @@ public record ConditionsText(ReportData data) {
    */
   public Chart chart(
       String id, Sentence finding, String title, Plot plot, String sample, String conditions) {
-    plot.colourAs(Palette.of(data));
+    if (!data.backends().isEmpty()) {
+      plot.colourAs(Palette.of(data));
+    }
     List<CitedFigure> figures = plot.figures();
     List<CitedFigure> drawn = plot.drawn().filter(one -> one.forks() > 0).toList();
     List<Row> rows = data.rows(figures);
     String intervals = Figures.whiskers(drawn);
     String size =
         sample.isEmpty() || drawn.isEmpty()
-            ? ""
+            ? Character.toUpperCase(intervals.charAt(0)) + intervals.substring(1) + ". "
             : Figures.sample(drawn, sample) + " per value; " + intervals + ". ";
     String replicas =
-        DecisionView.varies(rows, Row::replicas)
+        rows.stream().map(Row::replicas).distinct().count() != 1
             ? ""
             : Figures.count(rows.get(0).replicas(), "replica", "replicas");
     String more = figures.size() > 1 ? " and " + (figures.size() - 1) + " more" : "";

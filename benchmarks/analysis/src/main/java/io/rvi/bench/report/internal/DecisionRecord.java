@@ -9,10 +9,9 @@ import io.rvi.bench.report.internal.document.Document;
 import io.rvi.bench.report.internal.document.MarkdownRenderer;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.Sentence;
-import java.util.ArrayList;
 import java.util.List;
 
-/** A two-page draft decision record under the headings of MADR 4, with the figures filled in. */
+/** A draft decision record under the headings of MADR 4, with the figures filled in. */
 final class DecisionRecord {
 
   private static final String FRONT_MATTER =
@@ -27,18 +26,10 @@ final class DecisionRecord {
 
   private DecisionRecord() {}
 
-  static String markdown(ReportData data, Outline outline, List<Block> decision) {
+  static String markdown(ReportData data, List<Block> options) {
     Conditions.Standing standing = data.conditions().standing();
-    List<Block> options = new ArrayList<>(List.of(new Caveats(data).status()));
-    options.addAll(decision);
     Sentence source =
-        Sentence.of(
-                new ConditionsText(data).line(outline)
-                    + " Times and ratios apply to this setup only.")
-            .say(
-                " The report has all "
-                    + data.table().rows().size()
-                    + " configurations. Prefix ids with ")
+        Sentence.of("Times and ratios apply to this setup only. Prefix ids with ")
             .code(standing.citation() + "#")
             .say(" and check the data with ")
             .code("./rvi verify " + standing.id())
@@ -49,10 +40,7 @@ final class DecisionRecord {
             Section.of("Decision Drivers", Items.of(DRIVERS)),
             new Section("considered-options", "Considered Options", options),
             Section.of("Decision Outcome", new Paragraph("Chosen option: ..., because ...")),
-            Section.of(
-                "More Information",
-                new Items(outline.findings()),
-                new Paragraph(Style.PLAIN, source)));
+            Section.of("More Information", new Paragraph(Style.PLAIN, source)));
     Document document =
         new Document(
             "Choice of log replication", List.of(), sections, List.of(), data.book().ids());

@@ -2,8 +2,8 @@ package io.rvi.bench.report.internal;
 
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
-import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
@@ -57,35 +57,23 @@ public interface ExperimentReport {
     return Optional.empty();
   }
 
-  /** Sections for the report, {@code show} and the summary of a run. */
+  /** Sections for the report and {@code show --all}. */
   default List<Section> tables(RunData run) {
     return List.of();
   }
 
-  /** Sections that a run prints as soon as its failure trials are over, before any load. */
-  default List<Section> earlyTables(RunData run) {
-    return List.of();
-  }
-
-  /** Sections for the report and {@code show} only. */
+  /** Sections that follow those of all experiments. */
   default List<Section> supportingTables(RunData run) {
-    return List.of();
-  }
-
-  /** Adds columns to the decision table. */
-  default void decisionColumns(
-      DecisionView view, Columns<Row> columns, FigureIndex book, List<String> withControllers) {}
-
-  /** Lines below the decision table in the summary of a run. */
-  default List<String> summaryNotes(RunData run) {
     return List.of();
   }
 
   /** Adds fields to the output of {@code run --json}. */
   default void addJson(RunData run, ObjectNode root) {}
 
-  /** Adds findings, charts and answers to the report, or names what the run did not measure. */
-  default void describe(ReportData data, Outline outline) {}
+  /** What the first screen needs besides figures, which the table of metrics selects. */
+  default List<Block> summary(ReportData data) {
+    return List.of();
+  }
 
   /**
    * The metric of the figure that tests a prediction, by the prediction's metric, where they

@@ -24,7 +24,6 @@ import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,12 +59,6 @@ public record ReportData(
     List<String> notes) {
   /** Where a bundle describes its backends. */
   public static final String BACKENDS_PATH = "config/backends.json";
-
-  /**
-   * Three replicas, the fewest with which a majority survives a crash; then five; then the nearest.
-   */
-  public static final Comparator<Row> PREFERRED =
-      Comparator.comparingInt(row -> row.replicas() == 5 ? 1 : 2 * Math.abs(row.replicas() - 3));
 
   /** From a bundle's derived data and the texts of its plan and parity files. */
   public static ReportData of(
@@ -155,23 +148,12 @@ public record ReportData(
     return qualifiers.marksOf(row.cell());
   }
 
-  /** Whether some backend has controllers. */
-  public boolean hasControllers() {
-    return backends().stream().anyMatch(backend -> has(backend, Cell.Trait.CONTROLLERS));
-  }
-
   /** The backends by name. */
   public List<String> backends() {
     return Stream.concat(table.rows().stream().map(Row::backend), declarations.keySet().stream())
         .distinct()
         .sorted()
         .toList();
-  }
-
-  /** Whether a backend's clusters include ZooKeeper. */
-  public boolean needsZooKeeper(String backend) {
-    Cell.Declaration declared = declarations.get(backend);
-    return declared != null && declared.zooKeeper();
   }
 
   /** Whether a backend declared a trait. */
@@ -203,33 +185,15 @@ public record ReportData(
     return protocol(backend) == ReplicationProtocol.IN_SYNC_SET;
   }
 
-  /** Whether an in-sync set ran only with min ISR 1, which tolerates no disk loss. */
-  public boolean lacksHigherMinIsr() {
-    return backends().stream().anyMatch(this::usesInSyncSet)
-        && table.rows().stream().allMatch(row -> CellName.of(row).minInSync() == 1);
-  }
-
   /** Such as {@code min ISR 2}; empty for a backend without that setting. */
   public String minIsr(Row row) {
     int least = CellName.of(row).minInSync();
     return least > 1 || usesInSyncSet(row.backend()) ? "min ISR " + least : "";
   }
 
-  /** Such as {@code raft} or {@code isr (min ISR 1)}. */
-  public String name(Row row) {
-    return row.backend() + (minIsr(row).isEmpty() ? "" : " (" + minIsr(row) + ")");
-  }
-
   /** The rows that these figures belong to, in the order of the table. */
   public List<Row> rows(List<CitedFigure> figures) {
     Set<String> cells = figures.stream().map(one -> one.id().cell()).collect(Collectors.toSet());
     return table.rows().stream().filter(row -> cells.contains(row.cell())).toList();
-  }
-
-  /** A row's flush class and record size, each only if it varies among the given rows. */
-  public static String differences(Row row, List<Row> rows) {
-    return ConditionsText.join(
-        DecisionView.varies(rows, Row::flush) ? ConditionsText.flush(row) : "",
-        DecisionView.varies(rows, Row::recordBytes) ? row.recordBytes() + " B" : "");
   }
 }

@@ -18,13 +18,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Assembles the report from the parts that experiments contribute. */
+/** Assembles the report from its first screen, charts and reference sections. */
 public final class ReportDocument {
   public static final String HTML = "report.html";
   public static final String MARKDOWN = "report.md";
@@ -33,26 +30,23 @@ public final class ReportDocument {
   /** The Markdown has only as much of the reference part as fits into this. */
   private static final int WORDS_MAX = 3_000;
 
-  /** The arguments of a stored command that select its backends. */
-  private static final Pattern BACKENDS =
-      Pattern.compile(" -P 'backend(Path)?=[^']*('\\\\''[^']*)*'");
-
   private final List<ExperimentReport> reports;
   private final ReportData data;
-  private final Outline outline;
+  private final FirstScreen first;
+  private final List<Block.Answer> charts;
 
   /** The report on some data. Parts appear in the order of their experiments. */
   public ReportDocument(List<ExperimentReport> reports, ReportData data) {
     this.reports = List.copyOf(reports);
     this.data = data;
-    this.outline = new Outline(data.book());
-    reports.forEach(report -> report.describe(data, outline));
+    this.first = new FirstScreen(reports, data);
+    this.charts = Charts.of(data);
   }
 
   /** The texts of all its files, by their paths under {@code report/}. */
   public Map<String, String> files() {
     List<Block> head = firstScreen();
-    Appendix appendix = new Appendix(reports, data, outline);
+    Appendix appendix = new Appendix(reports, data, first.summary());
 
     List<Block> page = new ArrayList<>(List.of(contents()));
     page.addAll(answers());
@@ -65,9 +59,8 @@ public final class ReportDocument {
     Map<String, String> files = new LinkedHashMap<>();
     files.put(HTML, HtmlRenderer.render(document(head, page)));
     files.put(MARKDOWN, MarkdownRenderer.render(document(head, text)));
-    files.put(
-        DECISION_RECORD, DecisionRecord.markdown(data, outline, new Decision(designs()).blocks()));
-    for (Chart chart : outline.answers().stream().map(Block.Answer::chart).toList()) {
+    files.put(DECISION_RECORD, DecisionRecord.markdown(data, first.page()));
+    for (Chart chart : charts.stream().map(Block.Answer::chart).toList()) {
       files.put(chart.path() + ".svg", chart.svg());
       files.put(chart.path() + ".csv", chart.csv());
     }
@@ -99,13 +92,13 @@ public final class ReportDocument {
 
   private Block contents() {
     Sentence links = new Sentence();
-    outline.answers().forEach(answer -> links.link(answer.question(), answer.chart().id()));
+    charts.forEach(answer -> links.link(answer.question(), answer.chart().id()));
     return new Group(
         "contents", List.of(new Paragraph(Style.SOFT, links.link("Reference", "reference"))));
   }
 
   private List<Block> answers() {
-    List<Block> blocks = new ArrayList<>(outline.answers());
+    List<Block> blocks = new ArrayList<>(charts);
     if (!data.notes().isEmpty()) {
       blocks.add(
           new Section(
@@ -113,33 +106,13 @@ public final class ReportDocument {
               "Settings not honoured, skipped work and other limits",
               Items.of(data.notes())));
     }
-    if (!outline.unmeasured.isEmpty()) {
-      blocks.add(new Section("unmeasured", "Not answered by this run", unmeasured()));
-    }
+
     return blocks;
-  }
-
-  /** The decision table and the findings, as a terminal shows them. */
-  public List<Block> decision() {
-    List<Block> blocks = new ArrayList<>(new Decision(designs()).blocks());
-    blocks.add(new Paragraph(""));
-    blocks.add(new Items(outline.findings()));
-    blocks.add(new Paragraph(new ConditionsText(data).line(outline)));
-    return blocks;
-  }
-
-  /** One table by replica count and the conclusions; empty if that would hide a result. */
-  public Optional<List<Block>> brief() {
-    return new BriefSummary(designs(), outline).blocks();
-  }
-
-  private Designs designs() {
-    return new Designs(data, outline.headlines());
   }
 
   private List<Block> firstScreen() {
     Conditions.Standing standing = data.conditions().standing();
-    Caveats caveats = new Caveats(data);
+
     List<Block> blocks = new ArrayList<>();
     Sentence opening =
         Sentence.of(
@@ -154,27 +127,8 @@ public final class ReportDocument {
         new Paragraph(
             Style.SOFT,
             implementations().isEmpty() ? opening : opening.link("Differences", "parity")));
-    blocks.add(new Group("findings", List.of(new Items(outline.findings()))));
-    blocks.addAll(new Decision(designs()).blocks());
-    blocks.add(
-        new Paragraph(
-            Style.SOFT,
-            Sentence.of(
-                    new ConditionsText(data).line(outline)
-                        + " Times and ratios apply to this setup only.")
-                .append(unmatched())));
-    blocks.add(caveats.isGrave() ? 0 : blocks.size(), caveats.status());
-
+    blocks.addAll(first.page());
     return blocks;
-  }
-
-  private Sentence unmatched() {
-    String keys =
-        Sentence.names(
-            data.parity().stream().filter(ParityRow::isProductsLimit).map(ParityRow::key));
-    return keys.isEmpty()
-        ? new Sentence()
-        : Sentence.of(" Not every product can match " + keys + ".").link("Values", "parity");
   }
 
   private String implementations() {
@@ -203,29 +157,5 @@ public final class ReportDocument {
     return backends.entrySet().stream()
         .map(one -> String.join(", ", one.getValue()) + ": " + one.getKey() + ". ")
         .collect(Collectors.joining());
-  }
-
-  /** The stored command leaves out the backends that a preset selects. */
-  private String presetsBackends() {
-    return data.conditions().facts().stream()
-        .filter(fact -> fact.name().equals("backend") && fact.fromPreset())
-        .findAny()
-        .map(Conditions.Fact::value)
-        .filter(names -> names.matches("[a-z0-9, ]+") && !names.equals("isr, raft"))
-        .map(names -> " -P backend=" + names.replace(" ", ""))
-        .orElse("");
-  }
-
-  private Items unmeasured() {
-    String run =
-        BACKENDS
-            .matcher(data.conditions().command())
-            .results()
-            .map(MatchResult::group)
-            .collect(Collectors.joining("", "./rvi run" + presetsBackends(), " "));
-    return new Items(
-        outline.unmeasured.entrySet().stream()
-            .map(one -> Sentence.of(one.getKey() + ": ").code(run + one.getValue()))
-            .toList());
   }
 }

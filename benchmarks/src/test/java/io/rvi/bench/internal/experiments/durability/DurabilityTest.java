@@ -166,17 +166,17 @@ class DurabilityTest {
         .anyMatch(note -> note.startsWith("kafka skips flush=group: "));
     assertThat(run.trials())
         .anyMatch(
-            trial -> trial.description().contains("one follower lags, the other loses power"));
+            trial -> trial.description().contains("one follower is down, the other loses power"));
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "3 | 2 | one follower lags, the other loses power, and the leader crashes",
+        "3 | 2 | one follower is down, the other loses power, and the leader crashes",
         "3 | 3 | one follower loses power, and the other replicas crash",
-        "5 | 1 | 2 followers lag, another loses power, and the other replicas crash",
-        "5 | 4 | one follower lags, another loses power, and the other replicas crash"
+        "5 | 1 | 2 followers are down, another loses power, and the other replicas crash",
+        "5 | 4 | one follower is down, another loses power, and the other replicas crash"
       })
   void shouldNameTheScenarioThatACellGets(int replicas, int minInSync, String scenario) {
     assertThat(Scenarios.describe(DurabilityEvent.ACKER_WITH_LAGGARDS, replicas, minInSync))

@@ -3,7 +3,6 @@ package io.rvi.bench.analysis.internal.engine;
 import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.CellWarnings;
 import io.rvi.bench.analysis.internal.DecisionTables;
-import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
@@ -14,12 +13,13 @@ import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.internal.BasisBuilder;
-import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.FigureIndex;
+import io.rvi.bench.report.internal.FirstScreen;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.ReportDocument;
+import io.rvi.bench.report.internal.Summary;
 import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.TextRenderer;
@@ -46,6 +46,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -60,7 +61,7 @@ public final class RunReport {
   private final RunData run;
   private @Nullable List<DescribedFigure> headline;
   private @Nullable List<DescribedFigure> others;
-  private @Nullable ReportDocument document;
+  private @Nullable ReportData rendered;
 
   /** The report of a finished run. */
   public RunReport(RunData run) {
@@ -248,8 +249,8 @@ public final class RunReport {
     if (run.has(Deviations.PATH)) {
       data = data.withDeviations(read(Deviations.PATH));
     }
-    document = new ReportDocument(reports, data);
-    return document.files();
+    rendered = data;
+    return new ReportDocument(reports, data).files();
   }
 
   private String read(String path) throws IOException {
@@ -273,33 +274,17 @@ public final class RunReport {
 
   /** The lines that a run prints once its failure trials are over; it needs no bundle yet. */
   public List<String> early(int width) {
-    List<Block> blocks = new ArrayList<>();
-    reports.forEach(report -> blocks.addAll(report.earlyTables(run)));
+    Summary summary =
+        Summary.of(CellFilter.cells(run.plan()).toList(), DescribedFigure.figures(headline()));
+    List<Block> blocks = new ArrayList<>(summary.table());
+    blocks.add(new Block.Items(summary.warnings(false)));
     return TextRenderer.render(blocks, width);
   }
 
   /** The lines that a run prints after {@link #write}. */
   public List<String> summary(int width) {
-    List<Block> blocks = new ArrayList<>(DecisionView.summary(reports, run));
-    if (document != null) {
-      blocks.add(new Block.Paragraph(""));
-      blocks.addAll(document.decision());
-    }
-    return TextRenderer.render(blocks, width);
-  }
-
-  /** A short form of {@link #summary}; empty if the run has results that it cannot show. */
-  public Optional<List<String>> brief(int width) {
-    Plan plan = run.plan();
-    boolean hasMore =
-        CellFilter.trialCells(plan).findAny().isPresent()
-            || !plan.extras().isEmpty()
-            || !plan.differences().isEmpty()
-            || !plan.shape().saturation().isZero()
-            || Loads.lossRecords(plan.shape()) > 0;
-    return Optional.ofNullable(hasMore ? null : document)
-        .flatMap(ReportDocument::brief)
-        .map(blocks -> TextRenderer.render(blocks, width));
+    return TextRenderer.render(
+        new FirstScreen(reports, Objects.requireNonNull(rendered)).terminal(), width);
   }
 
   /** What {@code run --json} prints after {@link #write}. */

@@ -22,7 +22,6 @@ public final class BarPlot extends Plot {
    * One bar.
    *
    * @param figures those behind the length and the text; the first gives the id and the interval
-   * @param part the length of a first part that is drawn darker; 0 for none
    */
   public record Bar(
       String group,
@@ -30,18 +29,7 @@ public final class BarPlot extends Plot {
       String name,
       double length,
       String text,
-      List<CitedFigure> figures,
-      double part) {
-    /** A bar in one piece. */
-    public Bar(
-        String group,
-        String series,
-        String name,
-        double length,
-        String text,
-        List<CitedFigure> figures) {
-      this(group, series, name, length, text, figures, 0);
-    }
+      List<CitedFigure> figures) {
 
     private double end() {
       return Math.max(length, Objects.requireNonNullElse(figures.get(0).high(), length));
@@ -163,9 +151,7 @@ public final class BarPlot extends Plot {
       Shapes mark = canvas.mark(bar.series(), figure, bar.group() + ", " + bar.name());
       mark.lines(Font.PLAIN, left - valueWidth - 6, y - text / 2.0, "end", name);
       mark.bar(left, y, x(bar.length()) - left, isQualified(figure));
-      if (bar.part() > 0) {
-        mark.bar(left, y, x(Math.min(bar.part(), bar.length())) - left, isQualified(figure));
-      }
+
       if (figure.low() != null && figure.high() != null) {
         mark.whisker(x(figure.low()), y, x(figure.high()), y, false, figure.intervalKind());
       }

@@ -49,8 +49,13 @@ public sealed interface Block
   /** Blocks that a page lays out together, by a class of its style sheet. */
   record Group(String layout, List<Block> blocks) implements Block {}
 
-  /** A question, answered by a chart's finding, the chart and a table of its values. */
-  record Answer(String question, Chart chart) implements Block {}
+  /** A chart under the question that heads it, with a caveat that may be empty. */
+  record Answer(String caveat, Chart chart) implements Block {
+    /** Its heading. */
+    public String question() {
+      return chart.finding().text();
+    }
+  }
 
   /** A table of sentences. The first cell of each row is its heading. */
   record Matrix(String caption, List<Sentence> head, List<List<Sentence>> rows) implements Block {}

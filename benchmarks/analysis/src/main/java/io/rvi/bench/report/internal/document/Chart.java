@@ -14,7 +14,7 @@ import org.jsoup.parser.Parser;
  *
  * @param id the target of links to it, and the name of its files
  * @param finding what it shows; heads the SVG file, while a page prints it beside the chart
- * @param title what is plotted
+ * @param title what is plotted; empty if the labels say so
  * @param warning what restricts its use; may be empty
  * @param footer paragraphs with its sample size, conditions and id
  */
@@ -78,6 +78,7 @@ public record Chart(
     }
     canvas.paragraph("caution", Font.SMALL, warning + hollow);
     footer.forEach(text -> canvas.paragraph("soft", Font.SMALL, text));
-    return canvas.finish((title + ". " + finding.text() + ". " + warning).strip());
+    return canvas.finish(
+        ((title.isEmpty() ? "" : title + ". ") + finding.text() + " " + warning).strip());
   }
 }

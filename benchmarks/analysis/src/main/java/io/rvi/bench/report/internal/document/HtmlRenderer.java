@@ -93,13 +93,7 @@ public final class HtmlRenderer extends Renderer {
 
   @Override
   void group(Group group) {
-    Element container = line(parent, "div").addClass(group.layout());
-    addTo(container, group.blocks());
-    // On a phone these tables become cards, where each cell repeats its heading.
-    List<Element> headings = container.select("thead th");
-    for (Element cell : container.select(".options td")) {
-      cell.attr("data-label", headings.get(cell.elementSiblingIndex()).text());
-    }
+    addTo(line(parent, "div").addClass(group.layout()), group.blocks());
   }
 
   @Override
@@ -107,7 +101,7 @@ public final class HtmlRenderer extends Renderer {
     Chart chart = answer.chart();
     Element section = line(parent, "section").addClass("answer");
     element(section, "h" + level, answer.question());
-    inline(line(section, "p"), chart.finding().between("", "."));
+    element(section, "p", answer.caveat());
     addTo(section, List.of(chart, chart.plot().table()));
   }
 
@@ -186,10 +180,7 @@ public final class HtmlRenderer extends Renderer {
     }
     Element body = line(element, "tbody");
     for (Table.Row row : table.rows()) {
-      if (!row.opens().isEmpty()) {
-        element(line(body, "tr").addClass("group"), "th", row.opens())
-            .attr("colspan", Integer.toString(table.headings().size()));
-      }
+
       Element line = line(body, "tr");
       if (document.series().contains(row.series())) {
         line.attr("class", "row s" + document.series().indexOf(row.series()));

@@ -1,14 +1,12 @@
 package io.rvi.bench.report.internal.document;
 
+import io.rvi.bench.report.internal.document.Plot.Point;
 import io.rvi.bench.result.CitedFigure;
 import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Curves in panels that share both scales. Each panel keys its curves by line samples. */
@@ -25,7 +23,6 @@ public final class LinePlot extends Plot {
   private final Axis across;
   private final Axis up;
   private final List<Curve> curves = new ArrayList<>();
-  private final Map<String, CitedFigure> limits = new LinkedHashMap<>();
 
   /**
    * An axis. The title of the vertical one is its unit.
@@ -59,16 +56,6 @@ public final class LinePlot extends Plot {
     }
   }
 
-  /** Adds a labelled horizontal line to a panel. */
-  public void limit(String panel, CitedFigure figure) {
-    limits.put(panel, figure);
-  }
-
-  @Override
-  public Stream<CitedFigure> drawn() {
-    return points().map(Point::figure).distinct();
-  }
-
   @Override
   List<Entry> entries() {
     List<Entry> entries = new ArrayList<>();
@@ -100,20 +87,12 @@ public final class LinePlot extends Plot {
 
   @Override
   public List<CitedFigure> figures() {
-    return Stream.concat(points().map(Point::figure), limits.values().stream()).distinct().toList();
-  }
-
-  /** Whether all points have one x value. They are then drawn as bars. */
-  public boolean hasOnePosition() {
-    return points().map(Point::x).distinct().count() < 2;
+    return points().map(Point::figure).distinct().toList();
   }
 
   @Override
   void draw(Canvas canvas) {
-    if (hasOnePosition()) {
-      bars().draw(canvas);
-      return;
-    }
+
     List<Double> values = figures().stream().flatMap(Plot::extent).toList();
     Scale y = up.isLog() ? Scale.log(values) : Scale.linear(Collections.max(values), true, 6);
     Scale x =
@@ -139,7 +118,7 @@ public final class LinePlot extends Plot {
                 x,
                 y);
         panel.axes(across.title());
-        Optional.ofNullable(limits.get(row.get(i).get(0).panel())).ifPresent(panel::limit);
+
         panel.curves(row.get(i));
       }
     }
@@ -147,7 +126,7 @@ public final class LinePlot extends Plot {
 
   /** Draws a panel's title and a line sample for each curve, and returns their height. */
   private int head(Canvas canvas, List<Curve> panel, double left, int top, double width) {
-    String unit = up.isLog() ? " (" + up.title() + ", log scale)" : "";
+    String unit = up.isLog() ? " (" + up.title() + ", log scale)" : " (" + up.title() + ")";
     List<String> title = Font.STRONG.wrap(panel.get(0).panel() + unit, width);
     canvas.shapes("ink").lines(Font.STRONG, left, top + 8, "start", title);
 
@@ -163,14 +142,5 @@ public final class LinePlot extends Plot {
       height += name.size() * Font.PLAIN.height();
     }
     return height;
-  }
-
-  private BarPlot bars() {
-    BarPlot bars = new BarPlot(series, up.title());
-    for (Curve curve : curves) {
-      Point point = curve.points().get(0);
-      bars.add(curve.panel(), curve.series(), curve.name(), point.figure());
-    }
-    return bars;
   }
 }

@@ -52,6 +52,14 @@ public final class MarkdownRenderer extends Renderer {
     return renderer.text.toString();
   }
 
+  /** Blocks for pasting into another document, without a title or ids. */
+  public static String fragment(List<Block> blocks) {
+    MarkdownRenderer renderer =
+        new MarkdownRenderer(new Document("", List.of(), blocks, List.of(), Set.of()));
+    renderer.add(blocks);
+    return renderer.text.toString();
+  }
+
   @Override
   void heading(Section section) {
     text.add("#".repeat(level) + " " + escape(section.title()));
@@ -72,7 +80,7 @@ public final class MarkdownRenderer extends Renderer {
 
   @Override
   void chart(Chart chart) {
-    text.add("![" + escape(chart.title()) + "](" + chart.path() + ".svg)");
+    text.add("![" + escape(chart.finding().text()) + "](" + chart.path() + ".svg)");
     text.add("[Data and ids](" + chart.path() + ".csv)");
   }
 
@@ -118,17 +126,17 @@ public final class MarkdownRenderer extends Renderer {
     paragraph(new Paragraph(table.caption()));
     // Without links, a reader needs each row's cell name to complete the ids below the table.
     boolean addsCell =
-        table.rows().stream().anyMatch(row -> !row.cells().get(0).text().contains(cellName(row)));
+        table.rows().stream().noneMatch(row -> cellName(row).isEmpty())
+            && table.rows().stream()
+                .anyMatch(row -> !row.cells().get(0).text().contains(cellName(row)));
     StringJoiner lines = new StringJoiner("\n");
     lines.add(row(table.headings(), one -> escape(one.title())) + (addsCell ? " cell |" : ""));
     lines.add(
         row(table.headings(), one -> one.isNumber() ? "--:" : ":--") + (addsCell ? " :-- |" : ""));
     for (Table.Row row : table.rows()) {
-      if (!row.opens().isEmpty()) {
-        lines.add("| **" + escape(row.opens()) + "** |");
-      }
+
       String name = addsCell ? " " + escape(cellName(row)) + " |" : "";
-      lines.add(row(row.cells(), MarkdownRenderer::cell) + name);
+      lines.add(row(row.cells(), cell -> escape(cell.whole())) + name);
     }
     text.add(lines.toString());
     IntStream.range(0, table.headings().size())
@@ -138,17 +146,15 @@ public final class MarkdownRenderer extends Renderer {
         .ifPresent(ids -> text.add("Ids: " + ids + "."));
   }
 
-  private static String cell(Table.Cell cell) {
-    return escape(cell.text() + (cell.detail().isEmpty() ? "" : " (" + cell.detail() + ")"));
-  }
-
-  /** Empty for a row that compares backends, which has no cell of its own. */
-  private static String cellName(Table.Row row) {
+  /** Empty for a row that compares cells, or whose ids are not listed. */
+  private String cellName(Table.Row row) {
     List<String> names =
-        row.cells().stream().flatMap(cell -> cell.ids().stream()).map(FigureId::cell).toList();
-    long backends =
-        names.stream().map(name -> name.replaceFirst("-n\\d+-.*", "")).distinct().count();
-    return backends == 1 ? names.get(0) : "";
+        row.cells().stream()
+            .flatMap(cell -> document.citable(cell).stream())
+            .map(FigureId::cell)
+            .distinct()
+            .toList();
+    return names.size() == 1 ? names.get(0) : "";
   }
 
   private Optional<String> ids(Table table, int column) {

@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -75,17 +74,6 @@ final class Panel {
     }
     text.rule(box.getMinX(), box.getMaxY(), box.getMaxX(), box.getMaxY());
     text.text(Font.PLAIN, box.getCenterX(), box.getMaxY() + 30, "middle", title);
-  }
-
-  void limit(CitedFigure figure) {
-    double y = y(Objects.requireNonNull(figure.value()));
-    Line2D line = new Line2D.Double(box.getMinX(), y, box.getMaxX(), y);
-    Shapes shapes = canvas.shapes("soft");
-    shapes.line(line, 2);
-    taken.add(line);
-    String text = "limit " + figure.shortText();
-    Rectangle2D area = new Rectangle2D.Double(box.getMinX(), y - 14, Font.SMALL.width(text), 12);
-    write(shapes, area, text);
   }
 
   void curves(List<LinePlot.Curve> curves) {

@@ -7,7 +7,6 @@ import io.rvi.bench.report.internal.document.Block.Group;
 import io.rvi.bench.report.internal.document.Block.Items;
 import io.rvi.bench.report.internal.document.Block.Matrix;
 import io.rvi.bench.report.internal.document.Block.Paragraph;
-import io.rvi.bench.report.internal.document.Block.Style;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -69,9 +68,7 @@ abstract class Renderer {
   }
 
   void answer(Answer answer) {
-    Chart chart = answer.chart();
-    Paragraph finding = new Paragraph(Style.PLAIN, chart.finding().between("", "."));
-    add(List.of(Section.of(answer.question(), finding, chart)));
+    add(List.of(Section.of(answer.question(), new Paragraph(answer.caveat()), answer.chart())));
   }
 
   abstract void matrix(Matrix matrix);

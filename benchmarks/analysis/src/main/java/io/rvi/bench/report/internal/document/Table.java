@@ -21,22 +21,21 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
    *
    * @param series the series with which it is hidden; may be empty
    * @param anchor the id of the figure that it describes, which links lead to; may be empty
-   * @param opens the title of the group of rows that starts with it; may be empty
    */
-  public record Row(String series, String anchor, List<Cell> cells, String opens) {
-    /** A row that starts no group. */
-    public Row(String series, String anchor, List<Cell> cells) {
-      this(series, anchor, cells, "");
-    }
-  }
+  public record Row(String series, String anchor, List<Cell> cells) {}
 
   /**
    * One cell.
    *
    * @param ids of the numbers in the text, in their order
-   * @param detail a second line, which terminals omit, such as an interval; may be empty
+   * @param detail a second line, which narrow terminals omit, such as an interval; may be empty
    */
   public record Cell(String text, List<FigureId> ids, String detail) {
+    /** Both lines as one. */
+    String whole() {
+      return detail.isEmpty() ? text : text + " (" + detail + ")";
+    }
+
     /** A cell without a second line. */
     public static Cell of(String text, FigureId... ids) {
       return new Cell(text, List.of(ids), "");

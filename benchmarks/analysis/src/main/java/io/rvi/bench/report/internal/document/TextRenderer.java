@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** Renders blocks as terminal lines, without control characters. A chart shows as its title. */
 public final class TextRenderer extends Renderer {
+  private static final int SETTING_WIDTH = 10;
+  private static final int FIRST_COLUMN_MIN = 22;
+
   private final List<String> lines = new ArrayList<>();
   private final int width;
 
@@ -68,6 +71,11 @@ public final class TextRenderer extends Renderer {
     List<Table.Heading> headings = table.headings();
     List<Integer> shown = new ArrayList<>(IntStream.range(0, headings.size()).boxed().toList());
     shown.removeIf(column -> headings.get(column).dropOrder() == Table.NOT_IN_TERMINAL);
+    List<String> detailed = layout(withDetails(table), shown);
+    if (fits(detailed)) {
+      lines.addAll(detailed);
+      return;
+    }
     List<String> dropped = new ArrayList<>();
     while (!fits(layout(table, shown))) {
       Integer next = Collections.max(shown, Comparator.comparing(i -> headings.get(i).dropOrder()));
@@ -117,13 +125,13 @@ public final class TextRenderer extends Renderer {
     return layout.stream().allMatch(line -> line.length() <= width);
   }
 
-  private static List<String> layout(Table table, List<Integer> columns) {
+  private List<String> layout(Table table, List<Integer> columns) {
     List<String> titles = columns.stream().map(i -> table.headings().get(i).title()).toList();
     return layout(table, columns, List.of(titles), false);
   }
 
   /** With {@code isStacked}, each row's first cell precedes it on a line of its own. */
-  private static List<String> layout(
+  private List<String> layout(
       Table table, List<Integer> columns, List<List<String>> head, boolean isStacked) {
     List<List<String>> rows = new ArrayList<>(head);
     table
@@ -136,22 +144,47 @@ public final class TextRenderer extends Renderer {
     List<String> lines = new ArrayList<>();
     head.forEach(unused -> lines.add(aligned.next()));
     for (Table.Row row : table.rows()) {
-      if (!row.opens().isEmpty()) {
-        lines.add(printable(row.opens()) + ":");
-      }
-      if (isStacked) {
-        lines.add(printable(row.cells().get(0).text()));
+
+      if (isStacked && !row.cells().get(0).text().isEmpty()) {
+        lines.addAll(wrap(row.cells().get(0).text(), width));
       }
       lines.add(aligned.next());
     }
     return lines;
   }
 
-  /** Breaks the headings at spaces, and if that is not enough, each row after its first cell. */
+  /** Wraps the headings and the first column. Without room for that, it precedes each row. */
   private List<String> folded(Table table, List<Integer> columns) {
-    List<String> lines = layout(table, columns, head(table, columns), false);
     List<Integer> rest = columns.subList(1, columns.size());
+    int room =
+        width
+            - 2
+            - layout(table, rest, head(table, rest), false).stream()
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
+    List<Table.Row> rows = new ArrayList<>();
+    for (Table.Row row : table.rows()) {
+      List<Table.Cell> cells = new ArrayList<>(row.cells());
+      for (String line : wrap(cells.get(0).text(), Math.max(room, FIRST_COLUMN_MIN))) {
+        cells.set(0, Table.Cell.of(line));
+        rows.add(new Table.Row("", "", List.copyOf(cells)));
+        Collections.fill(cells, Table.Cell.of(""));
+      }
+    }
+    List<String> lines =
+        layout(new Table("", table.headings(), rows), columns, head(table, columns), false);
     return fits(lines) || rest.isEmpty() ? lines : layout(table, rest, head(table, rest), true);
+  }
+
+  private static Table withDetails(Table table) {
+    return new Table(
+        "",
+        table.headings(),
+        table.rows().stream()
+            .map(row -> row.cells().stream().map(cell -> Table.Cell.of(cell.whole())).toList())
+            .map(cells -> new Table.Row("", "", cells))
+            .toList());
   }
 
   private static List<List<String>> head(Table table, List<Integer> columns) {
@@ -165,16 +198,16 @@ public final class TextRenderer extends Renderer {
               .mapToInt(String::length)
               .max()
               .orElse(0);
-      titles.add(wrap(title, widest, ""));
+      // A heading that lists settings breaks between them.
+      int room = title.contains(", ") ? Math.max(widest, SETTING_WIDTH) : widest;
+      titles.add(
+          Stream.of(title.split(", ", -1)).flatMap(part -> wrap(part, room, "").stream()).toList());
     }
 
     int height = titles.stream().mapToInt(List::size).max().orElse(0);
-    return IntStream.range(-height, 0)
+    return IntStream.range(0, height)
         .mapToObj(
-            up ->
-                titles.stream()
-                    .map(one -> one.size() + up < 0 ? "" : one.get(one.size() + up))
-                    .toList())
+            line -> titles.stream().map(one -> line < one.size() ? one.get(line) : "").toList())
         .toList();
   }
 

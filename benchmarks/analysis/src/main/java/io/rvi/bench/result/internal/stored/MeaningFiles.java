@@ -10,6 +10,7 @@ import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.internal.legacy.LegacyBases;
 import io.rvi.bench.result.internal.legacy.LegacyProblems;
+import io.rvi.bench.result.internal.legacy.LegacyWording;
 import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.result.internal.meaning.Meanings;
 import io.rvi.bench.result.internal.meaning.Problem;
@@ -118,7 +119,8 @@ public final class MeaningFiles {
   /** What a bundle says of its figures. */
   public static Meanings of(Bundle bundle) throws BundleException {
     if (!bundle.has(BASIS)) {
-      return new Meanings(inferred(bundle)::of, problems(bundle));
+      LegacyBases inferred = inferred(bundle);
+      return new Meanings(figure -> LegacyWording.of(inferred.of(figure)), problems(bundle));
     }
     Map<FigureId, Basis> bases = bases(bundle);
     for (CitedFigure figure : bundle.figures()) {
@@ -137,7 +139,9 @@ public final class MeaningFiles {
   public static Meanings of(Map<FigureId, Basis> bases, List<Problem> problems) {
     LegacyBases foreign = new LegacyBases(path -> Json.object(), List.of());
     return new Meanings(
-        figure -> Objects.requireNonNullElseGet(bases.get(figure.id()), () -> foreign.of(figure)),
+        figure ->
+            LegacyWording.of(
+                Objects.requireNonNullElseGet(bases.get(figure.id()), () -> foreign.of(figure))),
         problems);
   }
 

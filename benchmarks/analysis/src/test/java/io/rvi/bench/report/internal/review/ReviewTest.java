@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.experiments.deployment.analysis.ZoneSurvival;
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
@@ -101,8 +100,8 @@ final class ReviewTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 11, SURVIVED", "5, 11, ONE_NODE_ONLY", "5, 12, SURVIVED"})
-  void shouldNotTakeTheLossOfOneNodeForThatOfAZone(int replicas, int rules, ZoneSurvival outcome) {
+  @CsvSource({"3, 11, true", "5, 11, false", "5, 12, true"})
+  void shouldNotTakeTheLossOfOneNodeForThatOfAZone(int replicas, int rules, boolean counts) {
     Cell cell = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
     Source source =
         run.rules(rules)
@@ -113,8 +112,7 @@ final class ReviewTest {
     String text =
         text(surviving(new Survival(replicas / 2, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE)), source);
 
-    assertThat(ZoneSurvival.of(source.data(), cell.name())).contains(outcome);
-    assertThat(text.contains("measured: a zone")).isEqualTo(outcome == ZoneSurvival.SURVIVED);
+    assertThat(text.contains("measured: a zone")).isEqualTo(counts);
   }
 
   @Test

@@ -121,27 +121,12 @@ final class DesignsReportTest {
   }
 
   @Test
-  void shouldSayWhichDesignIsSlowerAtEachRateAndNameNoCause() throws IOException {
+  void shouldSummariseEachRateUnderItsOwnName() throws IOException {
     add(ISR, 0.5, 3);
     add(RAFT_FSYNC, 2, 1);
 
     assertThat(page())
-        .contains(
-            "At 100 appends/s, raft with fsync and 3 replicas is slower than isr (min ISR 2)",
-            "at 2000 appends/s it is faster than isr (min ISR 2)",
-            "no ratio has a single cause")
-        .doesNotContain("Cause:");
-  }
-
-  @Test
-  void shouldSwapTheFindingsWithTheData() throws IOException {
-    add(ISR, 2, 1);
-    add(RAFT_FSYNC, 0.5, 3);
-
-    assertThat(page())
-        .contains(
-            "At 100 appends/s, raft with fsync and 3 replicas is faster than isr (min ISR 2)",
-            "at 2000 appends/s it is slower than isr (min ISR 2)");
+        .contains("Median latency (100 appends/s)", "Median latency (2000 appends/s)");
   }
 
   @Test
@@ -149,8 +134,7 @@ final class DesignsReportTest {
     repetitions = 1;
     addFourDesigns();
 
-    assertThat(page())
-        .contains("3 replicas is not ranked against isr (min ISR 2)", "fsync alone adds");
+    assertThat(page()).contains("Median latency (").doesNotContain("Median latency relative to");
   }
 
   @Test

@@ -10,8 +10,6 @@ import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings.Rung;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.FigureId;
@@ -111,11 +109,6 @@ final class AttachReporter implements ExperimentReport {
   private static String words(Fact fact) {
     String source = fact.source().name().toLowerCase(Locale.ROOT);
     return fact.value().isEmpty() ? source : fact.value() + " (" + source + ")";
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new AttachAnswers(data, outline).add();
   }
 
   @Override

@@ -19,11 +19,8 @@ import io.rvi.bench.report.internal.EndToEnd;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ExportedLoad;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.Headlines.Role;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.RatioTable;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
@@ -306,25 +303,6 @@ public final class DeploymentReporter implements ExperimentReport {
     return id.experiment().equals(NAME)
         ? List.of(RawCheck.files(id.cell(), NAME + "-.*"))
         : List.of();
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new DeploymentAnswers(data, outline).add();
-    if (data.book().matching(NAME, ".*").findAny().isPresent()) {
-      outline.measuredSteadyLoad();
-    }
-    outline
-        .headlines()
-        .offer(Role.ZONE_LOSS_STALL, NAME, DeploymentMetric.ZONE_LOSS_WORST.metric());
-    // Only in a run of nothing else, because one column must not mix conditions.
-    if (data.conditions().value("experiment").equals(Optional.of(NAME))) {
-      outline.headlines().offer(Role.P50, NAME, DeploymentMetric.P50.metric());
-      outline.headlines().offer(Role.FAILOVER, NAME, DeploymentMetric.NODE_KILL_LED.metric());
-      outline
-          .headlines()
-          .offer(Role.FOLLOWER_STALL, NAME, DeploymentMetric.NODE_KILL_FOLLOWED.metric());
-    }
   }
 
   @Override

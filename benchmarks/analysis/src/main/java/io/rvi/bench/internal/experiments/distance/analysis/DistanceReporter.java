@@ -20,9 +20,7 @@ import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ExportedLoad;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.RatioTable;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -293,11 +291,6 @@ public final class DistanceReporter implements ExperimentReport {
         .distinct()
         .forEach(notes::add);
     return notes;
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new DistanceAnswer(data, outline).add();
   }
 
   @Override

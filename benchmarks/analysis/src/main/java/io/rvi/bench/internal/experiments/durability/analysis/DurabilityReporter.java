@@ -14,10 +14,7 @@ import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.Headlines.Role;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
 import java.nio.file.Path;
@@ -105,12 +102,22 @@ public final class DurabilityReporter implements ExperimentReport {
             row ->
                 row.served() < row.trials()
                     && staysOffline(DurabilityTables.cell(run.plan(), row))
-                    && LossAnswer.hitsAllInSync(row.flush(), row.event()))) {
-      notes.add(LossAnswer.OFFLINE_POLICY);
+                    && hitsAllInSync(row.flush(), row.event()))) {
+      notes.add(
+          "Staying offline is the backend's own policy; Kafka would serve the shortened log. To"
+              + " recover isr, restart with unclean.leader.election.enable=true"
+              + " (docs/internals/isr-protocol.md).");
     }
     return rows.isEmpty()
         ? List.of()
         : List.of(DurabilityColumns.events(run).section("Power loss", finding(rows), rows, notes));
+  }
+
+  /** Whether the event can take acknowledged records from every in-sync replica. */
+  private static boolean hitsAllInSync(String flush, DurabilityEvent event) {
+    return flush.equals("none")
+        && List.of(DurabilityEvent.ACK_SET, DurabilityEvent.ALL, DurabilityEvent.LAST_STANDING)
+            .contains(event);
   }
 
   private static boolean staysOffline(Cell cell) {
@@ -134,27 +141,6 @@ public final class DurabilityReporter implements ExperimentReport {
       }
     }
     return String.join(". ", words);
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new OnePowerLossAnswer(data, outline).add();
-    new LossAnswer(data, outline).add();
-    String event = DurabilityEvent.ALL.label();
-    outline.headlines().offer(Role.POWER_LOSSES, "durability", event + ".losing");
-    outline.headlines().offer(Role.POWER_TRIALS, "durability", event + ".trials");
-    String one = DurabilityEvent.ACKER_WITH_LAGGARDS.label() + ".";
-    Map.of(
-            Role.ONE_POWER_TRIALS, "trials",
-            Role.ONE_POWER_LOSSES, "losing",
-            Role.ONE_POWER_ERASURES, "erasing",
-            Role.ONE_POWER_SERVED, "served",
-            Role.ONE_POWER_RECORDS_LOST, "lost",
-            Role.ONE_POWER_RECORDS_ACKED, "acked",
-            Role.ONE_POWER_RESUMED_WITHOUT_INTACT, "resumed.without-intact",
-            Role.ONE_POWER_RESUMED_WITH_INTACT, "resumed.with-intact",
-            Role.ONE_POWER_RESUME_TIME, "resumed.after-restart.p50")
-        .forEach((role, metric) -> outline.headlines().offer(role, "durability", one + metric));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.faults.analysis;
 
+
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.campaign.FaultFinding;
@@ -7,11 +8,9 @@ import io.rvi.bench.lab.fault.FaultOutcome;
 import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.ExperimentReport;
-import io.rvi.bench.report.internal.Outline;
 import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.report.internal.document.Section;
-import io.rvi.bench.report.internal.document.Sentence;
-import io.rvi.bench.report.internal.document.Table;
 import io.rvi.bench.result.internal.csv.Csv;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import java.util.ArrayList;
@@ -102,14 +101,13 @@ public final class FaultsReporter implements ExperimentReport {
         run.read(FaultFiles.JSON_PATH, Judged.class).map(Judged::trials).orElse(List.of()));
   }
 
+  /** It has no figures, so its table takes their place. */
   @Override
-  public void describe(ReportData data, Outline outline) {
-    for (Section section : data.tables()) {
-      if (section.title().equals(TITLE) && section.blocks().get(0) instanceof Table table) {
-        outline.warn(
-            Sentence.of(table.caption() + " with injected faults").link("(details)", section.id()));
-      }
-    }
+  public List<Block> summary(ReportData data) {
+    return data.tables().stream()
+        .filter(section -> section.title().equals(TITLE))
+        .flatMap(section -> section.blocks().stream())
+        .toList();
   }
 
   @Override

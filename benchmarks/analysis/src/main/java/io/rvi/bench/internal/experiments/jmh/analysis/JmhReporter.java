@@ -4,34 +4,20 @@ import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
-import io.rvi.bench.report.internal.Headlines.Role;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.report.internal.document.Section;
-import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.document.Table;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The figures, tables and score files of a JMH bundle. */
 final class JmhReporter implements ExperimentReport {
-
-  /** The figures that are measured as in a run. A varied parameter changes their ids. */
-  private static final Map<Role, String> ROLES =
-      Map.of(
-          Role.CRASHES, "FailuresTolerated.writesResumeAfter",
-          Role.DISK_LOSSES, "FailuresTolerated.permanentLoss",
-          Role.DISK_LOSSES_IN_SYNC, "FailuresTolerated.permanentLossFull",
-          Role.P50, "LatencyByReplicas.p50");
 
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
@@ -108,37 +94,5 @@ final class JmhReporter implements ExperimentReport {
             all.headings(),
             all.rows().stream().map(row -> new Table.Row("", "", row.cells())).toList()));
     return List.of(new Section("jmh", "JMH benchmarks", blocks));
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    Map<String, List<CitedFigure>> byMetric = new LinkedHashMap<>();
-    data.book()
-        .matching(Score.JMH, ".*")
-        .filter(figure -> figure.value() != null)
-        .forEach(
-            one -> byMetric.computeIfAbsent(one.id().metric(), key -> new ArrayList<>()).add(one));
-    if (byMetric.isEmpty()) {
-      return;
-    }
-    outline.omitUnmeasured();
-    ROLES.forEach((role, metric) -> outline.headlines().offer(role, Score.JMH, metric));
-    byMetric.forEach(
-        (metric, figures) ->
-            outline.conclude(Outline.Topic.OTHER, Outline.Cause.NONE, finding(metric, figures)));
-  }
-
-  private static Sentence finding(String metric, List<CitedFigure> figures) {
-    Stream<Sentence> values =
-        figures.stream()
-            .map(
-                one ->
-                    new Sentence()
-                        .show(one, Sentence.singular(one.shortText()))
-                        .say(" for " + one.id().cell()));
-    return Sentence.of("JMH measured ")
-        .code(metric)
-        .say(" as ")
-        .append(Sentence.list(values.toList()));
   }
 }

@@ -3,9 +3,7 @@ package io.rvi.bench.internal.experiments.latency.analysis;
 import io.rvi.bench.analysis.internal.DecisionTables;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.LoadLevel;
-import io.rvi.bench.analysis.internal.LoadNotes;
 import io.rvi.bench.analysis.internal.Loads;
-import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.PooledPercentile;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.OperationTimes;
@@ -19,21 +17,12 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
-import io.rvi.bench.report.internal.Column;
-import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.EndToEnd;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ExportedLoad;
-import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.Headlines;
-import io.rvi.bench.report.internal.Headlines.Role;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.RatioTable;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
@@ -46,7 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** Reports append latency and throughput, and what they cost. */
 public final class LatencyReporter implements ExperimentReport {
@@ -196,71 +184,6 @@ public final class LatencyReporter implements ExperimentReport {
     sections.addAll(WorkSection.of(run));
     sections.addAll(ResourceSections.of(run));
     return sections;
-  }
-
-  @Override
-  public void decisionColumns(
-      DecisionView view, Columns<Row> c, FigureIndex book, List<String> withControllers) {
-    c.show("p50", row -> row.load().p50())
-        .links(row -> book.find("latency", row, P50))
-        .legend("median response time of an append from its intended start, open loop");
-    Column<Row> p99 =
-        c.show("p99", row -> row.load().p99()).links(row -> book.find("latency", row, P99));
-    book.pooling(book.matching("latency", Pattern.quote(P99)).toList())
-        .ifPresent(words -> p99.legend(words + " of all repetitions"));
-    if (view != DecisionView.SUMMARY) {
-      c.show("p50/floor", row -> row.load().floorRatio())
-          .links(row -> book.find("floor", row, P50 + ".ratio"))
-          .legend("as a multiple of what bare sockets and files take")
-          .dropOrder(3);
-    }
-    c.show("burst/s", row -> row.load().throughput())
-        .text(row -> row.load().throughput().briefText().replace(" records/s", ""))
-        .links(row -> book.find("throughput", row, "append.saturation"))
-        .legend("burst throughput: records per second at full speed, not a capacity")
-        .dropOrder(1);
-  }
-
-  @Override
-  public List<String> summaryNotes(RunData run) {
-    if (run.findings().cells().stream().allMatch(cell -> cell.load() == null)) {
-      return List.of();
-    }
-    List<Row> rows = run.table().rows().stream().filter(Row::tried).toList();
-    Row first = rows.get(0);
-    Shape shape = run.plan().shape();
-    String conditions =
-        ("Latency at "
-                + Figures.plain(shape.ratePerSecond())
-                + "/s, burst throughput in records/s; ")
-            + (Layouts.isSingle(shape) ? "" : Layouts.inWords(Layouts.of(shape)) + ", ")
-            + (DecisionView.varies(rows, Row::recordBytes)
-                ? ""
-                : first.recordBytes() + " B records, ")
-            + (DecisionView.varies(rows, Row::flush) ? "" : "flush " + first.flush() + ", ")
-            + switch (Pairing.isInOneJvm(run.plan()) ? "embedded" : first.topology()) {
-              case "embedded" -> "one JVM (not citable)";
-              case "hosts", "kubernetes" -> "one host per node";
-              default -> "one host";
-            }
-            + (shape.linkDelay() == null ? "." : ", links delayed by " + shape.linkDelay() + ".");
-    List<String> notes =
-        new ArrayList<>(List.of(conditions, LoadNotes.warmUp(run.plan(), run.findings())));
-    DecisionTables.pooling(run.findings(), rows).ifPresent(notes::add);
-    return notes;
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new LatencyAnswers(data, outline).add();
-    new DesignsAnswer(data, outline).add();
-    Headlines headlines = outline.headlines();
-    headlines.offerForAnyMinIsr(Role.P50, NAME, P50);
-    for (String first : data.backends().stream().limit(1).toList()) {
-      String metric = LatencyRatios.P50_AGAINST + first;
-      headlines.offer(Role.P50_RATIO, LatencyRatios.RATIO, metric);
-      headlines.offer(Role.P50_RATIO, LatencyRatios.RATIO, metric + RatioTable.WITHIN_RUN);
-    }
   }
 
   @Override

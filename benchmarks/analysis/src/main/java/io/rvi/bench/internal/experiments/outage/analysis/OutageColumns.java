@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.outage.analysis;
 
 import static io.rvi.bench.report.internal.Figures.ms;
 
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.OutageEvent;
@@ -31,7 +32,7 @@ public final class OutageColumns {
   /** One row per cell and class of events. */
   static Columns<Row> events(Control control) {
     Columns<Row> c = new Columns<>(OutageColumns::prefix);
-    c.about(row -> OutageAnswers.words(row.event()));
+    c.about(row -> Scenarios.describe(row.event()));
     c.show("cell", Row::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
     c.csv("detection_ms", Row::detectionMs);
@@ -78,7 +79,7 @@ public final class OutageColumns {
   /** One row per cell and class of events, with the mean outage and its two parts. */
   static Columns<Overheads.Row> overheads() {
     Columns<Overheads.Row> c = new Columns<>(row -> prefix(row.cell(), row.event()));
-    c.about(row -> OutageAnswers.words(row.event()));
+    c.about(row -> Scenarios.describe(row.event()));
     c.show("cell", Overheads.Row::cell).csv("cell");
     c.show("event", row -> row.event().label()).csv("event");
     addMean(c, "mean", "Mean of the longest gap in writes.", Overheads.Row::mean);

@@ -1,26 +1,19 @@
 package io.rvi.bench.internal.experiments.outage.analysis;
 
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.analysis.internal.raw.OperationTimes;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
-import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.OutageTable;
-import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
-import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.Headlines;
-import io.rvi.bench.report.internal.Headlines.Role;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.TrialRow;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.CitedFigure;
@@ -33,7 +26,6 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 
 /** Reports how long writes stopped after each class of events. */
 public final class OutageReporter implements ExperimentReport {
@@ -90,7 +82,7 @@ public final class OutageReporter implements ExperimentReport {
                     .statistic(
                         figure(row.cluster(), row.number(), row.trial()),
                         "The longest gap in writes of one trial ("
-                            + OutageAnswers.words(row.trial().event())
+                            + Scenarios.describe(row.trial().event())
                             + ")."))
         .toList();
   }
@@ -172,52 +164,6 @@ public final class OutageReporter implements ExperimentReport {
         + " of "
         + rows.stream().mapToInt(OutageTable.Row::trials).sum()
         + " trials";
-  }
-
-  @Override
-  public List<Section> earlyTables(RunData run) {
-    return tables(run);
-  }
-
-  @Override
-  public void decisionColumns(
-      DecisionView view, Columns<Row> c, FigureIndex book, List<String> withControllers) {
-    // Without outage trials, the first kills of the crash trials take their place.
-    Function<Row, List<CitedFigure>> leader =
-        row -> book.first("outage", row, "leader-kill.p50", "leader-kill");
-    Function<Row, List<CitedFigure>> follower =
-        row -> book.first("outage", row, "follower-kill.p50", "follower-kill");
-    switch (view) {
-      case SHOW -> c.show("outage", row -> row.faults().outage()).number().dropOrder(1);
-      case SUMMARY -> {}
-      case REPORT -> {
-        c.show("leader killed", row -> kills(leader.apply(row)))
-            .links(leader)
-            .legend("median of the longest gap between acks; short gaps occur without a kill too");
-        c.show("follower killed", row -> kills(follower.apply(row))).links(follower);
-      }
-    }
-  }
-
-  /** A median, with the number of kills if they are few. */
-  private static String kills(List<CitedFigure> median) {
-    if (median.isEmpty()) {
-      return "-";
-    }
-    int kills = median.get(0).forks();
-    boolean areFew = kills > 0 && kills < Tables.FORKS_FOR_INTERVAL;
-    return median.get(0).shortText() + (areFew ? " (" + Figures.sample(median, "kill") + ")" : "");
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new OutageAnswers(data, outline).add();
-    Headlines headlines = outline.headlines();
-    headlines.offer(Role.FAILOVER, "outage", "leader-kill.p50");
-    // Without outage trials, the first kills of the crash trials take their place.
-    headlines.offer(Role.FAILOVER, "outage", "leader-kill");
-    headlines.offer(Role.FOLLOWER_STALL, "outage", "follower-kill.p50");
-    headlines.offer(Role.FOLLOWER_STALL, "outage", "follower-kill");
   }
 
   @Override

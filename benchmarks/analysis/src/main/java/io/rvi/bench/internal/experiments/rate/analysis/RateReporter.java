@@ -21,8 +21,6 @@ import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.ExportedLoad;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
@@ -258,11 +256,6 @@ public final class RateReporter implements ExperimentReport {
   private static String perSecond(Figure rate) {
     String value = Figures.plain(Objects.requireNonNull(rate.value()));
     return (rate.atLeast() ? "at least " : "") + value + "/s" + Mark.suffix(rate.marks());
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new RateCurves(data, outline).add();
   }
 
   @Override

@@ -14,8 +14,6 @@ import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.internal.meaning.Basis;
 import java.io.IOException;
@@ -174,11 +172,6 @@ public final class SlowReporter implements ExperimentReport {
         row.level().millis() / 1_000,
         row.leaderChangesMost(),
         SlowColumns.share(row.ackedSettled()));
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new FollowerDelay(data, outline).add();
   }
 
   @Override

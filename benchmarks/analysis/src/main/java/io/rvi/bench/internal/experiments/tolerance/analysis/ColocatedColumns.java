@@ -5,17 +5,13 @@ import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
-import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.report.internal.Colocated;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DescribedFigure;
-import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
-import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,12 +24,6 @@ final class ColocatedColumns {
   static final String METRIC = "colocated.writes-resume";
 
   private ColocatedColumns() {}
-
-  static Colocated of(FigureIndex book, DecisionTable.Row row) {
-    return new Colocated(
-        book.find(new FigureId(ToleranceFigures.NAME, row.cell(), METRIC + ".measured")),
-        book.find(new FigureId(ToleranceFigures.NAME, row.cell(), METRIC + ".theory")));
-  }
 
   /** One cell. */
   record Row(Cell cell, Tolerance tolerance, List<CrashFinding> crashes) {
@@ -79,14 +69,16 @@ final class ColocatedColumns {
     c.show("min ISR", row -> row.cell().minInSync()).number();
     c.show("machines", row -> row.cell().replicas()).number();
     c.show("with ZooKeeper", row -> Colocation.servers(row.cell().replicas())).number();
-    c.show("W theory", row -> ToleranceColumns.theory(row.tolerance()))
+    c.show("in theory", row -> ToleranceColumns.theory(row.tolerance()))
         .citeAs(
             "writes-resume.theory",
             row -> row.figure(ToleranceColumns.theory(row.tolerance()), "crashes", 1))
         .means(
             "Machines that can fail while writes continue, with ZooKeeper on the replicas' machines, in theory.")
         .theory();
-    c.show("W seen", row -> DecisionColumns.measured(row.tolerance()))
+    c.show(
+            "crashes survived",
+            row -> row.tolerance().undecided() ? CrashCounts.UNDECIDED : row.tolerance().measured())
         .citeAs(
             "writes-resume.measured",
             row ->
@@ -116,9 +108,9 @@ final class ColocatedColumns {
         one -> notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure())));
     notes.add(
         "Each machine runs a replica. A failure kills it together with a ZooKeeper server, the"
-            + " ensemble's leader first. W: failures after which writes resumed. at risk: records"
+            + " ensemble's leader first. at risk: records"
             + " acknowledged before the last failure.");
-    String caption = "Failures tolerated with ZooKeeper on the replicas' machines";
+    String caption = "Crashes survived with ZooKeeper on the replicas' machines";
     return trials.isEmpty()
         ? List.of()
         : List.of(columns().section("Machine failures", caption, rows(run), notes));

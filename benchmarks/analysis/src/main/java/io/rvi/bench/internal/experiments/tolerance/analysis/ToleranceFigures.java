@@ -44,20 +44,20 @@ public final class ToleranceFigures {
         prefix + "writes-resume",
         faults.writesResume(),
         crashes.get().under(Measurement.Condition.SERVICE_KEPT_RUNNING),
-        "Replica crashes tolerated, with writes continuing",
+        "Crashes survived, with writes continuing",
         figures);
     add(
         prefix + "permanent-loss",
         faults.permanentLoss(),
         losses(row, faults.permanentLoss()),
-        "Disk losses tolerated in the worst case, when the fewest replicas acknowledged a record",
+        "Disk losses survived in the worst case, when the fewest replicas acknowledged a record",
         figures);
     if (faults.permanentLossFull() != null) {
       add(
           prefix + "permanent-loss-full",
           faults.permanentLossFull(),
           losses(row, faults.permanentLossFull()),
-          "Disk losses tolerated once all replicas hold a record",
+          "Disk losses survived once all replicas hold a record",
           figures);
     }
     Measurement how = crashes.get();

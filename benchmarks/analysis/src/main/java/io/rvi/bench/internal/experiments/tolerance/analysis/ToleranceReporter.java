@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance.analysis;
 
+
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.check.Checker;
@@ -10,15 +11,8 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.ToleranceTable;
 import io.rvi.bench.report.DerivedTables;
-import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.DecisionView;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
-import io.rvi.bench.report.internal.FigureIndex;
-import io.rvi.bench.report.internal.Headlines;
-import io.rvi.bench.report.internal.Headlines.Role;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -40,11 +34,6 @@ public final class ToleranceReporter implements ExperimentReport {
         .cells()
         .forEach(cell -> ToleranceFigures.followerStall(run, cell).ifPresent(figures::add));
     return figures;
-  }
-
-  @Override
-  public List<Section> earlyTables(RunData run) {
-    return EarlyTable.of(run);
   }
 
   @Override
@@ -88,34 +77,6 @@ public final class ToleranceReporter implements ExperimentReport {
     return Map.of(
         DerivedTables.TOLERANCE, ToleranceColumns.cells().text(table.rows()),
         DerivedTables.TOLERANCE_TRIALS, ToleranceColumns.trialsCsv(run.findings().cells()));
-  }
-
-  @Override
-  public void decisionColumns(
-      DecisionView view, Columns<Row> c, FigureIndex book, List<String> withControllers) {
-    if (view != DecisionView.SUMMARY) {
-      new DecisionColumns(view, c, book, withControllers).add();
-    }
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new ToleranceAnswers(data, outline).add();
-    Headlines headlines = outline.headlines();
-    String name = ToleranceFigures.NAME;
-    headlines.offer(Role.CRASHES, name, "writes-resume.measured");
-    headlines.offer(Role.CRASHES_IN_THEORY, name, "writes-resume.theory");
-    headlines.offer(Role.DISK_LOSSES, name, "permanent-loss.measured");
-    headlines.offer(Role.DISK_LOSSES_IN_THEORY, name, "permanent-loss.theory");
-    headlines.offer(Role.DISK_LOSSES_IN_SYNC, name, "permanent-loss-full.measured");
-    headlines.offer(Role.DISK_LOSSES_IN_SYNC_IN_THEORY, "cost", "permanent-loss-full.theory");
-    headlines.offer(Role.COPIES_AT_ACK, "cost", CopyCost.AT_ACK);
-    headlines.offer(Role.DISK_LOSSES_SERVED, name, DiskRecovery.WORST_CASE.served());
-    headlines.offer(Role.DISK_LOSS_RECORDS_LOST, name, DiskRecovery.WORST_CASE.lost());
-    headlines.offer(Role.DISK_LOSS_IN_SYNC_RECORDS_LOST, name, DiskRecovery.IN_SYNC.lost());
-    headlines.offer(Role.DISK_LOSS_RESTARTS, name, DiskRecovery.WORST_CASE.tried());
-    headlines.offer(Role.DISK_LOSSES_IN_SYNC_SERVED, name, DiskRecovery.IN_SYNC.served());
-    headlines.offer(Role.DISK_LOSS_IN_SYNC_RESTARTS, name, DiskRecovery.IN_SYNC.tried());
   }
 
   @Override

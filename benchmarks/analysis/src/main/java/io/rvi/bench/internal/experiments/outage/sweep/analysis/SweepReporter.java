@@ -18,8 +18,6 @@ import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
-import io.rvi.bench.report.internal.Outline;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.internal.csv.Csv;
 import java.util.ArrayList;
@@ -251,14 +249,6 @@ public final class SweepReporter implements ExperimentReport {
             + rows.get(0).pauseMs()
             + " ms";
     return List.of(columns().section("Detection sweep", caption, rows, notes));
-  }
-
-  @Override
-  public void describe(ReportData data, Outline outline) {
-    new SweepAnswers(data, outline).add();
-    if (data.book().matching(NAME, ".*").findAny().isPresent()) {
-      outline.variedDetection();
-    }
   }
 
   @Override

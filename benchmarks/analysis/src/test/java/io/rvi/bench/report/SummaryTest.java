@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.report.Conditions.Standing;
+import io.rvi.bench.report.internal.FirstScreen;
 import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -12,23 +13,60 @@ import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No finding says more than its figures do. */
-final class AnswersTest {
+/** The summary and the charts show the figures, with everything that limits them. */
+final class SummaryTest {
   private static final String ISR = "isr-n3-none-1024/";
   private static final String RAFT = "raft-n3-none-1024/";
 
   @Test
-  void shouldQualifyAComparisonUnlessItsIntervalsAreApart() {
-    assertThat(findings(data(median(ISR, 0.4), median(RAFT, 0.8))))
-        .contains("was 0.400 ms for isr and 0.800 ms for raft.");
-    assertThat(findings(data(median(ISR, 0.4), median(RAFT, 0.45))))
-        .contains("0.450 ms for raft (no clear difference: the intervals overlap).");
-    assertThat(findings(data())).contains("0.412 ms for raft (1 cluster each).");
+  void shouldListEveryProblemAndClaimNoSafetyBesideThem() {
+    List<String> reasons = IntStream.range(0, 30).mapToObj(i -> "host " + i + " was lost").toList();
+    Standing standing = new Standing("id", "0123456789abcdef", Validity.INVALID, reasons);
+    ReportData data =
+        Samples.data(data().table(), data().book().all(), new Conditions(standing, List.of(), ""));
+
+    assertThat(Samples.page(data).select(".problems li").eachText()).isEqualTo(reasons);
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .contains(reasons)
+        .contains("INVALID");
+    assertThat(findings(data)).isEmpty();
+    assertThat(findings(data())).isEqualTo("No acknowledged record was found missing.");
+  }
+
+  @Test
+  void shouldSayWhichDesignLostRecordsOrStoppedInAZoneLoss() {
+    FigureId worst = FigureId.parse("deployment/" + RAFT + "zone-loss.worst");
+    ReportData data =
+        data(
+            figure("deployment/" + ISR + "records.lost", 7),
+            figure("deployment/" + ISR + "records.at-risk", 900),
+            new CitedFigure(worst, 10_000.0, null, null, true, 5, "ms", ""));
+
+    assertThat(findings(data))
+        .contains("7 of 900 on isr", "did not resume during a zone loss: raft")
+        .doesNotContain("No acknowledged");
+  }
+
+  @Test
+  void shouldKeepTheVariantsOfAJmhCommandApart() {
+    String id = "jmh/" + ISR + "LatencyByReplicas.p99.ratePerSecond=";
+    ReportData data = data(figure(id + "100", 1), figure(id + "900", 9));
+
+    assertThat(values(data, "p99 latency (ratePerSecond=900)")).containsExactly("9 ms");
+  }
+
+  private static List<String> values(ReportData data, String name) {
+    return Samples.values(Samples.page(data), name);
+  }
+
+  private static String footnote(ReportData data) {
+    return Samples.page(data).expectFirst(".summary + p").text();
   }
 
   @Test
@@ -36,8 +74,8 @@ final class AnswersTest {
     FigureId id = FigureId.parse("verdict/" + ISR + "p50.against-itself");
     CitedFigure noise = new CitedFigure(id, 1.5, 1.3, 1.7, false, 5, "x", "slower");
 
-    assertThat(findings(data(median(ISR, 0.4), median(RAFT, 0.8), noise)))
-        .contains("for raft (noisy repetitions).");
+    assertThat(footnote(data(median(ISR, 0.4), median(RAFT, 0.8), noise)))
+        .contains("noisy repetitions");
   }
 
   @Test
@@ -51,11 +89,9 @@ final class AnswersTest {
             median(RAFT, 0.8),
             tail);
 
-    assertThat(findings(data))
-        .contains(
-            "0.400 ms for isr and 0.800 ms for raft.",
-            "2 ms [JVM PAUSES] for isr",
-            "at least 10000 ms for raft");
+    assertThat(values(data, "Median latency")).containsExactly("0.400 ms", "0.800 ms");
+    assertThat(values(data, "p99 latency")).containsExactly("2 ms*", "at least 10000 ms");
+    assertThat(footnote(data)).contains("a JVM was paused", "JVM PAUSES");
     assertThat(Samples.svg(data, "latency-by-replicas")).doesNotContain("[p]");
     assertThat(Samples.svg(data, "percentiles"))
         .containsOnlyOnce("[p]</text>")
@@ -67,10 +103,10 @@ final class AnswersTest {
     ReportData embedded = data(Samples.row("isr", 3, 2, 2, "ONE JVM: NOT CITABLE"));
     ReportData invalid = Samples.data(embedded.table());
 
-    assertThat(findings(embedded)).contains("(1 cluster each, ONE JVM)");
+    assertThat(footnote(embedded)).contains("ONE JVM");
     assertThat(Samples.svg(embedded, "latency-by-replicas")).contains(">Caution: ONE JVM.");
     assertThat(Samples.svg(invalid, "tolerance")).contains(">Caution: invalid run");
-    assertThat(Samples.page(invalid).expectFirst("header + .warning").text())
+    assertThat(Samples.page(invalid).select("p.warning, .problems").text())
         .contains("Do not use", "a cell failed");
   }
 
@@ -90,7 +126,7 @@ final class AnswersTest {
             Samples.data(
                 data().table(), data().book().all(), new Conditions(standing, List.of(), "")));
 
-    assertThat(page.expectFirst("header + .warning").text())
+    assertThat(page.select("p.warning + .problems").text())
         .contains(reason)
         .doesNotContain("unreliable");
   }
@@ -102,15 +138,14 @@ final class AnswersTest {
         data(figure(event + "losing", 3), figure(event + "trials", 3), figure(event + "served", 3));
 
     assertThat(Samples.page(data).select(".answer:has(#data-loss)").text())
-        .contains("unsafe settings on isr, only in events that were not run on every backend")
-        .doesNotContain("flushing", "power");
+        .contains("after unclean election (unsafe setting)", "3 of 3")
+        .doesNotContain("power");
   }
 
   @Test
   void shouldLeadWithAResultThatContradictsTheory() {
     assertThat(findings(data(Samples.row("isr", 3, 2, 1))))
-        .startsWith("The failures tolerated differ from theory in isr-n3-none-1024.")
-        .contains("isr and raft survive 1 crash on 3 replicas (1 trial each).");
+        .contains("Crashes survived (contrary to theory): 1 instead of 2 on isr");
   }
 
   @Test
@@ -120,9 +155,7 @@ final class AnswersTest {
             figure("outage/" + ISR + "follower-kill.p50", 685),
             figure("outage/" + RAFT + "follower-kill.p50", 27).withLikeControl(true));
 
-    assertThat(findings(data))
-        .contains(
-            "685 ms for isr and none (27 ms) for raft; raft had similar gaps without a failure");
+    assertThat(values(data, "Stall: follower crash")).containsExactly("685 ms", "none (27 ms)");
   }
 
   @Test
@@ -135,10 +168,7 @@ final class AnswersTest {
             figure(kill + "timer", 660),
             figure(kill + "overhead", 30));
 
-    assertThat(findings(data))
-        .contains("the median stall was 685 ms for isr")
-        .contains("exceeded the detection timer by 30 ms for isr");
-    assertThat(Samples.svg(data, "outage-overhead")).contains(">660 + 30</text>");
+    assertThat(Samples.svg(data, "outage-overhead")).contains(">690, timer 660</text>");
   }
 
   @Test
@@ -153,11 +183,11 @@ final class AnswersTest {
             figure("detection/" + RAFT + "200ms.leader.false-alarms", 90),
             figure("detection/" + RAFT + "600ms.leader.false-alarms", 10));
 
-    assertThat(findings(data))
-        .contains("or eviction was 600 ms for isr; raft had some even at the longest")
-        .contains("was 310 ms for isr; at 600 ms it was 720 ms for isr");
-    assertThat(Samples.svg(data, "detection-outage"))
-        .contains("310 (alarms 80 %)", "720 (alarms 0 %)");
+    assertThat(values(data, "Paused leaders taken for dead"))
+        .extracting(text -> text.split(" ", -1)[0])
+        .containsExactly("80", "90", "0", "10");
+    assertThat(Samples.svg(data, "detection")).contains(ISR + "600ms.leader.false-alarms");
+    assertThat(Samples.svg(data, "detection-outage")).contains(">310<", ">720<");
   }
 
   @Test
@@ -187,7 +217,7 @@ final class AnswersTest {
   }
 
   private static String findings(ReportData data) {
-    return Samples.page(data).select(".findings li, .answer > p").text();
+    return Samples.page(data).select(".findings li").text();
   }
 
   private static ReportData data(CitedFigure... figures) {
