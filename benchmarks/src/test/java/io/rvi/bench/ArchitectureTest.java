@@ -194,8 +194,7 @@ final class ArchitectureTest {
             "SummaryTable: rate",
             "SummaryTable: outage",
             "SaturationAgainstFloor: rate",
-            "Failover: outage",
-            "FailuresTolerated: outage");
+            "Failover: outage");
   }
 
   @ArchTest

@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.jmh.JmhCommand;
@@ -20,9 +21,10 @@ public final class JmhLauncher {
   /** Runs JMH with this process's streams and environment, and returns the exit code. */
   public static int runStandalone(List<String> options) throws IOException {
     Terminal terminal = Terminal.ofProcess("", System.getenv().getOrDefault("NO_COLOR", ""));
+    String jar = "java -jar " + ShellWords.quoted(System.getProperty("java.class.path"));
     try {
       return terminal.finish(
-          new JmhCommand(terminal.out(), terminal.err()).run(options, System.getenv()));
+          new JmhCommand(terminal.out(), terminal.err(), 0, jar).run(options, System.getenv()));
     } catch (ConfigException e) {
       return new ErrorReporter(terminal).report(e, false);
     }
@@ -31,7 +33,8 @@ public final class JmhLauncher {
   int run(List<String> options) {
     Terminal terminal = context.terminal();
     try {
-      return new JmhCommand(terminal.out(), terminal.err())
+      int columns = terminal.isInteractive() ? terminal.columns() : 0;
+      return new JmhCommand(terminal.out(), terminal.err(), columns, ShellCommand.of(List.of()))
           .runWithBundle(options, context.environment(), VersionProvider.version());
     } catch (BundleException e) {
       return new ErrorReporter(terminal).report(e, false);

@@ -59,14 +59,25 @@ final class ExpectedTime {
   static Duration of(JmhOptions options, Selection selection) {
     double seconds = sharesClasses(options, selection) ? PlannedRun.REHEARSAL_S : 0;
     for (BenchmarkListEntry entry : selection.entries()) {
-      Collection<Mode> modes = options.getBenchModes();
-      int runs = modes.contains(Mode.All) ? Mode.values().length - 1 : Math.max(1, modes.size());
       for (Combination one : Combinations.of(options, entry)) {
-        int forks = one.forks() + options.getWarmupForkCount().orElse(0);
-        seconds += runs * forks * (FORK_S + fork(options, entry, one));
+        seconds += forks(options, one) * (FORK_S + fork(options, entry, one));
       }
     }
     return Duration.ofSeconds(Math.round(seconds));
+  }
+
+  /** A combination's forks in all modes, including those that only warm up. */
+  static int forks(JmhOptions options, Combination one) {
+    Collection<Mode> modes = options.getBenchModes();
+    int runs = modes.contains(Mode.All) ? Mode.values().length - 1 : Math.max(1, modes.size());
+    return runs * (one.forks() + options.getWarmupForkCount().orElse(0));
+  }
+
+  /** The seconds of JMH's own warm-up, in a benchmark whose iterations have a fixed length. */
+  static double warmUpIterations(JmhOptions options, BenchmarkListEntry entry) {
+    return options.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(0))
+        * seconds(
+            options.getWarmupTime().orElse(entry.getWarmupTime().orElse(Defaults.WARMUP_TIME)));
   }
 
   static double fork(JmhOptions options, BenchmarkListEntry entry, Combination one) {
@@ -79,11 +90,7 @@ final class ExpectedTime {
           + warmUp(
               cell,
               new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(number(one, "warmUpMaxSeconds"))))
-          + warmUps
-              * seconds(
-                  options
-                      .getWarmupTime()
-                      .orElse(entry.getWarmupTime().orElse(Defaults.WARMUP_TIME)))
+          + warmUpIterations(options, entry)
           + measured
               * seconds(
                   options

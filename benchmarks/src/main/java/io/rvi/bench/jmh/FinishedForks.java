@@ -2,7 +2,6 @@ package io.rvi.bench.jmh;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,8 +17,6 @@ import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
-import org.openjdk.jmh.util.UnCloseablePrintStream;
-import org.openjdk.jmh.util.Utils;
 
 /**
  * Passes on JMH's output, and collects from it the results of the forks that have finished. JMH
@@ -29,6 +26,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   private final Thread runner = Thread.currentThread();
   private final PrintStream stream;
   private final OutputFormat format;
+  private final JmhProgress progress;
   private final Map<BenchmarkParams, List<BenchmarkResult>> finished = new TreeMap<>();
   private final List<IterationResult> iterations = new ArrayList<>();
 
@@ -37,12 +35,10 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
 
   private volatile boolean isStopped;
 
-  /** Opens the log that JMH would open. Call it from the thread that will run JMH. */
-  FinishedForks(JmhOptions options) throws IOException {
-    stream =
-        options.getOutput().hasValue()
-            ? new PrintStream(options.getOutput().get(), Charset.defaultCharset())
-            : new UnCloseablePrintStream(System.out, Utils.guessConsoleEncoding());
+  /** Takes over the log's stream and the progress. Call it from the thread that will run JMH. */
+  FinishedForks(JmhOptions options, PrintStream log, JmhProgress progress) {
+    this.progress = progress;
+    stream = log;
     format =
         OutputFormatFactory.createFormatInstance(
             stream, options.verbosity().orElse(Defaults.VERBOSITY));
@@ -51,6 +47,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   /** Returns the results so far. From now on, JMH's results are ignored and it starts no fork. */
   synchronized List<RunResult> stop() {
     isStopped = true;
+    progress.close();
     format.flush();
     return finished.entrySet().stream()
         .map(one -> new RunResult(one.getKey(), List.copyOf(one.getValue())))
@@ -70,6 +67,7 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
         && benchmark.getMeasurement().getCount() > 0
         && (kind.getType() == IterationType.WARMUP || benchmark.getWarmup().getCount() == 0)) {
       begun++;
+      progress.forkBegan(benchmark);
       iterations.clear();
     }
     format.iteration(benchmark, kind, number);
@@ -147,6 +145,10 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   @Override
   public void close() {
     format.flush();
-    stream.close();
+    // Each fork calls this too when it ends, through the thread that serves its connection.
+    if (Thread.currentThread().equals(runner)) {
+      stream.close();
+      progress.close();
+    }
   }
 }

@@ -23,6 +23,8 @@ import io.rvi.bench.result.Section;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,8 @@ final class JmhBundle {
   /** Forks inherit these from {@code ./rvi}. They hold the user's paths and affect no figure. */
   private static final Pattern LAUNCHER_FLAG =
       Pattern.compile("-Drvi\\.(columns|launcher|published)=");
+
+  private static final String LOG = "jmh.log";
 
   private final PlannedRun planned;
   private final @Nullable FleetRecord hosts;
@@ -88,6 +92,24 @@ final class JmhBundle {
   /** Where forks put their files; it exists only once one has. */
   Path raw() {
     return directory().resolve("raw/jmh").toAbsolutePath();
+  }
+
+  Path log() {
+    return directory().resolve("raw/" + LOG);
+  }
+
+  /** Opens the file for JMH's log, which lists the flags that forks inherit. */
+  PrintStream openLog() throws IOException {
+    List<String> hidden =
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(flag -> LAUNCHER_FLAG.matcher(flag).lookingAt())
+            .toList();
+    return new PrintStream(writer.raw(LOG).toFile(), StandardCharsets.UTF_8) {
+      @Override
+      public void println(String line) {
+        super.println(hidden.stream().reduce(line, (rest, flag) -> rest.replace(" " + flag, "")));
+      }
+    };
   }
 
   /** Names the forks' JVM in the environment, in place of this one, which measures nothing. */

@@ -1,6 +1,8 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.ShellWords;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.internal.UserPaths;
@@ -9,10 +11,13 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.Main;
 import org.openjdk.jmh.runner.ProfilersFailedException;
@@ -60,6 +65,16 @@ public final class JmhCommand {
                                     results).
       """;
 
+  /** What most people come for, in a few minutes each. */
+  private static final List<String> FIRST_COMMANDS =
+      List.of(
+          "LatencyByReplicas -p replicas=1,2,3,5 -p topology=embedded -p ratePerSecond=300 -p seconds=10 -f 1",
+          "FailuresTolerated -p replicas=1,2,3,5 -f 1");
+
+  private static final int PIPE_COLUMNS = 160;
+
+  private final Terminal terminal;
+  private final String launcher;
   private final PrintStream out;
   private final PrintStream err;
 
@@ -68,6 +83,19 @@ public final class JmhCommand {
    * writes to standard output.
    */
   public JmhCommand(PrintStream out, PrintStream err) {
+    this(out, err, 0, "./rvi");
+  }
+
+  /**
+   * Creates a command that, on a terminal, keeps JMH's own output in its bundle.
+   *
+   * @param columns the terminal's width, or 0 if there is no terminal
+   * @param launcher how the user started rvi or the jar, for suggested commands
+   */
+  public JmhCommand(PrintStream out, PrintStream err, int columns, String launcher) {
+    this.terminal =
+        new Terminal(out, err, columns > 0, false, columns > 0 ? columns : PIPE_COLUMNS);
+    this.launcher = launcher;
     this.out = out;
     this.err = err;
   }
@@ -119,18 +147,20 @@ public final class JmhCommand {
     if (options.shouldHelp()) {
       options.showHelp();
       out.print(HELP);
+      out.println("Unlike JMH itself, rvi runs only OpenLoopLatency if you name no benchmark.");
       return ExitCode.FINE;
     }
-    return start(options, forJmh, file, environment, version);
+    return start(options, forJmh, new Request(arguments, file, environment, version));
   }
 
-  private int start(
-      JmhOptions options,
-      List<String> forJmh,
+  /** The command as it was typed; {@code version} is null if it writes no bundle. */
+  private record Request(
+      List<String> arguments,
       @Nullable Path file,
       Map<String, String> environment,
-      @Nullable String version)
-      throws IOException {
+      @Nullable String version) {}
+
+  private int start(JmhOptions options, List<String> forJmh, Request request) throws IOException {
     boolean lists =
         options.shouldList() || options.shouldListProfilers() || options.shouldListResultFormats();
     try {
@@ -138,14 +168,16 @@ public final class JmhCommand {
         JmhPaths.checkTemporary();
       }
       List<String> warnings =
-          lists ? List.of() : options.configure(file, environment, version != null);
+          lists
+              ? List.of()
+              : options.configure(request.file, request.environment, request.version != null);
       try {
         Selection selection = new Selection(options);
         if (lists) {
           Main.main(forJmh.toArray(String[]::new));
           return ExitCode.FINE;
         }
-        return execute(options, selection, warnings, file, version);
+        return execute(options, selection, warnings, request);
       } catch (ConfigException e) {
         e.problems().forEach(problem -> err.println("error: " + problem));
         return ExitCode.USAGE;
@@ -166,11 +198,7 @@ public final class JmhCommand {
   }
 
   private int execute(
-      JmhOptions options,
-      Selection selection,
-      List<String> ofConfiguration,
-      @Nullable Path file,
-      @Nullable String version)
+      JmhOptions options, Selection selection, List<String> ofConfiguration, Request request)
       throws RunnerException, IOException, StartException, InterruptedException {
     List<String> warnings = new ArrayList<>(ofConfiguration);
     warnings.addAll(Preflight.prepare(options, selection));
@@ -179,13 +207,39 @@ public final class JmhCommand {
       new Runner(options).listWithParams(options);
       return ExitCode.FINE;
     }
-    JmhPaths.check(options, selection, version != null, Path.of(""));
+    JmhPaths.check(options, selection, request.version != null, Path.of(""));
     ForkJvm jvm = options.getJvm().hasValue() ? ForkJvm.of(options.getJvm().get()) : null;
+    JmhPaths.checkLock();
     Preflight.install(options);
-    JmhSession session = new JmhSession(out, err, options, selection, warnings);
-    return version == null
+    JmhSession session = new JmhSession(terminal, options, selection, warnings);
+    Habits.warnings(options, selection).forEach(session::warn);
+    if (!options.isSilent()) {
+      announce(options, ExpectedTime.of(options, selection), request);
+    }
+    return request.version == null
         ? session.run()
-        : session.runWithBundle(file == null ? null : ConfigFile.read(file), jvm, version);
+        : session.runWithBundle(
+            request.file == null ? null : ConfigFile.read(request.file), jvm, request.version);
+  }
+
+  private void announce(JmhOptions options, Duration expected, Request request) throws IOException {
+    String program = "  " + launcher + (request.version == null ? " " : " jmh ");
+    if (options.runsDefaultBenchmark()) {
+      err.println(
+          "No benchmark is named, so OpenLoopLatency runs. To compare replica counts, use:");
+      FIRST_COMMANDS.forEach(command -> err.println(program + command));
+    }
+    err.println("Expected duration: " + JmhProgress.about(expected) + " on two idle cores.");
+    Optional<QuickerCommand> quicker =
+        QuickerCommand.than(request.arguments, expected, request.environment);
+    if (quicker.isPresent()) {
+      err.println("For a first look in " + JmhProgress.about(quicker.get().expected()) + ", use:");
+      err.println(program + quoted(quicker.get().arguments()));
+    }
+  }
+
+  private static String quoted(List<String> words) {
+    return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
   }
 
   /**

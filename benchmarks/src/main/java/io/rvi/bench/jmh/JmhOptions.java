@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
+import org.openjdk.jmh.runner.options.VerboseMode;
 import org.openjdk.jmh.util.Optional;
 
 /**
@@ -52,6 +53,7 @@ final class JmhOptions extends CommandLineOptions {
 
   private final TreeMap<String, List<String>> configured = new TreeMap<>();
   private final TreeSet<String> explicitNames = new TreeSet<>();
+  private final boolean runsDefaultBenchmark;
   private String home = "";
   private String output = "";
   private ForkFiles.Places places = ForkFiles.Places.NONE;
@@ -63,6 +65,7 @@ final class JmhOptions extends CommandLineOptions {
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
     super(withDefaults(arguments));
+    runsDefaultBenchmark = selectsNothing(new CommandLineOptions(arguments.toArray(String[]::new)));
     // JMH cannot list the parameter names that it parsed, so look up each argument as a name.
     for (String argument : arguments) {
       String name = argument.replaceFirst("^--?p=?", "").split("=", 2)[0];
@@ -83,14 +86,22 @@ final class JmhOptions extends CommandLineOptions {
     if (!given.shouldFailOnError().hasValue()) {
       all.addAll(List.of("-foe", "true"));
     }
-    if (given.getIncludes().isEmpty()
-        && given.getExcludes().isEmpty()
-        && !given.shouldList()
-        && !given.shouldListWithParams()) {
+    if (selectsNothing(given)) {
       all.add(0, OpenLoopLatency.class.getSimpleName());
     }
     all.addAll(arguments);
     return all.toArray(String[]::new);
+  }
+
+  private static boolean selectsNothing(CommandLineOptions given) {
+    return given.getIncludes().isEmpty()
+        && given.getExcludes().isEmpty()
+        && !given.shouldList()
+        && !given.shouldListWithParams();
+  }
+
+  boolean runsDefaultBenchmark() {
+    return runsDefaultBenchmark;
   }
 
   /**
@@ -211,6 +222,15 @@ final class JmhOptions extends CommandLineOptions {
     return failsOnFirstError ? Optional.of(true) : super.shouldFailOnError();
   }
 
+  boolean isSilent() {
+    return verbosity().orElse(VerboseMode.NORMAL) == VerboseMode.SILENT;
+  }
+
+  /** Whether the user has asked for what only JMH's own output shows, or has no forks to list. */
+  boolean needsOwnOutput() {
+    return verbosity().hasValue() || !givenProfilers().isEmpty() || !forks();
+  }
+
   /** Whether the benchmarks run in JVMs of their own; with {@code -f 0} they run in this one. */
   boolean forks() {
     return getForkCount().orElse(1) > 0;
@@ -247,9 +267,14 @@ final class JmhOptions extends CommandLineOptions {
         .toList();
   }
 
-  /** The values given with {@code -p}; empty if there are none. */
+  /** The values given with {@code -p}, also under the name of a list; empty if there are none. */
   Collection<String> explicit(String name) {
-    return super.getParameter(name).orElse(List.of());
+    List<String> values = new ArrayList<>(super.getParameter(name).orElse(List.of()));
+    LISTS.keySet().stream()
+        .filter(list -> name.equals(LISTS.get(list)))
+        .flatMap(list -> super.getParameter(list).orElse(List.of()).stream())
+        .forEach(joined -> values.addAll(LatencyByReplicas.split(joined)));
+    return values;
   }
 
   @Override

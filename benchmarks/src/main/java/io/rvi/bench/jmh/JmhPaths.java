@@ -8,8 +8,10 @@ import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,6 +90,25 @@ final class JmhPaths {
     Optional<String> failure = TemporaryDirectory.failure();
     if (failure.isPresent()) {
       throw new StartException(StartException.Kind.MACHINE, failure.get(), null);
+    }
+  }
+
+  /** JMH tries its lock only after rvi has calibrated the machine, which disturbs the holder. */
+  static void checkLock() throws IOException, StartException {
+    Path lock = TemporaryDirectory.probe().resolve("jmh.lock");
+    if (Boolean.getBoolean("jmh.ignoreLock") || !Files.exists(lock)) {
+      return;
+    }
+    try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+      if (channel.tryLock() == null) {
+        throw new StartException(
+            StartException.Kind.MACHINE,
+            "another JMH command is running, and the two would disturb each other; wait for it to end, or stop it",
+            null);
+      }
+    } catch (IOException e) {
+      throw new StartException(
+          StartException.Kind.MACHINE, "cannot use JMH's lock " + lock + "; remove that file", e);
     }
   }
 

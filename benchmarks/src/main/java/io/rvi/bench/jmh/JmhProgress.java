@@ -1,39 +1,85 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
-/** Says how long JMH will take, and then that it is still running: a warm-up prints nothing. */
+/** Shows that JMH is still running, because a warm-up prints nothing. */
 final class JmhProgress implements AutoCloseable {
+  /** The seconds between lines that cannot be redrawn. */
+  private static final int PERIOD_S = 25;
 
-  static final Duration PERIOD = Duration.ofSeconds(25);
+  private static final String ERASE_LINE = "\r\u001b[K";
 
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final long startNs = System.nanoTime();
+  private final PrintStream err;
+  private final Duration expected;
+  private final List<Combination> combinations;
+  private final int forks;
+  private final boolean replacesLog;
+  private int begun;
 
-  JmhProgress(Consumer<String> lines, Duration expected, Duration period) {
-    long startNs = System.nanoTime();
-    lines.accept("# Expected duration: " + about(expected) + " on two idle cores");
-    Runnable say =
-        () -> {
-          long seconds = Duration.ofNanos(System.nanoTime() - startNs).toSeconds();
-          // JMH leaves the line of the running iteration open.
-          lines.accept(
-              String.format(
-                  Locale.ROOT,
-                  "%n# Running for %d:%02d of %s",
-                  seconds / 60,
-                  seconds % 60,
-                  about(expected)));
-        };
-    var unused =
-        timer.scheduleAtFixedRate(say, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+  /** If it {@code replacesLog}, it prints a line for each fork, and redraws the time below them. */
+  JmhProgress(PrintStream err, JmhOptions options, Selection selection, boolean replacesLog) {
+    this.err = err;
+    this.replacesLog = replacesLog;
+    expected = ExpectedTime.of(options, selection);
+    combinations = Combinations.of(options, selection);
+    forks = combinations.stream().mapToInt(one -> ExpectedTime.forks(options, one)).sum();
+    int period = replacesLog ? 1 : PERIOD_S;
+    if (!options.isSilent()) {
+      var unused = timer.scheduleAtFixedRate(this::showTime, period, period, TimeUnit.SECONDS);
+    }
   }
 
-  private static String about(Duration time) {
+  synchronized void showTime() {
+    long seconds = Duration.ofNanos(System.nanoTime() - startNs).toSeconds();
+    String text =
+        String.format(
+            Locale.ROOT, "Running for %d:%02d of %s", seconds / 60, seconds % 60, about(expected));
+    if (!timer.isShutdown()) {
+      // JMH leaves the line of the running iteration open.
+      err.printf(replacesLog ? ERASE_LINE + "%s" : "%n# %s%n", text);
+    }
+  }
+
+  synchronized void forkBegan(BenchmarkParams fork) {
+    if (replacesLog) {
+      String varied =
+          fork.getParamsKeys().stream()
+              .filter(
+                  key ->
+                      combinations.stream()
+                              .map(one -> one.params().get(key))
+                              .filter(Objects::nonNull)
+                              .distinct()
+                              .count()
+                          > 1)
+              .map(key -> " " + key + "=" + fork.getParam(key))
+              .collect(Collectors.joining());
+      begun++;
+      err.println(
+          ERASE_LINE
+              + "Fork "
+              + begun
+              + " of "
+              + forks
+              + ": "
+              + Combination.name(fork.getBenchmark())
+              + varied);
+    }
+  }
+
+  static String about(Duration time) {
     return "about "
         + (time.toMinutes() < 2
             ? time.toSeconds() + " s"
@@ -41,7 +87,10 @@ final class JmhProgress implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (replacesLog && !timer.isShutdown()) {
+      err.print(ERASE_LINE);
+    }
     timer.shutdownNow();
   }
 }

@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
@@ -20,6 +21,7 @@ import io.rvi.spi.StartException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,8 @@ import org.openjdk.jmh.runner.BenchmarkException;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
-import org.openjdk.jmh.runner.options.VerboseMode;
+import org.openjdk.jmh.util.UnCloseablePrintStream;
+import org.openjdk.jmh.util.Utils;
 
 /** Runs JMH with checked options, prints what it found, and returns the exit code. */
 final class JmhSession {
@@ -45,6 +48,7 @@ final class JmhSession {
   /** How long an interrupted fork may take to stop its nodes. */
   private static final int FORK_END_MAX_S = 20;
 
+  private final Terminal terminal;
   private final PrintStream out;
   private final PrintStream err;
   private final JmhOptions options;
@@ -55,14 +59,10 @@ final class JmhSession {
   /** Null if the command writes none. */
   private @Nullable JmhBundle bundle;
 
-  JmhSession(
-      PrintStream out,
-      PrintStream err,
-      JmhOptions options,
-      Selection selection,
-      List<String> warnings) {
-    this.out = out;
-    this.err = err;
+  JmhSession(Terminal terminal, JmhOptions options, Selection selection, List<String> warnings) {
+    this.terminal = terminal;
+    this.out = terminal.out();
+    this.err = terminal.err();
     this.options = options;
     this.selection = selection;
     this.warnings = new ArrayList<>(warnings);
@@ -111,7 +111,10 @@ final class JmhSession {
     // Unlike a finally block, this also runs after the shutdown hooks.
     losses.toFile().deleteOnExit();
     options.noteLossesIn(losses);
-    try (FinishedForks forks = new FinishedForks(options);
+    boolean hidesLog = bundle != null && terminal.isInteractive() && !options.needsOwnOutput();
+    try (FinishedForks forks =
+            new FinishedForks(
+                options, openLog(hidesLog), new JmhProgress(err, options, selection, hidesLog));
         JmhInterruption interruption = new JmhInterruption(() -> interrupted(forks, losses))) {
       Collection<RunResult> results;
       try {
@@ -123,6 +126,10 @@ final class JmhSession {
         Losses lost = ForkFiles.losses(losses);
         keep(forks.stop(), lost, "it failed: " + JmhCommand.cause(e));
         if (!(e.getCause() instanceof BenchmarkException)) {
+          // Another command may have taken the lock since it was checked.
+          if (e instanceof RunnerException) {
+            JmhPaths.checkLock();
+          }
           throw e;
         }
         err.println("error: " + Problems.oneLine(JmhCommand.cause(e)));
@@ -136,12 +143,20 @@ final class JmhSession {
     }
   }
 
-  @SuppressWarnings("try") // Progress is printed until it is closed.
+  private PrintStream openLog(boolean isHidden) throws IOException {
+    if (options.getOutput().hasValue()) {
+      return new PrintStream(options.getOutput().get(), Charset.defaultCharset());
+    }
+    if (isHidden && bundle != null) {
+      say("JMH's log is in " + bundle.log() + "; -v NORMAL prints it instead.");
+      return bundle.openLog();
+    }
+    return new UnCloseablePrintStream(System.out, Utils.guessConsoleEncoding());
+  }
+
   private Collection<RunResult> measure(FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
-    try (JmhProgress unused =
-            new JmhProgress(this::say, ExpectedTime.of(options, selection), JmhProgress.PERIOD);
-        Lab lab = ExpectedTime.sharesClasses(options, selection) ? Lab.open(work()) : null) {
+    try (Lab lab = ExpectedTime.sharesClasses(options, selection) ? Lab.open(work()) : null) {
       if (lab != null) {
         shareClasses(lab);
       }
@@ -214,7 +229,7 @@ final class JmhSession {
     boolean isKept = bundle != null && bundle.abandon(reason);
     if (!finished.isEmpty()) {
       writeResultFile(finished).ifPresent(places::add);
-      if (places.isEmpty() || !isSilent()) {
+      if (places.isEmpty() || !options.isSilent()) {
         printSummary(finished);
         places.add("the summary above");
       }
@@ -255,7 +270,8 @@ final class JmhSession {
     }
   }
 
-  private void warn(String warning) {
+  /** Prints a warning now, and again with the results. */
+  void warn(String warning) {
     warnings.add(warning);
     err.println("warning: " + warning);
   }
@@ -264,18 +280,14 @@ final class JmhSession {
     return Path.of(selection.values(options, "dataDir").iterator().next()).toAbsolutePath();
   }
 
-  private boolean isSilent() {
-    return options.verbosity().orElse(VerboseMode.NORMAL) == VerboseMode.SILENT;
-  }
-
   private void say(String line) {
-    if (!isSilent()) {
+    if (!options.isSilent()) {
       err.println(line);
     }
   }
 
   private void summarize(Collection<RunResult> results) {
-    if (!isSilent()) {
+    if (!options.isSilent()) {
       printSummary(results);
     }
   }

@@ -133,11 +133,11 @@ public class LatencyByReplicas {
   @State(Scope.Benchmark)
   public static class Loads {
 
-    /** The backends of each fork. rvi sets it from {@code -p backend}. */
+    /** The backends of each fork, joined by "+". rvi also takes commas, and {@code -p backend}. */
     @Param("isr+raft")
     public String backends = "";
 
-    /** The replica counts of each fork. rvi sets it from {@code -p replicas}. */
+    /** The replica counts of each fork, likewise. rvi also takes {@code -p replicas}. */
     @Param("3")
     public String replicaCounts = "";
 

@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.api.Consistency;
 import io.rvi.api.Flush;
+import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
@@ -48,7 +49,7 @@ final class ParameterValues {
       case "floorSeconds", "warmUpMaxSeconds" -> value.atLeast(0, time("s"));
       case "warmUpSeconds" -> value.atLeast(JmhWarmUp.AUTOMATIC, time("s"));
       case "resumeMaxMs" -> value.atLeast(1, time("ms"));
-      case "flush" -> value.oneOf(Flush.class).normalize(text);
+      case "flush" -> new KeyNames.Match(name, value.oneOf(Flush.class), "").normalize(text);
       case "topology" -> value.oneOf(Topology.class).normalize(text);
       case "operation" -> value.oneOf(Workload.Kind.class).normalize(text);
       case "arrivals" -> value.oneOf(Workload.Rhythm.class).normalize(text);

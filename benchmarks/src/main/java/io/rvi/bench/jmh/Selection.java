@@ -1,8 +1,14 @@
 package io.rvi.bench.jmh;
 
+import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.internal.KeyHints;
+import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.secret.Secrets;
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -92,19 +99,33 @@ final class Selection {
   void check(JmhOptions options, Problems problems) {
     Set<String> known = parameters(all).keySet();
     for (String name : options.explicitNames()) {
-      if (JmhOptions.LISTS.containsKey(name)) {
-        problems.add(
-            "-p "
-                + name
-                + ": is set by rvi; use -p "
-                + JmhOptions.LISTS.get(name)
-                + " with commas");
-      } else if (!known.contains(name)) {
-        problems.add("-p " + name + ": no benchmark has it" + Settings.suggestion(name, known));
-      } else if (!defaults().containsKey(name)) {
+      String meant = JmhOptions.LISTS.getOrDefault(name, name);
+      if (!known.contains(meant)) {
+        problems.add("-p " + name + ": no benchmark has it" + hint(name, options.explicit(name)));
+      } else if (!defaults().containsKey(meant)) {
         problems.add("-p " + name + ": no selected benchmark has it; -lp lists their parameters");
       }
     }
+  }
+
+  private String hint(String typed, Collection<String> values) {
+    String key =
+        KeyHints.synonyms(typed).findFirst().filter(one -> !isSetting(typed)).orElse(typed);
+    if (key.equals(CommonSettings.FLUSH.key())) {
+      return "; set -p flush to " + KeyHints.FLUSH_VALUES;
+    }
+    if (!isSetting(key)) {
+      return Settings.suggestion(key, defaults().keySet());
+    }
+    String entries =
+        values.stream()
+            .map(value -> key + "=" + (Secrets.isKey(key) ? "VALUE" : value))
+            .collect(Collectors.joining(","));
+    return "; for a backend's setting, write -p " + ShellWords.quoted("settings=" + entries);
+  }
+
+  private static boolean isSetting(String key) {
+    return Lab.backends().stream().anyMatch(backend -> KeyNames.of(backend).find(key).isPresent());
   }
 
   private List<BenchmarkListEntry> matching(String regex) {

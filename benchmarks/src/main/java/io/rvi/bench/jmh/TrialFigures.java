@@ -4,7 +4,9 @@ import io.rvi.bench.internal.experiments.jmh.analysis.TrialScores;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -32,11 +34,18 @@ public final class TrialFigures implements InternalProfiler {
    */
   private static final List<Reported> REPORTED = new ArrayList<>();
 
+  /** False if JMH runs without this profiler, as it does from an IDE. */
+  private static final AtomicBoolean IS_ATTACHED = new AtomicBoolean();
+
   /** Called reflectively by JMH. */
   public TrialFigures() {}
 
   /** Reports a secondary result of the current iteration. The value must be finite. */
   static void report(String name, double value, String unit) {
+    if (!IS_ATTACHED.get()) {
+      System.out.printf(Locale.ROOT, "%n# %s: %.3f %s ", name, value, unit);
+      return;
+    }
     synchronized (REPORTED) {
       REPORTED.add(new Reported(name, new SingletonStatistics(value), unit));
     }
@@ -64,6 +73,7 @@ public final class TrialFigures implements InternalProfiler {
 
   @Override
   public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
+    IS_ATTACHED.set(true);
     synchronized (REPORTED) {
       REPORTED.clear();
     }

@@ -13,8 +13,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,11 +124,64 @@ final class JmhEndingTest {
         .contains("error: interrupted", forks.size() + " finished fork", kept.toString());
   }
 
-  private Process start(String line, boolean writesBundle) throws IOException {
+  @Test
+  void shouldPrintALinePerForkOnATerminalAndKeepTheLog() throws Exception {
+    String all =
+        finish(
+            start(
+                APPENDS + " -p backend=memory -p recordBytes=100,200 -f 1 -i 1",
+                true,
+                "-Drvi.columns=100",
+                "-Drvi.launcher=/home/some one/rvi"),
+            ExitCode.FINE);
+
+    assertThat(all)
+        .containsSubsequence(
+            "cold JVMs", "Fork 1 of 2: AppendLatency recordBytes=100", "Fork 2 of 2", "cold JVMs")
+        .doesNotContain("# JMH version", "Iteration");
+    Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
+    assertThat(bundle.read("raw/jmh.log"))
+        .contains("# VM options", "# Run complete")
+        .doesNotContain("one/rvi");
+    assertThat(bundle.verify()).isEmpty();
+  }
+
+  @Test
+  void shouldRefuseToRunBesideAnotherCommand() throws Exception {
+    try (FileChannel lock =
+        FileChannel.open(Files.createFile(temp.resolve("jmh.lock")), StandardOpenOption.WRITE)) {
+      assertThat(lock.tryLock()).isNotNull();
+
+      Process second =
+          start(
+              APPENDS + " -p backend=memory",
+              true,
+              "-Djmh.ignoreLock=false",
+              "-Djava.io.tmpdir=" + temp);
+
+      assertThat(finish(second, ExitCode.MACHINE))
+          .contains("error: another JMH command is running")
+          .doesNotContain("ignoreLock", "Exception");
+      assertThat(temp.resolve("results")).doesNotExist();
+    }
+  }
+
+  private static String finish(Process process, int exitCode) throws Exception {
+    try {
+      String all = new String(process.getInputStream().readAllBytes(), UTF_8);
+      assertThat(process.waitFor()).as(all).isEqualTo(exitCode);
+      return all;
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  private Process start(String line, boolean writesBundle, String... flags) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElseThrow());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Djmh.ignoreLock=true", "-cp"));
     command.add(ManagementFactory.getRuntimeMXBean().getClassPath());
+    command.addAll(List.of(flags));
     command.addAll(
         writesBundle
             ? List.of(Main.class.getName(), "jmh", "-p", "output=" + temp.resolve("results"))

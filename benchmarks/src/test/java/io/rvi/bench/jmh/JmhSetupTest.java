@@ -10,21 +10,24 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
 import io.rvi.bench.lab.internal.agent.HostSpec;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a JMH command works out before its first fork. */
 final class JmhSetupTest {
@@ -88,8 +91,93 @@ final class JmhSetupTest {
   void shouldCheckSettingsAgainstThePairedDefaults() {
     assertThatThrownBy(() -> options("LatencyByReplicas -p settings=min.insync.replicas=4"))
         .hasMessageContaining("4 exceeds replicas 3");
-    assertThatThrownBy(() -> options("LatencyByReplicas -p backends=isr"))
-        .hasMessageContaining("use -p backend ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "-p backends=raft,isr -p replicaCounts=1,5",
+        "-p backends=Raft+isr -p replicaCounts=1+5"
+      })
+  void shouldTakeTheListsUnderTheirListedNames(String lists) throws Exception {
+    assertThat(combinations(options("LatencyByReplicas " + lists)))
+        .isEqualTo(combinations(options("LatencyByReplicas -p backend=raft,isr -p replicas=1,5")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "fsync=true, set -p flush to group to run with fsync",
+    "flush=true, set it to group",
+    "minIsr=2, write -p settings=min.insync.replicas=2",
+    "isr.min.insync.replicas=2, write -p settings=isr.min.insync.replicas=2",
+    "'linger=1ms,2ms', 'settings=linger=1ms,linger=2ms'",
+    "replicationFactor=5, did you mean replicas?"
+  })
+  void shouldLeadToTheRightParameter(String typed, String hint) {
+    assertThatThrownBy(() -> options("FailuresTolerated -p " + typed)).hasMessageContaining(hint);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LatencyByReplicas", "FailuresTolerated"})
+  void shouldTakeTheFileOfARun(String benchmark) throws Exception {
+    String yaml =
+        "{replicas: [3, 5], recordBytes: 4KiB, isr.min.insync.replicas: 2, flush: group, backend: [isr, raft]}";
+    JmhOptions options = new JmhOptions(List.of(benchmark));
+
+    assertThat(
+            options.configure(Files.writeString(temp.resolve("mine.yaml"), yaml), Map.of(), true))
+        .isEmpty();
+    assertThat(Preflight.prepare(options, new Selection(options))).isEmpty();
+    assertThat(new JmhSettings(options, new Selection(options), null).parity().differences())
+        .isEmpty();
+    assertThat(combinations(options).stream().flatMap(one -> one.cells().stream()))
+        .map(
+            cell ->
+                cell.backend()
+                    + cell.replicas()
+                    + " "
+                    + cell.flush()
+                    + " "
+                    + cell.recordBytes()
+                    + " "
+                    + cell.settings())
+        .containsExactlyInAnyOrder(
+            "isr3 GROUP 4096 {min.insync.replicas=2}",
+            "isr5 GROUP 4096 {min.insync.replicas=2}",
+            "raft3 GROUP 4096 {}",
+            "raft5 GROUP 4096 {}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AppendLatency -f 1 -wi 1 -i 2, cold JVMs: a warm-up of 2 s .* Remove -wi and -w .*",
+    "AppendLatency -p warmUpMaxSeconds=1, cold JVMs.* Remove -p warmUpMaxSeconds .*",
+    "LatencyByReplicas -p warmUpSeconds=2, cold JVMs.* Set -p warmUpSeconds=-1 .*",
+    "OpenLoopLatency -wi 1, -wi discards whole trials.*",
+    "FailuresTolerated -rf json, .* only its duration.*",
+    "AppendLatency -wi 10 -w 60 -rf json, ''",
+    "Failover -wi 2, ''",
+    "jmh, ''"
+  })
+  void shouldWarnOfHabitsThatMislead(String line, String warning) throws Exception {
+    JmhOptions options = options(line);
+
+    assertThat(String.join("\n", Habits.warnings(options, new Selection(options))))
+        .matches(warning);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FailuresTolerated -f 1,",
+    "FailuresTolerated -f100 -foe true -p flush=group, FailuresTolerated -foe true -p flush=group -f 1",
+    "OpenLoopLatency -f 1 -wi 3 -i 5, OpenLoopLatency -f 1",
+    "LatencyByReplicas -f 1 -p seconds=600, LatencyByReplicas -f 1 -p seconds=10"
+  })
+  void shouldShortenOnlyALongCommand(String line, @Nullable String quicker) throws Exception {
+    assertThat(
+            QuickerCommand.than(List.of(line.split(" ", -1)), expected(line), Map.of())
+                .map(found -> String.join(" ", found.arguments())))
+        .isEqualTo(Optional.ofNullable(quicker));
   }
 
   @Test
@@ -140,16 +228,22 @@ final class JmhSetupTest {
   }
 
   @Test
-  @SuppressWarnings("try") // Progress is printed until it is closed.
-  void shouldPrintTheExpectedDurationAndThenProgress() throws Exception {
-    BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+  void shouldShowTheTimeUntilItIsClosed() throws Exception {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    JmhOptions options = options("OpenLoopLatency -v SILENT");
+    JmhProgress progress =
+        new JmhProgress(
+            new PrintStream(bytes, true, StandardCharsets.UTF_8),
+            options,
+            new Selection(options),
+            false);
 
-    try (JmhProgress unused =
-        new JmhProgress(lines::add, Duration.ofSeconds(290), Duration.ofMillis(1))) {
-      assertThat(lines.poll()).contains("Expected duration: about 5 min");
-      assertThat(lines.poll(1, TimeUnit.MINUTES))
-          .containsPattern("Running for \\d+:\\d\\d of about 5 min");
-    }
+    progress.showTime();
+    progress.close();
+    progress.showTime();
+
+    assertThat(bytes.toString(StandardCharsets.UTF_8).strip())
+        .matches("# Running for \\d+:\\d\\d of about \\d+ min");
   }
 
   @Test

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Says what to write instead of an unknown key. */
-final class KeyHints {
+public final class KeyHints {
   /**
    * The nearest keys of Kafka and the OpenMessaging Benchmark, folded. They are not accepted,
    * because they do not mean quite the same: {@code batch.size}, for one, counts record headers.
@@ -34,7 +34,7 @@ final class KeyHints {
       Pattern.compile("(isr|kafka)?min(imum)?(isrs?|insync(replicas)?)");
 
   /** People think of fsync as a switch, and the flush classes do not name it. */
-  static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
+  public static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
 
   private static final Pattern RATIS =
       Pattern.compile("(?:raft\\.)?(raft\\.(?:server|client|grpc|netty|rpc)\\.(?:.*\\.)?)(.*)");
@@ -71,7 +71,7 @@ final class KeyHints {
     UnaryOperator<String> shown =
         typed.startsWith(KeyNames.VARIABLE_PREFIX) ? KeyNames::variable : key -> key;
     List<String> known = names.all().keySet().stream().map(shown).toList();
-    return synonyms(KeyNames.fold(typed))
+    return synonyms(typed)
         .filter(key -> !names.candidates(key).isEmpty())
         .map(
             key ->
@@ -84,7 +84,9 @@ final class KeyHints {
         .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
   }
 
-  private static Stream<String> synonyms(String folded) {
+  /** The keys for which people and other tools use this name. */
+  public static Stream<String> synonyms(String typed) {
+    String folded = KeyNames.fold(typed);
     if (MIN_ISR.matcher(folded).matches()) {
       // A prediction has only the second key.
       return Stream.of("min.insync.replicas", "minInSync");

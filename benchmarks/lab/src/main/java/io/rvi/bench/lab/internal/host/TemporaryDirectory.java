@@ -15,7 +15,7 @@ public final class TemporaryDirectory {
   private TemporaryDirectory() {}
 
   /** Writes a file to this process's, and returns its path. */
-  static Path probe() throws IOException {
+  public static Path probe() throws IOException {
     return fill(Files.createTempFile("rvi-probe", null)).toAbsolutePath().resolveSibling("");
   }
 

@@ -39,7 +39,8 @@ public record Combination(
     return name(benchmark);
   }
 
-  private static String name(String benchmark) {
+  /** The same for JMH's name of a benchmark. */
+  public static String name(String benchmark) {
     return benchmark.replaceFirst(".*\\.(\\w+)\\.\\w+$", "$1");
   }
 

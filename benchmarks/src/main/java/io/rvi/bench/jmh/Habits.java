@@ -1,0 +1,63 @@
+package io.rvi.bench.jmh;
+
+import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
+
+/** Warns of options that suit a microbenchmark, but mislead or waste time on a cluster. */
+final class Habits {
+  private Habits() {}
+
+  static List<String> warnings(JmhOptions options, Selection selection) {
+    Set<String> warnings = new LinkedHashSet<>();
+    for (BenchmarkListEntry entry : selection.entries()) {
+      Combinations.of(options, entry)
+          .forEach(one -> coldJvms(options, entry, one).ifPresent(warnings::add));
+      boolean isTrial = entry.getMode() == Mode.SingleShotTime;
+      if (isTrial
+          && options.getWarmupIterations().orElse(0) > 0
+          && !entry.getUserClassQName().equals(Failover.class.getName())) {
+        warnings.add(
+            "-wi discards whole trials of "
+                + Selection.name(entry)
+                + ", each on a new cluster; remove it to save time");
+      }
+      if (isTrial && (options.getResult().hasValue() || options.getResultFormat().hasValue())) {
+        warnings.add(
+            "in JMH's result file, a trial's primary score is only its duration; read the secondary results, or derived/jmh-scores.json in the bundle of rvi jmh");
+      }
+    }
+    return List.copyOf(warnings);
+  }
+
+  private static Optional<String> coldJvms(
+      JmhOptions options, BenchmarkListEntry entry, Combination one) {
+    boolean isTrial = entry.getMode() == Mode.SingleShotTime;
+    String parameter = isTrial ? "warmUpSeconds" : "warmUpMaxSeconds";
+    int limit = ExpectedTime.number(one, parameter);
+    if (!one.params().containsKey(parameter) || limit == JmhWarmUp.AUTOMATIC) {
+      return Optional.empty();
+    }
+    double seconds = limit + (isTrial ? 0 : ExpectedTime.warmUpIterations(options, entry));
+    WarmUpLimits automatic = JmhWarmUp.limits(JmhWarmUp.AUTOMATIC);
+    String remedy =
+        isTrial
+            ? "Set -p warmUpSeconds=-1"
+            : options.explicit(parameter).isEmpty()
+                ? "Remove -wi and -w"
+                : "Remove -p " + parameter;
+    return one.cells().stream().allMatch(cell -> seconds >= ExpectedTime.warmUp(cell, automatic))
+        ? Optional.empty()
+        : Optional.of(
+            "cold JVMs: a warm-up of "
+                + Math.round(seconds)
+                + " s is too short for a cluster, so do not compare these results. "
+                + remedy
+                + " to warm up until latency is steady.");
+  }
+}
