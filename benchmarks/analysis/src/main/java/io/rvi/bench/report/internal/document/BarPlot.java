@@ -86,12 +86,12 @@ public final class BarPlot extends Plot {
   }
 
   /**
-   * Columns for the group, the name, the value and the bar. A value at the end of a whisker would
-   * be read as that end. On a narrow canvas the group is a heading.
+   * Columns for the name, the value and the bar. A value at the end of a whisker would
+   * be read as that end. 
    */
   private final class Layout {
     private final Canvas canvas;
-    private final double groupWidth;
+    
     private final double nameWidth;
     private final double valueWidth;
     private final double left;
@@ -100,13 +100,10 @@ public final class BarPlot extends Plot {
 
     Layout(Canvas canvas) {
       this.canvas = canvas;
-      groupWidth =
-          canvas.isNarrow()
-              ? 0
-              : Math.min(canvas.width * 0.28, most(bar -> Font.STRONG.width(bar.group())));
+      
       nameWidth = Math.min(canvas.width * 0.33, most(bar -> Font.PLAIN.width(bar.name())));
       valueWidth = most(bar -> Font.SMALL.width(bar.text())) + GAP;
-      left = Canvas.MARGIN + groupWidth + nameWidth + valueWidth + 2 * GAP;
+      left = Canvas.MARGIN  + nameWidth + valueWidth + 2 * GAP;
       length = canvas.width - Canvas.MARGIN - GAP - left;
       boolean isCount = bars.stream().allMatch(bar -> bar.length() == Math.rint(bar.length()));
       int steps = Math.max(2, Math.min(5, (int) (length / TICK_WIDTH)));
@@ -128,18 +125,9 @@ public final class BarPlot extends Plot {
     private void group(String title) {
       int top = canvas.grow(GAP) + GAP;
       canvas.shapes("line").rule(Canvas.MARGIN, top - 5, canvas.width - Canvas.MARGIN, top - 5);
-      if (canvas.isNarrow()) {
-        canvas.paragraph("ink", Font.STRONG, title);
-      }
+      canvas.paragraph("ink", Font.STRONG, title);
       bars.stream().filter(bar -> bar.group().equals(title)).forEach(this::bar);
-      if (!canvas.isNarrow()) {
-        List<String> lines = Font.STRONG.wrap(title, groupWidth);
-        int spare = canvas.grow(0) - top - lines.size() * Font.STRONG.height();
-        canvas
-            .shapes("ink")
-            .lines(Font.STRONG, Canvas.MARGIN, top + Math.max(0, spare) / 2.0, "start", lines);
-        canvas.grow(Math.max(0, -spare));
-      }
+      
     }
 
     private void bar(Bar bar) {
