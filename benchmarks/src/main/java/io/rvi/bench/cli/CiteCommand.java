@@ -96,7 +96,10 @@ final class CiteCommand implements Callable<Integer> {
         && bundle.isComplete()
         && bundle.has(RunJson.TABLE_PATH)) {
       String source =
-          "Source: "
+          (bundle.conditions().isEmpty()
+                  ? ""
+                  : "It ran with " + String.join(", ", bundle.conditions()) + ". ")
+              + "Source: "
               + ConditionsText.join(
                   BundleText.key(bundle),
                   bundle.started().orElse("").replaceFirst("T.*", ""),

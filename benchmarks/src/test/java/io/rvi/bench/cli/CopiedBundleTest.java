@@ -65,7 +65,7 @@ final class CopiedBundleTest {
     assertThat(Json.parse(rvi.run(0, "verify", copy, "--json")).required(copy.toString()))
         .isEmpty();
     assertThat(rvi.errors()).contains(".DS_Store", "report/Thumbs.db");
-    assertThat(rvi.run(0, "cite", copy)).hasLineCount(1);
+    assertThat(rvi.run(0, "cite", copy)).containsOnlyOnce("Source: rvi:");
     Files.writeString(copy.resolve(".notes"), "x");
     assertThat(rvi.run(8, "verify", copy)).contains(".notes: not in the manifest");
   }

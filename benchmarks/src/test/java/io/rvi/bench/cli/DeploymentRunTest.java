@@ -126,10 +126,10 @@ final class DeploymentRunTest {
     assertThat(value(bundle, cell, "records.at-risk")).isPositive();
     assertThat(value(bundle, cell, "records.lost")).isZero();
     assertThat(bundle.read("report/report.md"))
-        .contains("fsynced on a majority of 2", "| Median latency |")
-        .contains("Killing one node stalled partitions that lost their leader")
+        .contains("fsynced on a majority of 2", "| Median latency across zones")
+        .contains("lose their leader in a node crash")
         .contains("Failures hit clusters of their own.")
-        .doesNotContain("Losing a zone", "loss of a zone");
+        .doesNotContain("in a zone loss", "loss of a zone");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(
             rvi(
@@ -171,6 +171,7 @@ final class DeploymentRunTest {
     assertThat(found.path("trials")).hasSize(2 * trials);
     assertThat(found.path("pauseAudits")).hasSize(3);
     assertThat(bundle.read("report/report.md"))
-        .contains("survived the loss of a zone with no record lost", "nodes ran without C2");
+        .contains(
+            "in a zone loss", "No acknowledged record was found missing", "nodes ran without C2");
   }
 }

@@ -73,7 +73,8 @@ final class DetectionRunTest {
             "isr-n3-none-1024,follower,2000,900,1,0,0,",
             "raft-n3-none-1024,leader,2000,900,1,0,0,",
             "raft-n3-none-1024,follower,2000,900,1,0,0,");
-    assertThat(bundle.read("report/report.html")).contains("How short can failure detection be?");
+    assertThat(bundle.read("report/report.html"))
+        .contains("How often is a paused node taken for dead?");
 
     Path raw = bundle.directory().resolve("raw/isr-n3-none-1024/f00");
     Files.copy(

@@ -128,9 +128,9 @@ final class DistanceRunTest {
       assertThat(value(bundle, subject, "0.5ms.p50")).isGreaterThan(0.3);
     }
     assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);
-    assertThat(bundle.read("report/report.md"))
-        .contains("What does distance cost?", "follows from the chosen jitter");
-    assertThat(bundle.read("report/report.html")).contains("waits for all");
+    assertThat(bundle.read("report/report.md")).contains("What does distance cost?");
+    assertThat(bundle.read("report/report.html"))
+        .contains("Baseline's median", "follows from the chosen jitter");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi(0, "cite -o " + results + " " + id + "#distance/isr-n3-none-1024/60ms.p50"))
         .contains("60 ms added to a round trip", "lognormal(30ms, 0.3) each way");

@@ -111,7 +111,7 @@ final class FailureRunsTest {
     assertThat(value(bundle, "tolerance" + ISR + "colocated.writes-resume.measured")).isEqualTo(1);
     assertThat(value(bundle, "tolerance" + ISR + "colocated.lost.measured")).isZero();
     assertThat(bundle.read(Rederivation.HTML_PATH))
-        .contains("with ZooKeeper on the same machines", "3 replicas, ZooKeeper co-located");
+        .contains("Crashes survived with ZooKeeper on the same machines");
   }
 
   @Test

@@ -54,14 +54,14 @@ final class FaultsRunTest {
   void shouldKeepFaultProofHealthHistoryAndVerdictInTheBundle() throws Exception {
     assertThat(run("memory", KILL)).as(err.toString(UTF_8)).isEqualTo(ExitCode.FINE);
 
-    assertThat(out.toString(UTF_8)).contains("Faults under load", "kill [n1]", "SAFE");
+    assertThat(out.toString(UTF_8)).contains("All guarantees held in", "kill [n1]", "SAFE");
     Bundle bundle = onlyBundle();
     assertThat(bundle.read(FaultFiles.PLAN_PATH)).contains("400ms 300ms kill aim=leader");
     assertThat(bundle.read(RAW + "faults.json"))
         .contains("down, and their processes gone: [n1]", "\"healthAfter\" : \"whole after");
     assertThat(bundle.read("report/report.md")).contains("## Faults under load", "kill \\[n1\\]");
     assertThat(bundle.read("report/report.html"))
-        .contains("<h3 id=\"faults-under-load\">", "trials with injected faults");
+        .contains("<h3 id=\"faults-under-load\">", "All guarantees held in");
     assertThat(bundle.read(FaultFiles.CSV_PATH)).contains("memory-n1-none-1024,0,kill [n1],");
     assertThat(bundle.verify()).isEmpty();
     assertThat(new Rederivation(bundle).verify()).isEmpty();

@@ -52,7 +52,7 @@ final class MatchedWindowsRunTest {
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
     assertThat(bundle.read("report/report.html"))
         .contains("isr is rvi's own implementation, not Kafka", "unlike Kafka 3.9", "(rvi default)")
-        .contains("; with matched windows,", "delay-50ms.added.protocol.theory")
+        .contains("each way, matched windows", "delay-50ms.added.protocol.theory")
         .contains("slow/isr-n3-none-1024/delay-50ms-matched.p50.settled")
         .doesNotContain("(default)");
     assertThat(bundle.figures())

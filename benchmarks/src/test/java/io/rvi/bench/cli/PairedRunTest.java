@@ -75,6 +75,8 @@ final class PairedRunTest {
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(shell.run(ExitCode.FINE, "cite", id + "#" + RATIO, "-o", temp.resolve("out")))
         .contains("interval within one run", "one JVM");
-    assertThat(shell.errors() + summary).contains("Backends in pairs", "All against majority");
+    assertThat(summary).contains("Median latency");
+    assertThat(bundle.read("report/report.html"))
+        .contains("Backends in pairs", "All against majority");
   }
 }

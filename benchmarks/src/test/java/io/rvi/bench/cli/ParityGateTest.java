@@ -197,7 +197,7 @@ final class ParityGateTest {
     assertThat(rvi(environment, "run")).as(err.toString(UTF_8)).isEqualTo(ExitCode.FINE);
 
     String stamp = DecisionTable.DEGRADED_PAIR + ", backends differ in " + DIFFERENCE;
-    assertThat(out.toString(UTF_8)).contains(stamp);
+    assertThat(out.toString(UTF_8)).containsIgnoringWhitespaces(stamp);
     Path directory = new BundleShelf(temp.resolve("results")).directories().get(0);
     Bundle bundle = Bundle.open(directory);
     assertThat(bundle.validity()).isEqualTo(Validity.DEGRADED);

@@ -69,9 +69,10 @@ final class WorkloadRunTest {
             "latency/" + CELL + "/end-to-end.p50",
             "latency/" + CELL + "/end-to-end.p99",
             "rate/" + CELL + "/4500.end-to-end.p99");
-    assertThat(summary).contains("End-to-end latency", "End-to-end latency by rate", WORKLOAD);
+    assertThat(summary).containsIgnoringWhitespaces("p50 time to a consumer", WORKLOAD);
+    assertThat(bundle.read("report/report.html")).contains("End-to-end latency by rate");
     assertThat(bundle.read("report/report.md"))
-        .contains("3000 appends/s, " + WORKLOAD, "3072 appends in flight");
+        .contains("(3000 appends/s", WORKLOAD, "3072 appends in flight");
     // A caption may wrap between any two words.
     assertThat(bundle.read("report/figures/throughput-by-replicas.svg").replaceAll("<[^>]*>", ""))
         .contains("6 partitions");

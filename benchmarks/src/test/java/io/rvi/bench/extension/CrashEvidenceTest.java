@@ -115,6 +115,8 @@ final class CrashEvidenceTest {
     assertThat(run.bundle().validity()).isEqualTo(Validity.DEGRADED);
     assertThat(run.bundle().read("derived/claims.json")).doesNotContain("REFUTED");
     assertThat(run.bundle().read("report/report.md")).contains("undecided");
-    assertThat(run.output()).containsPattern("lagging, 2 replicas.* undecided");
+    assertThat(run.bundle().reasons())
+        .anyMatch(reason -> reason.matches(".*lagging-n2.*undecided.*"));
+    assertThat(run.output()).doesNotContainPattern("Crashes survived +\\d");
   }
 }

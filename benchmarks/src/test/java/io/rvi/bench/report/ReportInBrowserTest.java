@@ -223,7 +223,7 @@ final class ReportInBrowserTest {
           .as(selector)
           .isFalse();
     }
-    assertThat(browser.driver().findElement(By.cssSelector(".options")).isDisplayed()).isTrue();
+    assertThat(browser.driver().findElement(By.cssSelector(".summary")).isDisplayed()).isTrue();
     assertThat(
             (Boolean)
                 script(

@@ -45,8 +45,10 @@ final class CitationText {
                     + " "
                     + figure.id().metric()
                     + (figure.atLeast() ? " " : " = ")
-                : sentences[0].replaceFirst(
-                    "\\.?$", figure.unit().matches("[num]?s|x") ? " was " : " came to "))
+                : sentences[0]
+                    .replaceFirst("(, [^,()]*?)\\.?$", "$1,")
+                    .replaceFirst(
+                        "\\.?$", figure.unit().matches("[num]?s|x") ? " was " : " came to "))
             + basis.text(shown);
     String sample = basis.sample(figure);
 

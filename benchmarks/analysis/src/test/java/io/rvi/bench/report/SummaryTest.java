@@ -232,4 +232,18 @@ final class SummaryTest {
     Standing standing = new Standing("id", "0123456789abcdef", Validity.VALID, List.of());
     return Samples.data(table, figures, new Conditions(standing, List.of(), "./rvi run"));
   }
+
+  @Test
+  void shouldNotSayThatNothingWasLostIfALogCouldNotBeRead() {
+    String event = "durability/" + ISR + "all.";
+
+    assertThat(
+            findings(
+                data(
+                    figure(event + "lost", 0),
+                    figure(event + "trials", 3),
+                    figure(event + "served", 2))))
+        .contains("stayed unavailable")
+        .doesNotContain("No acknowledged");
+  }
 }

@@ -7,6 +7,9 @@ import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Block.Style;
 import io.rvi.bench.report.internal.document.MarkdownRenderer;
 import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.result.internal.meaning.Implementations;
+import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -52,13 +55,14 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     blocks.add(
         Items.of(
             Stream.concat(
-                    summary.warnings(!caveats.isGrave()).stream().map(Sentence::text),
+                    summary.warnings(countsEveryLoss()).stream().map(Sentence::text),
                     caveats.problems().stream())
                 .toList()));
     blocks.add(
         new Paragraph(
             (conditions() + intervals() + " " + backends()).strip()
                 + " "
+                + implementations()
                 + caveats.status().text().text()
                 + " "
                 + source));
@@ -66,14 +70,29 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   private List<Block> results() {
-    return Stream.concat(
-            summary.table().stream(), reports.stream().flatMap(one -> one.summary(data).stream()))
-        .toList();
+    List<Block> blocks = Stream.concat(summary.table().stream(), extras()).toList();
+    // A run whose experiments have no row in the table of metrics shows their own tables.
+    return !blocks.isEmpty()
+        ? blocks
+        : data.tables().stream()
+            .flatMap(
+                one -> Stream.concat(Stream.of(new Paragraph(one.title())), one.blocks().stream()))
+            .toList();
+  }
+
+  private Stream<Block> extras() {
+    return reports.stream().flatMap(one -> one.summary(data).stream());
+  }
+
+  /** A failed trial, an unread log or a fault schedule can hold a loss that no figure counts. */
+  private boolean countsEveryLoss() {
+    return !new Caveats(data).isGrave()
+        && data.meanings().problems().stream().noneMatch(one -> one.mark() == Mark.NOT_READ_BACK)
+        && (data.cells().isEmpty() || extras().findAny().isEmpty());
   }
 
   private Block warnings() {
-    return new Block.Group(
-        "findings", List.of(new Items(summary.warnings(!new Caveats(data).isGrave()))));
+    return new Block.Group("findings", List.of(new Items(summary.warnings(countsEveryLoss()))));
   }
 
   private boolean shows(Topic... topics) {
@@ -83,10 +102,18 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
 
   private String conditions() {
     ConditionsText text = new ConditionsText(data);
+    String rateLoad =
+        data.book().all().stream()
+                .anyMatch(
+                    one ->
+                        one.value() != null
+                            && data.meanings().basis(one).has(Basis.Trait.UNDER_LOAD))
+            ? text.workload()
+            : "";
     String load =
         shows(Topic.LATENCY_BY_REPLICAS, Topic.DEPLOYMENT_LATENCY, Topic.ATTACH_LATENCY)
             ? Topic.Setup.LOAD.inWords(text)
-            : "";
+            : rateLoad;
     return "Conditions: "
         + ConditionsText.join(
             text.ofRun(),
@@ -150,5 +177,14 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   private String about(Cell.Trait trait, String sentence) {
     String names = Sentence.names(data.backends().stream().filter(name -> data.has(name, trait)));
     return names.isEmpty() ? "" : sentence.replace("%s", names);
+  }
+
+  String implementations() {
+    return data.parity().stream()
+        .flatMap(row -> row.implementations().entrySet().stream())
+        .map(
+            one ->
+                one.getKey() + " is " + Implementations.name(one.getKey(), one.getValue()) + ". ")
+        .collect(Collectors.joining());
   }
 }

@@ -25,6 +25,7 @@ final class Metric {
   boolean isInSummary;
   boolean isWarning;
   boolean countsLostRecords;
+  boolean countsUnreadRecords;
   boolean showsEverySize;
   boolean namesLoad;
   boolean showsValues = true;
@@ -51,7 +52,7 @@ final class Metric {
   private static Pattern pattern(String id) {
     String regex =
         id.replace(".", "\\.")
-            .replace("*", "(?<level>\\w+)")
+            .replace("*", "(?<level>[\\w-]+)")
             .replace("#", "(?<level>\\d+(?:\\.\\d+)?)");
     return Pattern.compile(regex + (regex.contains("<level>") ? "" : "(?<level>)") + VARIANT);
   }
@@ -82,6 +83,12 @@ final class Metric {
   Metric lostRecords() {
     countsLostRecords = true;
     return count().warnIf(one -> one.value() > 0);
+  }
+
+  /** Says that the warning leaves open whether records were lost. */
+  Metric unreadRecords() {
+    countsUnreadRecords = true;
+    return this;
   }
 
   /** Shows all replica counts, instead of the usual ones. */

@@ -159,6 +159,7 @@ public final class Metrics {
         .caveat(caveat);
     row(LOST, id + ".lost").when(event).beside(" of ", id + ".acked").lostRecords();
     row(OFFLINE, id + ".served")
+        .unreadRecords()
         .when(event)
         .beside(" of ", id + ".trials")
         .warnIf(Reading::differsFromCompanion)
@@ -260,7 +261,7 @@ public final class Metrics {
         .onlyIf(variesFsync);
     row("Latency", "latency/append.response.p#").chart(Topic.PERCENTILES).onlyIf(isUsual);
     row("Latency", HIGH_RATE + "#").chart(Topic.PERCENTILES_HIGH_RATE).onlyIf(isUsual);
-    row("p# time to a consumer", "latency/end-to-end.p#", JMH_LATENCY + "end-to-end.p#")
+    row("p# time to a consumer", "latency/end-to-end.p#")
         .underLoad()
         .summary()
         .chart(Topic.END_TO_END);
@@ -326,14 +327,22 @@ public final class Metrics {
   }
 
   private void throughput() {
+    row("Leader changes while one link is cut", "slow/link-cut.leader-changes.max")
+        .count()
+        .summary();
+    row(
+            "No consumer received some records",
+            "latency/end-to-end.unreceived",
+            "deployment/end-to-end.unreceived")
+        .count()
+        .warnIf(one -> one.value() > 0);
     row("p99 latency while a follower pauses for # ms each second", "slow/pauses-#ms.p99.during")
         .underLoad()
         .summary();
-    row("Burst throughput", "throughput/append.saturation")
+    row("Burst throughput (not a capacity)", "throughput/append.saturation")
         .unit("records/s")
         .summary()
-        .chart(Topic.THROUGHPUT_BY_REPLICAS)
-        .caveat("A burst is too short to show a capacity.");
+        .chart(Topic.THROUGHPUT_BY_REPLICAS);
     row("Highest rate sustained", "rate/sustained", "attach/sweep.sustained")
         .unit("records/s")
         .underLoad()
@@ -371,6 +380,7 @@ public final class Metrics {
   private void existingClusters() {
     row(LOST, "attach/records.lost").lostRecords();
     row("Acknowledged records could not be read back", "attach/records.unread")
+        .unreadRecords()
         .count()
         .warnIf(one -> one.value() > 0);
     disturbance("fault", Topic.ATTACH_FAULT);

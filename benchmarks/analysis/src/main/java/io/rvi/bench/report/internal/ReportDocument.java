@@ -13,7 +13,6 @@ import io.rvi.bench.report.internal.document.HtmlRenderer;
 import io.rvi.bench.report.internal.document.MarkdownRenderer;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.Sentence;
-import io.rvi.bench.result.internal.meaning.Implementations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +116,7 @@ public final class ReportDocument {
     Sentence opening =
         Sentence.of(
             protocols()
-                + implementations()
+                + first.implementations()
                 + "Run "
                 + standing.id()
                 + ", "
@@ -126,18 +125,9 @@ public final class ReportDocument {
     blocks.add(
         new Paragraph(
             Style.SOFT,
-            implementations().isEmpty() ? opening : opening.link("Differences", "parity")));
+            first.implementations().isEmpty() ? opening : opening.link("Differences", "parity")));
     blocks.addAll(first.page());
     return blocks;
-  }
-
-  private String implementations() {
-    return data.parity().stream()
-        .flatMap(row -> row.implementations().entrySet().stream())
-        .map(
-            one ->
-                one.getKey() + " is " + Implementations.name(one.getKey(), one.getValue()) + ". ")
-        .collect(Collectors.joining());
   }
 
   private String protocols() {

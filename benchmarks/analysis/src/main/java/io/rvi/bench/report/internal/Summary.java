@@ -149,7 +149,8 @@ public final class Summary {
     boolean wasChecked =
         Metrics.ALL.stream()
             .anyMatch(metric -> metric.countsLostRecords && !run.all(metric).isEmpty());
-    if (warnings.isEmpty() && wasChecked && isSound) {
+    boolean wasAllRead = sentences(metric -> metric.countsUnreadRecords).isEmpty();
+    if (warnings.isEmpty() && wasAllRead && wasChecked && isSound) {
       warnings.add(Sentence.of("No acknowledged record was found missing."));
     }
     warnings.addAll(sentences(metric -> metric.isWarning && !metric.countsLostRecords));

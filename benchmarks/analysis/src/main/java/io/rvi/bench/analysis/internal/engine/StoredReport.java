@@ -9,6 +9,7 @@ import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.report.FaultFiles;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.Summary;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -68,12 +69,13 @@ public final class StoredReport {
         : data;
   }
 
-  /** The data behind a bundle's decision table and findings, which need few of its sections. */
+  /** The data behind a bundle's first screen, which needs few of its sections. */
   public static ReportData summary(Bundle bundle) throws BundleException {
-    // The finding on injected faults quotes their section.
-    return bundle.has(FaultFiles.JSON_PATH)
+    ReportData data = data(bundle, forLimits(bundle), run -> List.of());
+    // Fault schedules, and experiments without a row in the table of metrics, show their sections.
+    return bundle.has(FaultFiles.JSON_PATH) || Summary.of(data).table().isEmpty()
         ? data(bundle)
-        : data(bundle, forLimits(bundle), run -> List.of());
+        : data;
   }
 
   /** A bundle's figures for display, with the limits that its rules may not have stored. */

@@ -86,12 +86,12 @@ public final class BarPlot extends Plot {
   }
 
   /**
-   * Columns for the name, the value and the bar. A value at the end of a whisker would
-   * be read as that end. 
+   * Columns for the name, the value and the bar. A value at the end of a whisker would be read as
+   * that end.
    */
   private final class Layout {
     private final Canvas canvas;
-    
+
     private final double nameWidth;
     private final double valueWidth;
     private final double left;
@@ -100,10 +100,10 @@ public final class BarPlot extends Plot {
 
     Layout(Canvas canvas) {
       this.canvas = canvas;
-      
+
       nameWidth = Math.min(canvas.width * 0.33, most(bar -> Font.PLAIN.width(bar.name())));
       valueWidth = most(bar -> Font.SMALL.width(bar.text())) + GAP;
-      left = Canvas.MARGIN  + nameWidth + valueWidth + 2 * GAP;
+      left = Canvas.MARGIN + nameWidth + valueWidth + 2 * GAP;
       length = canvas.width - Canvas.MARGIN - GAP - left;
       boolean isCount = bars.stream().allMatch(bar -> bar.length() == Math.rint(bar.length()));
       int steps = Math.max(2, Math.min(5, (int) (length / TICK_WIDTH)));
@@ -127,7 +127,6 @@ public final class BarPlot extends Plot {
       canvas.shapes("line").rule(Canvas.MARGIN, top - 5, canvas.width - Canvas.MARGIN, top - 5);
       canvas.paragraph("ink", Font.STRONG, title);
       bars.stream().filter(bar -> bar.group().equals(title)).forEach(this::bar);
-      
     }
 
     private void bar(Bar bar) {
