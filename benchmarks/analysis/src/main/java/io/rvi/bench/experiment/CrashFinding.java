@@ -7,17 +7,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one crash-and-restart trial of a cell showed: replicas killed under load, all restarted,
- * everything read back.
+ * The results of a crash trial, which kills replicas under load, restarts them and reads all
+ * records back.
  *
- * @param kills one after the other, in order; empty where they were killed at once
+ * @param kills the kills in order; empty if replicas were killed simultaneously
  * @param audit the checker's verdict on the trial's history
  * @param counts the load's operations by outcome
  * @param restartedAfterMs from the first restart to the first append that committed after it
- * @param variant how replicas were killed; null in bundles older than variants
- * @param seed of the choice of victims; null in such bundles
- * @param crowds replicas killed at once, each time brought back; null in such bundles
- * @param refusal what a client was told where writes had stopped; null where that was not asked
+ * @param variant how replicas were killed; null in bundles that predate variants
+ * @param seed decides the victims; null in those bundles
+ * @param crowds the groups that were killed together and then restarted; null in those bundles
+ * @param refusal the errors that a client got while writes were stopped; null if not tested
  * @param follower a follower that was killed and restored before the other kills; null if none was
  * @param ratePerSecond of the load; null before rules 6
  * @param undecided why the trial gives no count; null if it gives one
@@ -75,9 +75,9 @@ public record CrashFinding(
   }
 
   /**
-   * W as measured: the most kills after each of which writes had resumed, or the most replicas
-   * killed at once after which they had, provided that they had after all smaller numbers tried. It
-   * is no result if {@link #undecided} is set.
+   * The crashes survived (W): the largest number of killed replicas for which writes resumed,
+   * provided that they also resumed for every smaller number tried. It is meaningless if {@link
+   * #undecided} is set.
    */
   public int writesResume() {
     if (crowds != null && !crowds.isEmpty()) {
@@ -109,11 +109,11 @@ public record CrashFinding(
    * Replicas killed at once.
    *
    * @param leader whether the leader was among them
-   * @param atMs when, after the begin of the load
+   * @param atMs the time since the start of the load
    * @param resumed whether an append sent after it was committed in time
-   * @param outageNs from the last ack before to the first one after it; null where not {@code
-   *     resumed}
-   * @param proof how it is known that they were down
+   * @param outageNs from the last acknowledgement before the kill to the first after it; null
+   *     unless {@code resumed}
+   * @param proof the evidence that they were down
    */
   public record Crowd(
       List<NodeId> nodes,
@@ -128,11 +128,11 @@ public record CrashFinding(
   }
 
   /**
-   * What a client was told while too few replicas were up, the leader among them.
+   * The responses to a client while the leader was up, but too few other replicas were.
    *
-   * @param down replicas down
-   * @param append the code of the append's error; empty where it was committed
-   * @param read the code of the read's error; empty where it was answered
+   * @param down the number of replicas that were down
+   * @param append the append's error code; empty if it was committed
+   * @param read the read's error code; empty if it succeeded
    */
   public record Refusal(int down, String append, String read) {}
 
@@ -140,13 +140,13 @@ public record CrashFinding(
    * One replica killed.
    *
    * @param leader whether it led the partition
-   * @param downAfter replicas down from then on
-   * @param atMs when, after the begin of the load
+   * @param downAfter the number of replicas that were down after this kill
+   * @param atMs the time since the start of the load
    * @param resumed whether an append sent after it was committed; null if writes had stopped
    *     before, or if the trial could not decide
-   * @param outageNs from the last ack before to the first one after it; null where not {@code
-   *     resumed}
-   * @param proof how it is known that it was down; null in bundles older than that
+   * @param outageNs from the last acknowledgement before the kill to the first after it; null
+   *     unless {@code resumed}
+   * @param proof the evidence that it was down; null in older bundles
    */
   public record Kill(
       NodeId node,

@@ -11,23 +11,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run before it is run: what is measured, in which order, and what is expected. Plain data that
- * serialises to JSON; stored before the first cell starts.
+ * What a run will measure, in which order, and what theory predicts. It is stored as JSON before
+ * the first cell starts.
  *
  * @param name the preset or experiment
- * @param seed of the order of steps and of every choice in them
+ * @param seed decides the order of the steps and all random choices in them
  * @param repetitions fresh clusters per cell, 1 or more
  * @param shape how each cell is measured
  * @param outages outages to measure; null for none
- * @param durability what power losses and unsafe settings take; null for none
- * @param slow what slow followers and a cut link do; null for none
- * @param rate rates to offer one after the other; null for none
- * @param load which cells have a part under load, and how often; null for all, as often as {@code
- *     repetitions}
- * @param steps what to do, in order: floors stand around the cells that they belong to
- * @param predictions what theory expects
- * @param differences in which settings the backends differ though none need, each with its values,
- *     as was allowed; empty for an equal pair
+ * @param durability trials of power losses and unsafe settings; null for none
+ * @param slow trials of slow followers and a cut link; null for none
+ * @param rate the rate sweep; null for none
+ * @param load which cells get a load test, and how often; null for all, {@code repetitions} times
+ * @param steps in order, with baselines before and after their cells
+ * @param differences the avoidable differences between the backends' settings that the user
+ *     allowed, with their values
  * @param rules the version of the rules that derive marks and verdicts, from 1 to {@link #RULES}
  * @param extras trials that follow the steps and keep their findings in files of their own
  */
@@ -114,9 +112,8 @@ public record Plan(
   }
 
   /**
-   * Plans a run. Cells of equal replica count, flush class and record size form a group, measured
-   * together with their floors; groups, and the cells of a group, come in an order drawn from the
-   * seed.
+   * Plans a run. Cells with the same replica count, flush class and record size form a group, which
+   * is measured together with its baselines. The seed orders the groups and the cells in each.
    *
    * @param outages outages to measure after the cells; null for none
    */
@@ -132,12 +129,10 @@ public record Plan(
   }
 
   /**
-   * Trials that come after the cells, each kind null for none.
+   * The trials that follow the cells. A kind that is not planned is null.
    *
    * @param durability durability trials, which come last
-   * @param slow levels of slowness
-   * @param rate rates offered one after the other
-   * @param load which cells have a part under load; null for all
+   * @param load which cells get a load test; null for all
    */
   public record Trials(
       @Nullable OutagePlan outages,
@@ -145,7 +140,7 @@ public record Plan(
       @Nullable SlowPlan slow,
       @Nullable RatePlan rate,
       @Nullable LoadScope load) {
-    /** Trials after cells that are all loaded. */
+    /** Trials for a plan in which every cell gets a load test. */
     public Trials(
         @Nullable OutagePlan outages,
         @Nullable DurabilityPlan durability,
@@ -155,13 +150,13 @@ public record Plan(
     }
   }
 
-  /** Plans a run with all that a run can have. */
+  /** Plans a run with any kinds of trial. */
   public static Plan ofAll(
       String name, long seed, int repetitions, Shape shape, List<Cell> cells, Trials trials) {
     return Planner.plan(name, seed, repetitions, shape, cells, trials);
   }
 
-  /** What all figures of the run are measured under, each a phrase. */
+  /** The conditions that apply to all figures of the run, as phrases. */
   public List<String> circumstances() {
     return RunConditions.of(this);
   }
@@ -176,16 +171,12 @@ public record Plan(
     return with(steps, all, differences, rules, extras);
   }
 
-  /** The same plan with what was expected of it when it was written: it depends on the machine. */
+  /** This plan with its stored predictions, which depend on the machine that ran it. */
   public Plan withPredictions(List<Prediction> written) {
     return with(steps, written, differences, rules, extras);
   }
 
-  /**
-   * The same plan of a pair that is not equal.
-   *
-   * @param allowed each difference with its values
-   */
+  /** This plan with the allowed differences between the backends, each with its values. */
   public Plan withDifferences(List<String> allowed) {
     return with(steps, predictions, allowed, rules, extras);
   }

@@ -7,13 +7,11 @@ import java.util.Map;
  *
  * @param backend the backend's name, such as {@code isr}
  * @param nodes how many nodes, 1 to {@value #NODES_MAX}
- * @param topology where they run
- * @param settings the backend's settings that are not left at their default, text by key; they
- *     reach nodes and clients alike
- * @param services the outside services
+ * @param settings the backend's non-default settings, for both nodes and clients
+ * @param services the supporting services, such as ZooKeeper
  * @param jvm how node JVMs are started
  * @param wiring how the parts reach each other
- * @param volumes what data directories lie on
+ * @param volumes the storage for the data directories
  */
 public record ClusterSpec(
     String backend,
@@ -37,12 +35,8 @@ public record ClusterSpec(
   }
 
   /**
-   * A cluster with everything else at its default: directly wired, on plain directories, one
-   * ZooKeeper server where the backend needs it.
-   *
-   * @param backend the backend's name
-   * @param nodes how many nodes
-   * @param topology where they run
+   * A cluster with the defaults: direct connections, plain directories, and one ZooKeeper server if
+   * the backend needs it.
    */
   public static ClusterSpec of(String backend, int nodes, Topology topology) {
     return new ClusterSpec(
@@ -56,29 +50,17 @@ public record ClusterSpec(
         Volumes.DIRECTORIES);
   }
 
-  /**
-   * This with other settings in place of all its own.
-   *
-   * @param given text by key
-   */
+  /** Returns a copy in which these settings replace all existing ones. */
   public ClusterSpec withSettings(Map<String, String> given) {
     return new ClusterSpec(backend, nodes, topology, given, services, jvm, wiring, volumes);
   }
 
-  /**
-   * This with other services.
-   *
-   * @param changed the services
-   */
+  /** Returns a copy with other services. */
   public ClusterSpec withServices(ServiceSpec changed) {
     return new ClusterSpec(backend, nodes, topology, settings, changed, jvm, wiring, volumes);
   }
 
-  /**
-   * This with other JVMs.
-   *
-   * @param changed how they are started
-   */
+  /** Returns a copy with other JVM options. */
   public ClusterSpec withJvm(JvmSpec changed) {
     return new ClusterSpec(backend, nodes, topology, settings, services, changed, wiring, volumes);
   }
@@ -88,20 +70,12 @@ public record ClusterSpec(
     return withJvm(jvm.withoutOptimizingCompiler());
   }
 
-  /**
-   * This wired otherwise.
-   *
-   * @param changed the wiring
-   */
+  /** Returns a copy with another wiring. */
   public ClusterSpec withWiring(Wiring changed) {
     return new ClusterSpec(backend, nodes, topology, settings, services, jvm, changed, volumes);
   }
 
-  /**
-   * This on other volumes.
-   *
-   * @param changed the volumes
-   */
+  /** Returns a copy with other volumes. */
   public ClusterSpec withVolumes(Volumes changed) {
     return new ClusterSpec(backend, nodes, topology, settings, services, jvm, wiring, changed);
   }
