@@ -8,7 +8,7 @@ recordBytes: 1KiB
 flush: group                   # none, group, each
 
 clientRtt: 300us
-leaderService: 40us            # the leader's own time for a record
+# leaderService: 40us          # the leader's measured time for a record; it adds the highest rate
 linkBytesPerSecond: 1GiB       # the leader's outgoing link
 linkRtt:                       # leader and follower: a constant, median and sigma of a lognormal, or quantiles as for fsync
   median: 500us

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.config.ScenarioFile;
 import io.rvi.bench.config.internal.OpenEnds.Figure;
 import io.rvi.bench.config.internal.OpenEnds.Mark;
 import io.rvi.bench.config.internal.OpenEnds.Relation;
@@ -15,12 +16,14 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The table and legend that {@code predict} prints, within 120 columns. */
 final class ForecastText {
   private static final int WIDTH = 120;
+  private static final String SATURATED = "SATURATED";
 
   private record Column(
       String title, boolean isNumber, @Nullable Figure figure, Function<Forecast, Object> cell) {
@@ -28,14 +31,23 @@ final class ForecastText {
       this(title, isNumber, null, cell);
     }
 
-    String text(Forecast row, List<Mark> marks) {
+    String text(Forecast row, List<Mark> marks, boolean isLimitAssumed) {
+      if (isLimitAssumed && (isCapacity() || (isLatency() && row.latency().p50Ms() == null))) {
+        return "-";
+      }
       return sign(relations(marks, row.design(), row.replicas(), figure)) + cell.apply(row);
+    }
+
+    boolean isCapacity() {
+      return figure == Figure.RATE_MAX || equals(BOTTLENECK);
     }
 
     boolean isLatency() {
       return figure == Figure.P50 || figure == Figure.P99;
     }
   }
+
+  private static final Column BOTTLENECK = new Column("by", false, row -> row.latency().tightest());
 
   private static final List<Column> COLUMNS =
       List.of(
@@ -46,7 +58,7 @@ final class ForecastText {
           new Column("p99 wait", true, Figure.P99, row -> milliseconds(row.latency().p99Ms())),
           new Column(
               "max/s", true, Figure.RATE_MAX, row -> format("%.0f", row.latency().rateMax())),
-          new Column("by", false, row -> row.latency().tightest()),
+          BOTTLENECK,
           new Column("W", true, row -> row.tolerance().writesResume()),
           new Column("Wh", true, Forecast::machineFailuresTolerated),
           new Column("L", true, row -> row.tolerance().permanentLoss()),
@@ -60,7 +72,6 @@ final class ForecastText {
       List.of(
           "- dedicated, co-located: ZooKeeper has its own machines, or shares the replicas'."
               + " hosts: all machines.",
-          "- max/s, by: the highest rate, and what limits it.",
           "- W: replica crashes tolerated. Wh: host failures tolerated, ZooKeeper's included."
               + " L: disk losses always tolerated.",
           "- min/yr: minutes a year without writes, failovers included. Its bound assumes that"
@@ -102,20 +113,30 @@ final class ForecastText {
       @Nullable FittedLatency fitted,
       List<Mark> marks,
       double lostInPowerLoss,
-      List<String> assumed) {
-    List<Column> columns =
-        COLUMNS.stream().filter(column -> fitted == null || !column.isLatency()).toList();
+      ScenarioFile given) {
+    Predicate<Forecast> isAssumed = row -> given.assumedLimits().contains(row.latency().tightest());
+    List<Column> columns = new ArrayList<>(COLUMNS);
+    columns.removeIf(column -> fitted != null && column.isLatency());
+    columns.removeIf(column -> column.isCapacity() && forecasts.stream().allMatch(isAssumed));
     TextTable table = new TextTable(columns.stream().map(Column::isNumber).toList());
     table.add(columns.stream().map(Column::title).toList());
     for (Forecast row : forecasts) {
-      table.add(columns.stream().map(column -> column.text(row, marks)).toList());
+      table.add(
+          columns.stream().map(column -> column.text(row, marks, isAssumed.test(row))).toList());
     }
-    List<String> lines = new ArrayList<>(fitted == null ? THEORY_ONLY : latencies(fitted, marks));
+    String overload = forecasts.stream().allMatch(isAssumed) ? "-" : SATURATED;
+    List<String> lines =
+        new ArrayList<>(fitted == null ? THEORY_ONLY : latencies(fitted, marks, overload));
     lines.addAll(table.lines());
     int modelOnly = (int) forecasts.stream().filter(Forecast::modelOnly).count();
     if (modelOnly > 0) {
       lines.add(lines.size() - modelOnly, MODEL_ONLY);
     }
+    lines.add(
+        forecasts.stream().anyMatch(isAssumed)
+            ? "- To learn whether a design sustains your rate, give leaderService, linkBytesPerSecond"
+                + " and, with flush each, fsync."
+            : "- max/s, by: the highest rate, and what limits it.");
     lines.addAll(LEGEND);
     if (!marks.isEmpty()) {
       lines.addAll(MARKS);
@@ -128,11 +149,14 @@ final class ForecastText {
     if (forecasts.stream().anyMatch(row -> row.powerLossesTolerated() < row.replicas())) {
       lines.add(WITHOUT_FSYNC);
     }
-    addAssumed(assumed, lines);
+    if (!given.assumed().isEmpty()) {
+      String assumed = String.join(", ", given.assumed());
+      lines.addAll(TextRenderer.wrap("- Not in the file, assumed: " + assumed + ".", WIDTH));
+    }
     return lines;
   }
 
-  private static List<String> latencies(FittedLatency fitted, List<Mark> marks) {
+  private static List<String> latencies(FittedLatency fitted, List<Mark> marks, String overload) {
     TextTable table = new TextTable(List.of(true, false, true, true, true, true, false));
     table.add(
         List.of("n", "backend", "p50 ms", "p99 ms", "p50 overhead", "p99 overhead", "measured in"));
@@ -141,8 +165,12 @@ final class ForecastText {
           List.of(
               String.valueOf(row.replicas()),
               row.backend(),
-              sign(row, marks, Figure.P50) + milliseconds(row.p50Ms()),
-              sign(row, marks, Figure.P99) + milliseconds(row.p99Ms()),
+              row.p50Ms() == null
+                  ? overload
+                  : sign(row, marks, Figure.P50) + milliseconds(row.p50Ms()),
+              row.p99Ms() == null
+                  ? overload
+                  : sign(row, marks, Figure.P99) + milliseconds(row.p99Ms()),
               milliseconds(row.overheadP50Ms()),
               milliseconds(row.overheadP99Ms()),
               row.cell() + io.rvi.bench.stats.Mark.suffix(row.marks())));
@@ -171,21 +199,6 @@ final class ForecastText {
     notes.forEach(note -> lines.addAll(TextRenderer.wrap(note, WIDTH)));
     lines.add("");
     return lines;
-  }
-
-  private static void addAssumed(List<String> assumed, List<String> lines) {
-    StringBuilder line = new StringBuilder("- Not in the file, assumed:");
-    for (int i = 0; i < assumed.size(); i++) {
-      String item = " " + assumed.get(i) + (i == assumed.size() - 1 ? "." : ",");
-      if (line.length() + item.length() > WIDTH) {
-        lines.add(line.toString());
-        line = new StringBuilder(" ");
-      }
-      line.append(item);
-    }
-    if (!assumed.isEmpty()) {
-      lines.add(line.toString());
-    }
   }
 
   private static Set<Relation> relations(
@@ -236,7 +249,7 @@ final class ForecastText {
   }
 
   private static String milliseconds(@Nullable Double value) {
-    return value == null ? "SATURATED" : format("%.3f", value);
+    return value == null ? SATURATED : format("%.3f", value);
   }
 
   private static String minutes(@Nullable Double value) {

@@ -48,7 +48,8 @@ final class PredictCommand implements Callable<Integer> {
               + " allowed.",
           "The latencies in designs and outlooks omit the implementations' own cost, so they do not"
               + " say which backend is faster. With --from, fitted holds latencies that include"
-              + " it.");
+              + " it.",
+          "A rateMax whose tightest is among assumedLimits is an assumption, not a prediction.");
 
   @Mixin private final BundleOptions options;
 
@@ -84,6 +85,7 @@ final class PredictCommand implements Callable<Integer> {
   private record Answer(
       Map<String, String> conditions,
       List<String> assumed,
+      List<String> assumedLimits,
       List<String> notes,
       List<Forecast> designs,
       List<Outlook> outlooks,
@@ -117,12 +119,19 @@ final class PredictCommand implements Callable<Integer> {
     List<OpenEnds.Mark> marks = OpenEnds.of(designs, given.scenario(), given.effective());
     if (json) {
       Answer answer =
-          new Answer(given.effective(), given.assumed(), NOTES, designs, outlooks, marks, fitted);
+          new Answer(
+              given.effective(),
+              given.assumed(),
+              given.assumedLimits(),
+              NOTES,
+              designs,
+              outlooks,
+              marks,
+              fitted);
       terminal.out().print(RunJson.write(answer));
     } else {
       double lostInPowerLoss = outlooks.get(0).durability().lostInPowerLoss();
-      ForecastText.lines(designs, fitted, marks, lostInPowerLoss, given.assumed())
-          .forEach(terminal::print);
+      ForecastText.lines(designs, fitted, marks, lostInPowerLoss, given).forEach(terminal::print);
     }
     return ExitCode.FINE;
   }

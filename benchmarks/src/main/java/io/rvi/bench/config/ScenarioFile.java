@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +44,7 @@ public record ScenarioFile(
     Map<String, String> effective,
     List<String> assumed) {
   private static final String MAJORITY = ExperimentChoice.MAJORITY;
+  private static final int ASSUMED_HEADROOM = 10;
 
   private static final Setting<List<Integer>> REPLICAS =
       new Setting<>(
@@ -125,21 +127,12 @@ public record ScenarioFile(
     assumed = List.copyOf(assumed);
   }
 
-  /**
-   * Reads and checks a file.
-   *
-   * @param file YAML; nested mappings join their keys with dots
-   * @throws ConfigException naming the file, the key and what to do
-   */
+  /** Reads and checks a YAML file, or throws a {@link ConfigException} with the key and remedy. */
   public static ScenarioFile read(Path file) {
     return read(file, note -> {});
   }
 
-  /**
-   * The same as {@link #read(Path)}.
-   *
-   * @param notes told of the keys that are set and have no effect
-   */
+  /** The same, with notes on keys that have no effect or that contradict each other. */
   public static ScenarioFile read(Path file, Consumer<String> notes) {
     List<Input> inputs =
         Input.of(ConfigFile.read(file)).stream().map(ScenarioFile::withDelayKey).toList();
@@ -165,6 +158,12 @@ public record ScenarioFile(
                   read.whyUnused(key)
                       .ifPresent(why -> unused.add(Deviation.unused(key, value.origin(), why))));
       Deviation.notes(unused).forEach(notes);
+      if (read.outlastsDetection()) {
+        notes.accept(
+            "linkRtt is too long for failureDetection, so healthy nodes would be taken for failed."
+                + " The predicted downtime omits those failovers; raise failureDetection to at least"
+                + " four round trips");
+      }
       return read;
     } catch (SettingException e) {
       Origin origin =
@@ -175,6 +174,22 @@ public record ScenarioFile(
               .orElse(new Origin(Origin.Kind.FILE, file.toString()));
       throw new ConfigException(Problems.at(e.key(), origin) + e.complaint());
     }
+  }
+
+  /** Those of the limits leader, link and disk whose capacity the file does not give. */
+  public List<String> assumedLimits() {
+    return Map.of("leader", SERVICE, "link", LINK_RATE, "disk", median("fsync")).entrySet().stream()
+        .filter(limit -> assumed.stream().anyMatch(one -> one.startsWith(limit.getValue().key())))
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+
+  /** A run also demands room for four round trips. */
+  private boolean outlastsDetection() {
+    Delay trip = scenario.delays().linkRtt();
+    return Collections.max(replicas) > 1
+        && Math.max(4 * trip.quantile(0.5), trip.quantile(0.99)) > scenario.failures().detection();
   }
 
   private Optional<String> whyUnused(String key) {
@@ -227,15 +242,29 @@ public record ScenarioFile(
     }
     // Resolved here only to refuse impossible sizes while their file and line are known.
     replicas.forEach(count -> QuorumKeys.resolve(plain, count));
+    // A capacity that nobody gave must not limit the load, so its default grows with the rate.
+    double ampleRate = ASSUMED_HEADROOM * given.get(RATE);
+    double service = seconds(given, SERVICE);
+    double linkRate = given.get(LINK_RATE).doubleValue();
+    double ampleLinkRate = ampleRate * given.get(RECORD_BYTES) * (Collections.max(replicas) - 1);
+    Map<Setting<?>, String> raised = new HashMap<>();
+    if (!given.isSet(SERVICE) && service > 1 / ampleRate) {
+      service = 1 / ampleRate;
+      raised.put(SERVICE, String.format(Locale.ROOT, "%.3fus", service * 1e6));
+    }
+    if (!given.isSet(LINK_RATE) && linkRate < ampleLinkRate) {
+      linkRate = ampleLinkRate;
+      raised.put(LINK_RATE, Math.round(linkRate) + "B");
+    }
     Scenario scenario =
         new Scenario(
             min,
             new Scenario.Load(given.get(RATE), given.get(RECORD_BYTES), given.get(FLUSH)),
             new Scenario.Delays(
                 seconds(given, CLIENT_RTT),
-                seconds(given, SERVICE),
+                service,
                 delay("linkRtt", given, texts),
-                given.get(LINK_RATE).doubleValue(),
+                linkRate,
                 delay("fsync", given, texts),
                 given.get(PIPELINED)),
             failures(given));
@@ -245,8 +274,9 @@ public record ScenarioFile(
       boolean isReplaced =
           texts.keySet().stream().anyMatch(text -> replaces(text, key.key())) || given.isSet(key);
       if (!isReplaced) {
-        assumed.add(key.key() + " " + key.defaultText());
-        effective.put(key.key(), key.defaultText());
+        String text = raised.getOrDefault(key, key.defaultText());
+        assumed.add(key.key() + " " + text);
+        effective.put(key.key(), text);
       }
     }
     for (String name : List.of("linkRtt", "fsync")) {
@@ -288,9 +318,13 @@ public record ScenarioFile(
   }
 
   private static Setting<Duration> median(String name) {
-    return name.equals("fsync")
-        ? duration("fsync.median", "1ms", "Median time of an fsync.")
-        : duration("linkRtt.median", "500us", "Median round trip between leader and follower.");
+    String expected = "a duration with its unit, or a distribution like {median: 4ms, sigma: 0.5}";
+    return new Setting<>(
+        name + ".median",
+        new SettingType<>(expected, Lifetimes.TYPE.reader(), Lifetimes.TYPE.writer()),
+        name.equals("fsync") ? "1ms" : "500us",
+        "The median of the delay.",
+        CLIENT_RTT.check());
   }
 
   private static Setting<Double> sigma(String name) {

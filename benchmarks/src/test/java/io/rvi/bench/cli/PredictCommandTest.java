@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 final class PredictCommandTest {
@@ -61,7 +62,8 @@ final class PredictCommandTest {
     Path file =
         Files.writeString(
             temp.resolve("a.yaml"),
-            "{replicas: 5, Write_Quorum: 2, witnesses: 1, ratePerSecond: 1e6, mttr: 500h}");
+            "{replicas: 5, Write_Quorum: 2, witnesses: 1, ratePerSecond: 1e6, mttr: 500h,"
+                + " leaderService: 50us}");
 
     assertThat(rvi("predict", file.toString())).isEqualTo(ExitCode.FINE);
 
@@ -73,6 +75,51 @@ final class PredictCommandTest {
     assertThat(lines.get(5)).matches("5  w=2 e=4 witness=1 +5 .* leader +1 +1 +1 .*");
     assertThat(lines).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
     assertThat(out.toString(UTF_8)).contains("loses 15000000 records", "pageCacheAge 30s.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ratePerSecond: 19999", "ratePerSecond: 44341", "ratePerSecond: 2e6"})
+  void shouldNotLetAnAssumedCapacityLimitTheLoad(String rate) throws Exception {
+    JsonNode answer = Json.parse(predict("replicas: 3, " + rate, "--json"));
+
+    // Raft waits for the client's 0.2 ms and a link's 0.5 ms.
+    assertThat(answer.at("/designs/2/latency/p50Ms").asDouble()).isCloseTo(0.7, within(0.02));
+    assertThat(answer.at("/designs/2/latency/rateMax").isNumber()).isTrue();
+    assertThat(answer.path("assumedLimits")).contains(answer.at("/designs/2/latency/tightest"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          flush: none                | false
+          flush: each                | false
+          leaderService: 50us        | true
+          linkBytesPerSecond: 10MiB  | true
+          flush: each, fsync: 1ms    | true
+          """)
+  void shouldPrintOnlyACapacityThatWasGiven(String keys, boolean isGiven) throws Exception {
+    String text = predict("replicas: 3, ratePerSecond: 44341, " + keys);
+
+    assertThat(List.of("SATURATED", "max/s")).allMatch(word -> text.contains(word) == isGiven);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"900ms", "200ms", "{median: 100ms, sigma: 1}"})
+  void shouldWarnOfLinksThatLookLikeFailures(String trip) throws Exception {
+    predict("replicas: 3, linkRtt: " + trip);
+
+    assertThat(err.toString(UTF_8)).contains("raise failureDetection");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"linkRtt: lognormal(4ms, 0.5)", "fsync: uniform(1ms, 2ms)"})
+  void shouldNameItsOwnFormOfADistribution(String line) throws Exception {
+    Path file = Files.writeString(temp.resolve("a.yaml"), line);
+
+    assertThat(rvi("predict", file.toString())).isEqualTo(ExitCode.CONFIGURATION);
+    assertThat(err.toString(UTF_8)).contains("{median: 4ms, sigma: 0.5}");
   }
 
   @Test
@@ -175,7 +222,9 @@ final class PredictCommandTest {
 
   @Test
   void shouldMarkTheFiguresThatLieBeyondTheGivenQuantiles() throws Exception {
-    String text = predict("replicas: 5, ratePerSecond: 10, linkRtt: {p50: 1ms, p99: 10ms}");
+    String text =
+        predict(
+            "replicas: 5, ratePerSecond: 10, leaderService: 50us, linkRtt: {p50: 1ms, p99: 10ms}");
 
     // The slowest of four followers needs a link's p99.75, and the second fastest its p39.
     assertThat(text)
