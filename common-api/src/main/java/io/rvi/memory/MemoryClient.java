@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A client of the in-memory backend. It limits its pending requests and fails them on close. */
 final class MemoryClient implements LogClient {
-  private static final Pattern TOPIC_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+  private static final Pattern TOPIC_NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
 
   /** A sanity limit: each partition is a separate log on every replica. */
   private static final int PARTITIONS_MAX = 10_000;

@@ -23,6 +23,9 @@ public record Endpoint(String host, int port) {
    * @throws IllegalArgumentException if the text is not a valid address of that form
    */
   public static Endpoint parse(String text) {
+    if (text.strip().matches("(?s).*[,;/\\s].*")) {
+      throw new IllegalArgumentException("expected a single host:port, not \"" + text + "\"");
+    }
     int colon = text.lastIndexOf(':');
     try {
       return new Endpoint(

@@ -61,7 +61,7 @@ abstract class TopicContract extends ContractPart {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", " ", "a b", "a/b", "../up", "naïve", "tab\tbed", "LONG"})
+  @ValueSource(strings = {"", " ", "a b", "a/b", ".", "..", "../up", "naïve", "tab\tbed", "LONG"})
   void shouldRefuseAnInvalidTopicName(String name) throws Exception {
     // given
     String given = name.equals("LONG") ? "x".repeat(101) : name;

@@ -16,7 +16,19 @@ final class EndpointTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "localhost", "localhost:", ":9000", "localhost:x", "localhost:0"})
+  @ValueSource(
+      strings = {
+        "",
+        "localhost",
+        "localhost:",
+        ":9000",
+        "localhost:x",
+        "localhost:0",
+        "a:1,b:2",
+        "a:1 b:2",
+        "a:1;b:2",
+        "tcp://a:1"
+      })
   void shouldRefuseWhatIsNotHostAndPort(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> Endpoint.parse(text));
   }

@@ -9,6 +9,7 @@ import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.internal.stored.Catalog;
 import io.rvi.bench.result.internal.stored.Integrity;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class BundleOptions {
 
   /** Finds a bundle without checking its files. */
   Bundle find(String name) throws BundleException, NoSuchBundleException {
-    return catalog().find(UserPaths.expand(name, home));
+    return catalog().find(bundleName(name));
   }
 
   /**
@@ -76,7 +77,19 @@ final class BundleOptions {
    * where the user meant a damaged one of their own, so none is accepted.
    */
   Bundle findExactly(String name) throws BundleException, NoSuchBundleException {
-    return shelf().find(UserPaths.expand(name, home));
+    return shelf().find(bundleName(name));
+  }
+
+  /** Where a command needs a bundle, a figure's id stands for the bundle that holds it. */
+  private String bundleName(String typed) {
+    String name = UserPaths.expand(typed, home);
+    PastedId id = PastedId.parse(name);
+    boolean isPath = Files.exists(Path.of(name)) || Files.exists(root().resolve(name));
+    if (isPath || id.bundle().isEmpty() || id.figure().isEmpty()) {
+      return name;
+    }
+    terminal.say("note: this command takes the whole bundle " + id.bundle() + ", not one figure");
+    return id.bundle();
   }
 
   /** Finds a bundle that gives only data which is as it was written. */

@@ -79,7 +79,7 @@ final class HintsTest {
           flush=true          | set it to group to run with fsync, or none
           durabilityFlush=OFF | set it to group to run with fsync, or none
           minIsr=2            | did you mean min.insync.replicas?
-          isr.min-isr=2       | did you mean min.insync.replicas?
+          isr.min-isr=2       | did you mean isr.min.insync.replicas?
           """)
   void shouldLeadFromTheUsualWordsToTheKey(String property, String hint) {
     assertThat(Typed.rvi("plan", "-P", property).errors(ExitCode.CONFIGURATION))
@@ -101,6 +101,16 @@ final class HintsTest {
 
     assertThat(spellings).hasSize(2).doesNotContain(id);
     assertThat(spellings).extracting(HintsTest::cite).containsOnly(bibtex);
+  }
+
+  @Test
+  void shouldExportTheBundleOfAFigure() {
+    String id = "rvi:338679cd5bb8#latency/raft-n3-none-1024/append.response.p50";
+    Typed export = Typed.rvi("export", "-o", "../results", "--format", "csv", id);
+
+    assertThat(export.code()).as(export.err()).isZero();
+    assertThat(export.out()).contains("append.response.p50");
+    assertThat(export.err()).contains("the whole bundle rvi:338679cd5bb8");
   }
 
   private static String cite(String id) {

@@ -96,6 +96,15 @@ final class NativeKeysTest {
   }
 
   @Test
+  void shouldRefuseAProducerBufferThatHoldsNoBatch() {
+    String buffer = "-Pkafka.producer.buffer.memory=16384";
+    shell.run(ExitCode.FINE, "plan", "-Pbackend=kafka", buffer, "-PbatchBytes=16KiB");
+    shell.run(ExitCode.CONFIGURATION, "plan", "-Pbackend=kafka", buffer);
+
+    assertThat(shell.errors()).contains("producer.buffer.memory", "no batch of 65536 bytes");
+  }
+
+  @Test
   void shouldKeepNativeValuesAsText() throws Exception {
     String yaml = "backend: kafka\nkafka:\n  broker.rack: 'a \"b\" \\ #c'\n";
     Path file = Files.writeString(temp.resolve("run.yaml"), yaml);

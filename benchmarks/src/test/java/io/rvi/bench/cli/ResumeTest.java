@@ -85,7 +85,7 @@ final class ResumeTest {
       awaitLines(next, lines);
       kill(next, random.nextInt(300));
     }
-    Files.writeString(journalFile(), "{\"time\":\"a torn li", StandardOpenOption.APPEND);
+    Files.writeString(journalFile(), "\n{\"time\":\"a torn li", StandardOpenOption.APPEND);
     Files.writeString(bundle.resolve("raw/unfinished.csv"), "left by a killed trial");
 
     shell.run(ExitCode.FINE, resume(bundle));

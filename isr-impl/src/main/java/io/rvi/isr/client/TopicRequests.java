@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates, describes and moves topics. */
 final class TopicRequests {
-  private static final Pattern TOPIC_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+  private static final Pattern TOPIC_NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
 
   private final IsrLogClient client;
   private final Nodes nodes;

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * the controller.
  */
 final class AdminHandler {
-  private static final Pattern TOPIC_NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+  private static final Pattern TOPIC_NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
 
   /**
    * A topic is created in one ZooKeeper transaction, and the size limit of a transaction bounds the
@@ -94,9 +94,7 @@ final class AdminHandler {
   }
 
   private String validationError(ClientMessage.CreateTopicRequest request) {
-    if (!TOPIC_NAME.matcher(request.topic()).matches()
-        || request.topic().equals(".")
-        || request.topic().equals("..")) {
+    if (!TOPIC_NAME.matcher(request.topic()).matches()) {
       return "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens,"
           + " not \""
           + request.topic()

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks up, creates and changes topics in the catalog, and caches the newest version of each. */
 final class Topics {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+  private static final Pattern NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
   private static final int PARTITIONS_MAX = 10_000;
 
   /** How long a describe call waits for the catalog's leader before it uses the cached topic. */

@@ -87,9 +87,11 @@ public final class KeyHints {
   /** The keys for which people and other tools use this name. */
   public static Stream<String> synonyms(String typed) {
     String folded = KeyNames.fold(typed);
-    if (MIN_ISR.matcher(folded).matches()) {
+    Matcher minIsr = MIN_ISR.matcher(folded);
+    if (minIsr.matches()) {
+      String prefix = minIsr.group(1) == null ? "" : minIsr.group(1) + ".";
       // A prediction has only the second key.
-      return Stream.of("min.insync.replicas", "minInSync");
+      return Stream.of(prefix + "min.insync.replicas", "minInSync");
     }
     return OTHER_TOOLS.entrySet().stream()
         .filter(other -> folded.matches("(isr|raft)?(" + other.getKey() + ")"))

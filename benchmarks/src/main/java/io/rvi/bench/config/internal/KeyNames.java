@@ -44,7 +44,8 @@ public final class KeyNames {
         return withUnit(text);
       } catch (SettingException e) {
         if (FLUSH_KEYS.contains(setting.key()) && SWITCH.matcher(text).find()) {
-          throw new SettingException(key, "is not a switch; set it to " + KeyHints.FLUSH_VALUES);
+          throw new SettingException(
+              key, "must be one of none, group, each; set it to " + KeyHints.FLUSH_VALUES);
         }
         if (!Secrets.isKey(key)) {
           throw e;

@@ -16,7 +16,7 @@ public record OneGroup(List<NodeId> nodes) {
   /** A description reads the ends of all partitions of a topic in one request. */
   public static final int PARTITIONS_MAX = 1000;
 
-  private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,100}");
+  private static final Pattern TOPIC = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
 
   /** Whether a topic may have this name. */
   public static boolean isTopic(String name) {

@@ -159,5 +159,16 @@ final class NativeKeys {
                 .formatted(limit, needed));
       }
     }
+    Map<String, String> all = new HashMap<>(KafkaSettings.derived(settings));
+    all.putAll(given);
+    String buffer = all.getOrDefault("producer.buffer.memory", "").trim();
+    String batch = all.getOrDefault("producer.batch.size", "").trim();
+    if (buffer.matches("\\d{1,18}")
+        && batch.matches("\\d{1,18}")
+        && Long.parseLong(buffer) < Long.parseLong(batch)) {
+      throw new SettingException(
+          "producer.buffer.memory",
+          "no batch of " + batch + " bytes fits in it; raise it, or lower batchBytes");
+    }
   }
 }

@@ -52,6 +52,7 @@ public final class MysqlBackend extends KvBackend {
   private static final Pattern VERSION =
       Pattern.compile("Ver ((\\d{1,4})\\.\\d+\\.\\d+)(?!\\S*MariaDB)");
 
+  private static final Pattern CLIENT = Pattern.compile("\\bmysql(?!d\\b)[a-z_]* +Ver ");
   private static final int OLDEST_MAJOR = 9;
   private static final int MEMBERS_MAX = 9;
 
@@ -194,6 +195,9 @@ public final class MysqlBackend extends KvBackend {
 
   private static String version(Path executable) throws StartException {
     String output = SERVER.versionOutput(executable);
+    if (CLIENT.matcher(output).find()) {
+      throw SERVER.unusable(executable + " is one of MySQL's tools, not its server mysqld", output);
+    }
     Matcher version = VERSION.matcher(output);
     if (!version.find() || Integer.parseInt(version.group(2)) < OLDEST_MAJOR) {
       throw SERVER.unusable(executable + " is not MySQL " + OLDEST_MAJOR + " or later", output);

@@ -49,6 +49,19 @@ final class MysqlBackendTest {
         .withMessageContainingAll("is not MySQL 9 or later", output);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"mysql", "/usr/bin/mysqldump", "mysqladmin"})
+  void shouldRefuseAClient(String name) throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("tool"), "#!/bin/sh\necho '" + name + "  Ver 9.4.0 for Linux'");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+
+    assertThatExceptionOfType(StartException.class)
+        .isThrownBy(() -> BACKEND.install(settings("executable", file.toString())))
+        .withMessageContaining("not its server mysqld");
+  }
+
   @Test
   void shouldQuoteAProgramThatCannotStart() throws IOException {
     String script = "#!/bin/sh\necho 'libaio.so.1 is missing' >&2\nexit 127";

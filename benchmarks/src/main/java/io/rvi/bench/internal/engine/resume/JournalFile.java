@@ -51,7 +51,10 @@ final class JournalFile implements AutoCloseable {
       end--;
     }
     channel.truncate(end);
-    return new String(bytes, 0, end, StandardCharsets.UTF_8).lines().toList();
+    return new String(bytes, 0, end, StandardCharsets.UTF_8)
+        .lines()
+        .filter(line -> !line.isBlank())
+        .toList();
   }
 
   void append(Record entry) throws IOException {

@@ -207,7 +207,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     String remedy =
         switch (kind) {
           case BUILD -> "use the build that started it";
-          case CONFIGURATION -> "add --resume to the command that started it";
+          case CONFIGURATION ->
+              "undo any change to its workload or configuration file and repeat its options";
           case MACHINE -> "resume on the machine that started it";
         };
     return new StartException(

@@ -79,7 +79,7 @@ final class Topics implements AutoCloseable {
   void create(String name, int partitions, int replicas) throws IOException, InterruptedException {
     List<NodeId> nodes = List.copyOf(brokers.keySet());
     require(
-        name.matches("[A-Za-z0-9._-]{1,100}"),
+        name.matches("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}"),
         "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens, not \""
             + name
             + "\"");
