@@ -4,6 +4,8 @@
   <formats><format>tar.gz</format></formats>
   <files>
     <file><source>../rvi</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
+    <!-- The manual and stored reports write their commands as ./rvi. -->
+    <file><source>../rvi</source><fileMode>0755</fileMode></file>
     <file><source>${project.build.directory}/benchmarks.jar</source><outputDirectory>lib</outputDirectory></file>
     <file><source>${project.build.directory}/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory></file>
     <!-- These backends' jars are not merged, so each keeps its own notices. -->
@@ -16,6 +18,8 @@
   </files>
   <fileSets>
     <fileSet><directory>src/main/resources/examples</directory><outputDirectory>examples</outputDirectory></fileSet>
+    <!-- Where the commands in the help and the manual look for them. -->
+    <fileSet><directory>src/main/resources/examples</directory><outputDirectory>benchmarks/src/main/resources/examples</outputDirectory></fileSet>
     <fileSet><directory>kubernetes</directory><outputDirectory>kubernetes</outputDirectory></fileSet>
     <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
     <!-- The current published bundles, whole, because cite and review check every file. Naming them keeps out superseded ones and a developer's own.

@@ -39,12 +39,7 @@ final class Cli {
         .forEach(command -> backendCommands.put(command.name(), command));
   }
 
-  /**
-   * Runs one command.
-   *
-   * @param arguments the command and its arguments
-   * @return the exit code
-   */
+  /** Runs one command, and returns its exit code. */
   int run(List<String> arguments) {
     return context.terminal().finish(dispatch(arguments));
   }
@@ -135,6 +130,8 @@ final class Cli {
     sections.put(
         UsageMessageSpec.SECTION_KEY_FOOTER_HEADING,
         help -> HelpExamples.section(help.commandSpec().name()));
+    sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+    sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Cli::commandGroups);
     return commandLine
         .setHelpSectionMap(sections)
         .setOut(new PrintWriter(terminal.out(), true, UTF_8))
@@ -146,6 +143,27 @@ final class Cli {
         .registerConverter(Path.class, ErrorReporter::path)
         .setExecutionExceptionHandler(failures)
         .setParameterExceptionHandler(failures);
+  }
+
+  private static String commandGroups(CommandLine.Help help) {
+    Map<String, CommandLine.Help> rest = new LinkedHashMap<>(help.subcommands());
+    return group(help, rest, "Main commands", List.of("run", JMH, "review", "cite"))
+        + group(help, rest, "Before a run", List.of("plan", "config", "doctor"))
+        + group(
+            help,
+            rest,
+            "Results",
+            List.of("show", "compare", "report", "export", "verify", "index"))
+        + group(help, rest, "Further questions", List.of("attach", "predict", "sensitivity"))
+        + group(help, rest, "Servers and tools", List.copyOf(rest.keySet()));
+  }
+
+  /** Lists the named commands, and removes them from {@code rest}. */
+  private static String group(
+      CommandLine.Help help, Map<String, CommandLine.Help> rest, String title, List<String> names) {
+    Map<String, CommandLine.Help> group = new LinkedHashMap<>();
+    names.stream().filter(rest::containsKey).forEach(name -> group.put(name, rest.remove(name)));
+    return group.isEmpty() ? "" : "%n%s:%n%s".formatted(title, help.commandList(group));
   }
 
   /** A command that stands in the list of commands only. */

@@ -6,14 +6,30 @@ import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.EffectiveSettings;
 import io.rvi.bench.internal.engine.ConfigJson;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** Shows what a run would be asked to do. */
-@Command(description = "List every setting with its value, origin and description.")
+@Command(description = "List the settings with their values and origins, the main ones first.")
 final class ConfigCommand implements Callable<Integer> {
+  private static final List<String> MAIN_KEYS =
+      List.of(
+          "preset",
+          "backend",
+          "replicas",
+          "flush",
+          "isr.min.insync.replicas",
+          "recordBytes",
+          "ratePerSecond",
+          "experiment",
+          "repetitions",
+          "work");
+
+  @ParentCommand private RootCommand root = new RootCommand();
   @Mixin private ConfigOptions options = new ConfigOptions();
 
   @Option(names = "--json", description = "Print JSON.")
@@ -32,11 +48,23 @@ final class ConfigCommand implements Callable<Integer> {
       context.terminal().out().print(ConfigJson.write(EffectiveSettings.of(config)));
       return ExitCode.FINE;
     }
-    for (Assignment assignment : EffectiveSettings.of(config)) {
-      context.terminal().print(assignment.key() + ": " + assignment.text());
-      context.terminal().print("    from: " + assignment.origin());
-      context.terminal().print("    " + assignment.meaning());
+    List<Assignment> all = EffectiveSettings.of(config);
+    MAIN_KEYS.forEach(
+        key -> all.stream().filter(one -> one.key().equals(key)).forEach(this::print));
+    // On a terminal, the whole list would scroll the main keys off the screen.
+    boolean isWhole = root.isVerbose() || !context.terminal().isInteractive();
+    all.stream()
+        .filter(one -> !MAIN_KEYS.contains(one.key()) && (isWhole || one.origin().isUsers()))
+        .forEach(this::print);
+    if (!isWhole) {
+      context.terminal().print("\n--verbose lists all " + all.size() + " keys.");
     }
     return ExitCode.FINE;
+  }
+
+  private void print(Assignment assignment) {
+    context.terminal().print(assignment.key() + ": " + assignment.text());
+    context.terminal().print("    from: " + assignment.origin());
+    context.terminal().print("    " + assignment.meaning());
   }
 }

@@ -5,6 +5,8 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.cli.internal.checks.LogGrowthCheck;
 import io.rvi.bench.cli.internal.checks.MemoryCheck;
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -13,23 +15,25 @@ import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.report.RunJson;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
 
 /** Shows what a run would do, in which order, and what theory expects of it. */
-@Command(description = "Print a run's steps, estimated duration and predictions.")
+@Command(description = "Print how long a run takes, what can be cited, and its steps.")
 final class PlanCommand implements Callable<Integer> {
   @Mixin private ConfigOptions options = new ConfigOptions();
 
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
+
+  @ParentCommand private RootCommand root = new RootCommand();
 
   private final Context context;
 
@@ -55,50 +59,63 @@ final class PlanCommand implements Callable<Integer> {
       terminal.out().print(Secrets.inJson(RunJson.write(plan)));
       return ExitCode.FINE;
     }
-    List<String> lines = JmhTrials.after(run).stream().map(Trial::description).toList();
-    Map<String, Duration> times = run.times();
-    terminal.print(
-        lines.size()
-            + " steps, seed "
-            + plan.seed()
-            + ", about "
-            + PlannedRun.total(times).plusSeconds(59).toMinutes()
-            + " min on an idle two-core machine"
-            + (run.jmhCells().isEmpty() ? "" : ", plus JMH steps"));
-    terminal.print("  of which " + shares(times));
-    for (int i = 0; i < lines.size(); i++) {
-      terminal.print("  " + (i + 1) + ". " + lines.get(i));
-    }
+    List<Trial> trials = JmhTrials.after(run);
+    terminal.print("This run takes " + duration(run) + " on an idle two-core machine.");
+    printCitability(run);
     hosts.forEach(terminal::print);
-    if (!plan.predictions().isEmpty()) {
-      terminal.print("Expected:");
+    StringJoiner shares = new StringJoiner(", ");
+    run.times()
+        .forEach(
+            (kind, time) ->
+                shares.add(
+                    String.format(Locale.ROOT, "%s %.1f min", kind, time.toSeconds() / 60.0)));
+    terminal.print("\n" + trials.size() + " steps, seed " + plan.seed() + ": " + shares);
+    if (terminal.isInteractive() && !root.isVerbose()) {
+      // Hundreds of steps would scroll the answer off the screen.
+      terminal.print("--verbose lists the steps, and what theory expects of them.");
+      return ExitCode.FINE;
     }
-    for (Prediction prediction : plan.predictions()) {
-      terminal.print(
-          "  "
-              + prediction.cell()
-              + "  "
-              + prediction.metric()
-              + " = "
-              + PlainNumber.of(prediction.value())
-              + " "
-              + prediction.unit()
-              + "  ("
-              + prediction.basis()
-              + ")");
+    for (int i = 0; i < trials.size(); i++) {
+      terminal.print("  " + (i + 1) + ". " + trials.get(i).description());
+    }
+    if (root.isVerbose() && !plan.predictions().isEmpty()) {
+      terminal.print("Expected:");
+      for (Prediction one : plan.predictions()) {
+        String value = PlainNumber.of(one.value()) + " " + one.unit();
+        terminal.print(
+            "  %s  %s = %s  (%s)".formatted(one.cell(), one.metric(), value, one.basis()));
+      }
     }
     return ExitCode.FINE;
   }
 
-  private static String shares(Map<String, Duration> times) {
-    return times.entrySet().stream()
-        .map(
-            entry ->
-                String.format(
-                    Locale.ROOT,
-                    "%s %.1f min",
-                    entry.getKey(),
-                    entry.getValue().toSeconds() / 60.0))
-        .collect(Collectors.joining(", "));
+  private void printCitability(PlannedRun run) {
+    Terminal terminal = context.terminal();
+    Optional<String> obstacle = Citability.obstacle(run);
+    if (obstacle.isEmpty()) {
+      terminal.print(
+          run.plan().differences().isEmpty()
+              ? "Its results can be cited if it ends as VALID."
+              : "Its results can be cited only with the differences between the backends' settings.");
+      return;
+    }
+    if (run.plan().cells().stream().anyMatch(Cell::crashes)) {
+      terminal.print("Its counts of failures survived can be cited.");
+    }
+    terminal.print("Its times cannot be cited, because " + obstacle.get() + ".");
+    try {
+      PlannedRun longer = PlanDraft.plan(options.read(context, Citability.remedy(run), note -> {}));
+      if (Citability.obstacle(longer).isEmpty()) {
+        terminal.print("Citable times take " + duration(longer) + ":");
+        terminal.print("  " + options.command(longer.config()));
+      }
+    } catch (ConfigException e) {
+      terminal.print("A run with citable times needs other settings: " + e.problems().get(0));
+    }
+  }
+
+  static String duration(PlannedRun run) {
+    long minutes = PlannedRun.total(run.times()).plusSeconds(59).toMinutes();
+    return "about " + minutes + " min" + (run.jmhCells().isEmpty() ? "" : " plus JMH steps");
   }
 }

@@ -10,7 +10,6 @@ import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.report.internal.review.Answer;
@@ -116,9 +115,7 @@ final class ReviewCommand implements Callable<Integer> {
       RunConfig config =
           new RunConfigReader(context.backends())
               .read(new ConfigSources(null, Map.of(), settings), null, note -> {});
-      return "about "
-          + PlannedRun.total(PlanDraft.plan(config).times()).plusSeconds(59).toMinutes()
-          + " min";
+      return PlanCommand.duration(PlanDraft.plan(config));
     } catch (ConfigException e) {
       return "not possible here: " + e.problems().get(0);
     }

@@ -26,7 +26,7 @@ final class RootCommand {
   @Option(
       names = "--verbose",
       scope = ScopeType.INHERIT,
-      description = "Show the stack trace of a failure.")
+      description = "Show more detail, and the stack trace of a failure.")
   private boolean verbose;
 
   boolean isVerbose() {

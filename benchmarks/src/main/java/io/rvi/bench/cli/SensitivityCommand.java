@@ -100,7 +100,7 @@ final class SensitivityCommand implements Callable<Integer> {
   private RunConfig config(String variation) {
     List<String> keys = new ArrayList<>();
     if (!options.read(context, List.of()).origin(OneJvm.KEY).isUsers()) {
-      // Otherwise only the run without a variation would be a first look, in one JVM.
+      // Otherwise some variations would run in one JVM, and others in separate processes.
       keys.add(OneJvm.KEY.key() + "=false");
     }
     if (!variation.equals(AS_CONFIGURED)) {

@@ -12,6 +12,7 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.Variables;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.config.internal.YamlNode;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
@@ -39,7 +40,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +52,12 @@ final class ConfigLayers implements HostKeys.Values {
   private static final int BRIEF_NODES = 10;
 
   private static final int FIRST_LOOK_NODES = 16;
+
+  /** Larger records would fill the heap that these nodes share. */
+  private static final int FIRST_LOOK_RECORD_BYTES = 16 << 10;
+
+  private static final Set<String> DESIGN_KEYS =
+      Set.of("backend", "replicas", "flush", "flushReplicas", "minInSync", "recordBytes");
 
   private static final String KEY_ADVICE = "\"rvi config\" lists the keys";
   private static final Pattern RECORDED_AT_HOME = Pattern.compile("recorded\\s*\\(\\s*~/");
@@ -116,6 +122,9 @@ final class ConfigLayers implements HostKeys.Values {
     Preset preset = value(RunKeys.PRESET);
     Map<String, String> presets =
         presetTexts(preset, overridden.isEmpty(), BackendPath.addTo(builtIn));
+    if (usersMinInSync(selected(inputs)) > 0) {
+      presets.remove("minInSync");
+    }
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
     loadWorkload(overridden, problems);
@@ -160,7 +169,8 @@ final class ConfigLayers implements HostKeys.Values {
   private Map<String, String> presetTexts(
       Preset preset, boolean isRun, Collection<LogBackend> all) {
     Map<String, String> texts = new TreeMap<>(preset.texts());
-    if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(all, FIRST_LOOK_NODES)) {
+    int nodes = Math.max(FIRST_LOOK_NODES, BRIEF_NODES * value(RunKeys.FLUSH).size());
+    if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(all, nodes)) {
       texts.putAll(Preset.firstLook());
     }
     if (preset == Preset.BRIEF && !(isRun && fitsOneJvm(all, BRIEF_NODES))) {
@@ -189,19 +199,41 @@ final class ConfigLayers implements HostKeys.Values {
             .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());
   }
 
-  /** Any further setting asks a question that needs processes. */
+  /**
+   * Whether the user only says what to compare. A key that changes how it is measured, such as
+   * {@code repetitions}, asks for times that one JVM cannot give.
+   */
   private boolean isFirstLook() {
-    Set<String> harmless =
-        Stream.of(
-                RunKeys.PRESET,
-                RunKeys.BACKEND,
-                RunKeys.REPLICAS,
-                RunKeys.SEED,
-                RunKeys.OUTPUT,
-                RunKeys.WORK)
-            .map(Setting::key)
-            .collect(Collectors.toSet());
-    return harmless.containsAll(given.keySet());
+    Map<String, String> plain = new TreeMap<>(Preset.QUICK.texts());
+    plain.putAll(Preset.firstLook());
+    return !isUsers(RunKeys.TOPOLOGY)
+        && value(RunKeys.RECORD_BYTES) <= FIRST_LOOK_RECORD_BYTES
+        && RunKeys.all().stream()
+            .filter(key -> isUsers(key) && !DESIGN_KEYS.contains(key.key()))
+            .filter(key -> !List.of(RunKeys.SEED, RunKeys.OUTPUT, RunKeys.WORK).contains(key))
+            .allMatch(
+                key ->
+                    value(key).equals(key.parse(plain.getOrDefault(key.key(), key.defaultText()))));
+  }
+
+  /** The highest min ISR that the user set for one of these backends, or 0. */
+  int usersMinInSync(List<String> selected) {
+    return selected.stream()
+        .map(backend -> given.get(backend + "." + Cell.MIN_IN_SYNC))
+        .filter(own -> own != null && own.origin().isUsers() && own.text().matches("\\d{1,9}"))
+        .mapToInt(own -> Integer.parseInt(own.text()))
+        .max()
+        .orElse(0);
+  }
+
+  /** Keeps a preset's list within the wanted values, and takes the first if none is left. */
+  <T> void narrow(Setting<List<T>> key, List<T> wanted) {
+    if (!isUsers(key) && !wanted.isEmpty() && !wanted.containsAll(value(key))) {
+      List<T> kept = value(key).stream().filter(wanted::contains).toList();
+      String text = key.type().writer().apply(kept.isEmpty() ? wanted.subList(0, 1) : kept);
+      given.put(
+          key.key(), new Sourced(text, new Origin(Kind.PRESET, value(RunKeys.PRESET).label())));
+    }
   }
 
   /** A reference backend that is not selected must not make a key of another ambiguous. */

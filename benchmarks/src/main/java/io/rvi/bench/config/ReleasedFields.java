@@ -15,6 +15,7 @@ import io.rvi.bench.lab.link.Delay;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Fills the public fields of {@link RunConfig} that mirror the built-in experiments' keys. The
@@ -45,6 +46,16 @@ final class ReleasedFields {
             layers.origin(FaultsExperiment.FAULTS.key()),
             problems)
         .withSeed(layers.value(RunKeys.SEED));
+  }
+
+  /** Moves a preset's further experiments to the user's designs. They need three replicas. */
+  static void followGrid(ConfigLayers layers, List<Integer> replicas) {
+    List<Integer> counts = replicas.stream().filter(count -> count >= 3).toList();
+    Stream.of(SlowExperiment.REPLICAS, RateExperiment.REPLICAS, DurabilityExperiment.REPLICAS)
+        .forEach(key -> layers.narrow(key, counts));
+    if (layers.isUsers(RunKeys.FLUSH)) {
+      layers.narrow(DurabilityExperiment.FLUSH, layers.value(RunKeys.FLUSH));
+    }
   }
 
   static ExperimentChoice experiments(ConfigLayers layers, List<Integer> replicas) {

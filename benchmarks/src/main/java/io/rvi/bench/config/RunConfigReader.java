@@ -24,12 +24,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,9 @@ public final class RunConfigReader {
     List<Deviation> deviations = new ArrayList<>(layers.deviations());
     int hosts = hosts(layers, deviations);
     Grid grid = grid(layers, hosts, deviations);
+    if (!layers.isUsers(Experiments.KEY)) {
+      ReleasedFields.followGrid(layers, grid.replicas());
+    }
     deviations.addAll(UnusedKeys.of(layers, selected(grid)));
     RunConfig config =
         new RunConfig(
@@ -157,14 +162,22 @@ public final class RunConfigReader {
    */
   private Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
-    List<Integer> fitting = replicas.stream().filter(count -> count <= hosts).toList();
+    int minInSync = layers.usersMinInSync(layers.value(RunKeys.BACKEND));
+    List<Integer> fitting = replicas.stream().filter(n -> n >= minInSync && n <= hosts).toList();
     if (!layers.isUsers(RunKeys.REPLICAS) && !fitting.isEmpty() && !fitting.equals(replicas)) {
       String key = RunKeys.REPLICAS.key();
-      String reason =
-          "the preset's replica counts above " + hosts + " are left out: each replica needs a host";
-      deviations.add(new Deviation(key, layers.origin(key), Deviations.Kind.REDUCED, reason));
+      StringJoiner reason = new StringJoiner("; those ", "the preset's replica counts ", "");
+      if (Collections.min(replicas) < minInSync) {
+        reason.add("below " + minInSync + " are left out: they cannot reach your min ISR");
+      }
+      if (Collections.max(replicas) > hosts) {
+        reason.add("above " + hosts + " are left out: each replica needs a host");
+      }
+      deviations.add(
+          new Deviation(key, layers.origin(key), Deviations.Kind.REDUCED, reason.toString()));
       replicas = fitting;
     }
+
     List<Integer> further =
         layers.isUsers(RunKeys.FLUSH) && !layers.isUsers(RunKeys.FLUSH_REPLICAS)
             ? replicas

@@ -73,8 +73,8 @@ public final class RunKeys {
           "flush",
           KeyChecks.listOf(SettingType.oneOf(Flush.class)),
           "none",
-          "The flush classes to measure: none (without fsync), group or each. The first class in"
-              + " the list runs at every replica count.",
+          "The flush classes to measure: none (without fsync), group (with fsync) or each (one fsync"
+              + " per request). The first class in the list runs at every replica count.",
           KeyChecks::validateList);
 
   static final Setting<List<Integer>> FLUSH_REPLICAS =

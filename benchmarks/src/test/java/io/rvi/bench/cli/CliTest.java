@@ -237,7 +237,16 @@ final class CliTest {
 
   @Test
   void shouldPlanWithoutRunning() {
-    assertThat(run("plan", "-P", "backend=memory", "-P", "replicas=1,3", "-P", "flush=none"))
+    assertThat(
+            run(
+                "plan",
+                "-P",
+                "backend=memory",
+                "-P",
+                "replicas=1,3",
+                "-P",
+                "flush=none",
+                "--verbose"))
         .isZero();
 
     assertThat(out.toString(UTF_8)).contains("memory-n3-none-1024", "W = ");

@@ -63,7 +63,7 @@ final class FailureRunsTest {
 
   @Test
   void shouldPlanAndPredictMachineFailures() {
-    SmallRun plan = tolerance("plan", "replicas=3,4,5", "colocatedReplicas=4,5");
+    SmallRun plan = tolerance("plan --verbose", "replicas=3,4,5", "colocatedReplicas=4,5");
 
     plan.expect(
         ExitCode.FINE,

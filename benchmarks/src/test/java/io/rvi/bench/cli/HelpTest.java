@@ -35,6 +35,14 @@ final class HelpTest {
   }
 
   @Test
+  void shouldListEveryCommandOnceAndTheMainOnesFirst() {
+    assertThat(Typed.rvi("--help").out().lines().filter(line -> line.matches("  [a-z].*")))
+        .extracting(line -> line.strip().split(" ", 2)[0])
+        .startsWith("run", "jmh", "review", "cite")
+        .containsExactlyInAnyOrderElementsOf(commands());
+  }
+
+  @Test
   void shouldLeadWithTheBriefRun() {
     assertThat(examples(Typed.rvi("--help"))).startsWith("./rvi run --preset brief");
     assertThat(examples(Typed.rvi("run", "-h"))).startsWith("./rvi run --preset brief");

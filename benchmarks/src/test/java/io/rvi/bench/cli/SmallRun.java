@@ -37,7 +37,7 @@ public record SmallRun(int code, String output) {
             directory.resolve("results").toString(),
             "RVI_WORK",
             directory.resolve("work").toString());
-    List<String> arguments = new ArrayList<>(List.of(command));
+    List<String> arguments = new ArrayList<>(List.of(command.split(" ")));
     for (String property : properties) {
       arguments.addAll(List.of("-P", property));
     }

@@ -140,8 +140,9 @@ final class StandardPlanTest {
 
   @Test
   void shouldHeadTheExpectedFiguresOnlyIfThereAreAny() {
-    assertThat(Typed.rvi("plan", "--preset", "smoke").out()).contains("\nExpected:\n  ");
-    assertThat(Typed.rvi("plan", "--preset", "three-zones").out())
+    assertThat(Typed.rvi("plan", "--preset", "smoke", "--verbose").out())
+        .contains("\nExpected:\n  ");
+    assertThat(Typed.rvi("plan", "--preset", "three-zones", "--verbose").out())
         .contains("steps")
         .doesNotContain("Expected:");
   }

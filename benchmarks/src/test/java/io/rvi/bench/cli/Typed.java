@@ -26,13 +26,22 @@ record Typed(int code, String out, String err) {
   }
 
   static Typed rvi(Map<String, String> environment, String... arguments) {
+    return run(environment, false, arguments);
+  }
+
+  static Typed onTerminal(String... arguments) {
+    return run(Map.of(), true, arguments);
+  }
+
+  private static Typed run(
+      Map<String, String> environment, boolean isInteractive, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Terminal terminal =
         new Terminal(
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8),
-            false,
+            isInteractive,
             false,
             120);
     int code = new Cli(new Context(terminal, environment, BACKENDS)).run(List.of(arguments));

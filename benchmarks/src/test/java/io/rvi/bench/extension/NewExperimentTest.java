@@ -34,7 +34,7 @@ final class NewExperimentTest {
             temp.resolve("analysis.jar"), ExperimentAnalysis.class, FirstAppendExperiment.class);
     Rvi rvi = new Rvi(temp, List.of(jar, analysis));
 
-    assertThat(rvi.run(0, "plan" + OPTIONS))
+    assertThat(rvi.run(0, "plan --verbose" + OPTIONS))
         .contains(
             "1. memory-n1-none-1024 and memory-n3-none-1024 under first-append, repetition 1, 7 appends")
         .contains("length = 1 records");

@@ -40,6 +40,11 @@ public interface Experiment {
     return false;
   }
 
+  /** Whether it measures latency in trials of its own, whose intervals need {@code repetitions}. */
+  default boolean hasOwnLoads() {
+    return false;
+  }
+
   /** Whether it simulates a network, whose actual round trip the run must then measure. */
   default boolean addsDistance(RunConfig config) {
     return delaysLinks() && config.load().linkDelay().isPresent();

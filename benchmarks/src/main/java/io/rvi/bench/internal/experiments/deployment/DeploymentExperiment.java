@@ -82,6 +82,11 @@ public final class DeploymentExperiment implements Experiment {
   }
 
   @Override
+  public boolean hasOwnLoads() {
+    return true;
+  }
+
+  @Override
   public String summary() {
     return "three zones, spread leaders";
   }

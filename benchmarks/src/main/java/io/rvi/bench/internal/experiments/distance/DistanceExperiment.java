@@ -87,6 +87,11 @@ public final class DistanceExperiment implements Experiment {
   }
 
   @Override
+  public boolean hasOwnLoads() {
+    return true;
+  }
+
+  @Override
   public String summary() {
     return "latency by round trip";
   }

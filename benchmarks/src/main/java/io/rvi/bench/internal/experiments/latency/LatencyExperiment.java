@@ -201,6 +201,7 @@ public final class LatencyExperiment implements Experiment {
       checkHighRate(config);
     }
     if (config.value(OneJvm.KEY)
+        && config.origin(OneJvm.KEY).isUsers()
         && (config.topology().isRemote()
             || config.grid().backends().stream()
                 .anyMatch(name -> BackendSupport.of(name).lacks(Topology.EMBEDDED).isPresent()))) {

@@ -22,7 +22,7 @@ final class LossStepsTest {
 
   @Test
   void shouldObserveRecoveryInTheFirstRepetition() {
-    Plan plan = plan("preset=quick", "replicas=1,3", "flush=none");
+    Plan plan = plan("preset=quick", "replicas=1,3", "flush=none", "latencyInOneJvm=false");
     LossSteps first = LossSteps.of(plan, 0);
 
     assertThat(plan.cells().stream().filter(first::replacesDisks).map(cell -> cell.name()))

@@ -1,0 +1,72 @@
+package io.rvi.bench.cli;
+
+import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.Preset;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.lab.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Decides before a run whether its times can be cited, and which settings would allow it. */
+final class Citability {
+  private Citability() {}
+
+  /** Why the run's times cannot be cited, however well it goes. */
+  static Optional<String> obstacle(PlannedRun run) {
+    RunConfig config = run.config();
+    boolean hasOwnLoads =
+        Experiments.all().stream()
+            .filter(Experiment::hasOwnLoads)
+            .anyMatch(one -> config.value(Experiments.KEY).contains(one.name()));
+    if (DecisionTables.isPreview(run.plan())
+        || (hasOwnLoads && config.repetitions() < LoadFigures.forksNeeded(run.plan()))) {
+      return Optional.of("it is a preview, with too few repetitions");
+    }
+    if (Pairing.isInOneJvm(run.plan()) || config.topology() == Topology.EMBEDDED) {
+      return Optional.of("its nodes share one JVM");
+    }
+    return config.preset() == Preset.SMOKE ? Optional.of("its JVMs are cold") : Optional.empty();
+  }
+
+  /** The texts {@code key=value} that remove the obstacle and keep the user's question. */
+  static List<String> remedy(PlannedRun run) {
+    RunConfig config = run.config();
+    int needed = LoadFigures.forksNeeded(run.plan());
+    List<String> keys = new ArrayList<>();
+    List<String> given =
+        config.assignments().stream()
+            .filter(one -> one.origin().isUsers())
+            .map(Assignment::key)
+            .toList();
+    List<String> usual = Experiments.KEY.parse(Experiments.KEY.defaultText());
+    if (List.of(Preset.SMOKE, Preset.BRIEF, Preset.QUICK).contains(config.preset())
+        && usual.containsAll(config.value(Experiments.KEY))) {
+      // No preset reaches intervals sooner, and the published figures have the same load.
+      keys.addAll(List.of("preset=standard", "experiment=latency"));
+      String counts =
+          config.grid().replicas().stream().map(String::valueOf).collect(Collectors.joining(","));
+      keys.addAll(given.contains("replicas") ? List.of() : List.of("replicas=" + counts));
+      keys.addAll(given.contains("flush") ? List.of() : List.of("flush=none"));
+    } else if (config.repetitions() < needed) {
+      keys.add("repetitions=" + needed);
+    }
+    if (given.contains("latencyRepetitions")) {
+      keys.add("latencyRepetitions=" + needed);
+    }
+    if (given.contains("latencyInOneJvm")) {
+      keys.add("latencyInOneJvm=false");
+    }
+    if (config.topology() == Topology.EMBEDDED && given.contains("topology")) {
+      keys.add("topology=processes");
+    }
+    return keys;
+  }
+}

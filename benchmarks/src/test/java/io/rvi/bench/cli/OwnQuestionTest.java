@@ -1,0 +1,117 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The user's settings win over a preset, and the plan says what the run will be good for. */
+final class OwnQuestionTest {
+  private static final String MINE = "-c src/main/resources/examples/mine.yaml";
+
+  @ParameterizedTest
+  @ValueSource(strings = {"brief", "quick", "standard", "full"})
+  void shouldMeasureOnlyTheUsersDesigns(String preset) {
+    assertThat(cells(plan("--verbose --preset " + preset + " " + MINE)))
+        .containsOnly(
+            "isr-n3-m2-group-4096",
+            "isr-n5-m2-group-4096",
+            "raft-n3-group-4096",
+            "raft-n5-group-4096");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"brief", "quick", "standard"})
+  void shouldSkipThePresetsCountsBelowMinIsr(String preset) {
+    Typed plan = plan("--verbose --preset " + preset + " -P min.insync.replicas=4");
+
+    assertThat(plan.err()).contains("counts below 4 are left out");
+    assertThat(cells(plan))
+        .isNotEmpty()
+        .allMatch(cell -> cell.matches("(isr-n[45]-m4|raft-n[45])-.*"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "recordBytes=1024",
+        "repetitions=1",
+        "ratePerSecond=300",
+        "linger=0ms",
+        "nodeHeap=512MiB"
+      })
+  void shouldPlanTheSameRunIfAKeyRepeatsItsDefault(String property) {
+    assertThat(plan("-P " + property).out().lines().findFirst())
+        .isEqualTo(plan("").out().lines().findFirst());
+  }
+
+  @Test
+  void shouldStartWithTheDurationAndWhatCanBeCited() {
+    String plan = Typed.onTerminal(("plan --preset brief " + MINE).split(" ", -1)).out();
+
+    assertThat(plan)
+        .startsWith("This run takes about ")
+        .containsSubsequence(
+            "failures survived can be cited", "times cannot be cited", "Citable times take", MINE);
+    assertThat(plan.lines()).hasSizeLessThan(10);
+    assertThat(plan(MINE).out()).contains("  1. ").doesNotContain("Expected:");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        MINE,
+        "--preset brief -P min.insync.replicas=2",
+        "--preset smoke",
+        "-P topology=embedded",
+        "-P repetitions=5 -P latencyInOneJvm=true",
+        "-P experiment=rate",
+        "--preset parity -P latencyRepetitions=2",
+        "--preset distance -P repetitions=1"
+      })
+  void shouldSuggestACommandWhoseTimesCanBeCited(String options) {
+    String command =
+        plan(options)
+            .out()
+            .lines()
+            .filter(line -> line.contains(" run --preset "))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(plan(command.substring(command.indexOf("--preset "))).out())
+        .contains("can be cited if it ends as VALID");
+  }
+
+  @Test
+  void shouldListTheMainKeysFirstAndAllKeysOnRequest() {
+    String main = Typed.onTerminal("config", "-P", "linger=1ms").out();
+
+    assertThat(main.lines().filter(line -> line.matches("\\S+: .*")))
+        .hasSize(11)
+        .startsWith("preset: quick")
+        .endsWith("linger: 1ms");
+    assertThat(Typed.onTerminal("config", "--verbose").out())
+        .isEqualTo(Typed.rvi("config").out())
+        .containsOnlyOnce("\nflush: ")
+        .contains("\nnodeHeap: ");
+  }
+
+  private static Typed plan(String options) {
+    Typed outcome = Typed.rvi(("plan " + options).strip().split(" ", -1));
+    assertThat(outcome.code()).as(outcome.err()).isZero();
+    return outcome;
+  }
+
+  private static List<String> cells(Typed plan) {
+    return Pattern.compile("(isr|raft)-n\\d(-m\\d)?-[a-z]+-\\d+")
+        .matcher(plan.out())
+        .results()
+        .map(MatchResult::group)
+        .toList();
+  }
+}
