@@ -43,6 +43,16 @@ public interface ExistingCluster extends AutoCloseable {
   /** The live brokers, and a topic's partitions in order. */
   record Placement(Set<Integer> brokers, List<Partition> partitions) {}
 
+  /**
+   * What a cluster lacks, as far as the user may see it.
+   *
+   * @param down the brokers that are registered or hold a replica, but are not alive
+   * @param underReplicated the partitions of any topic that have a replica out of sync
+   */
+  record Health(Set<Integer> down, int underReplicated) {
+    public static final Health WHOLE = new Health(Set.of(), 0);
+  }
+
   /** A producer for one topic. Closing it fails its pending appends at once. */
   interface Writer extends AutoCloseable {
     /** The offset of a record that was acknowledged without one. */
@@ -50,7 +60,8 @@ public interface ExistingCluster extends AutoCloseable {
 
     /**
      * Completes with the record's offset once it is acknowledged. It copies the payload and never
-     * blocks. A failure has a {@link StartException} as its cause.
+     * blocks. A failure has a {@link StartException} as its cause. It is a {@link
+     * io.rvi.api.NotCommittedException} if the client itself refused the record.
      */
     CompletableFuture<Long> append(int partition, byte[] payload);
 
@@ -69,6 +80,11 @@ public interface ExistingCluster extends AutoCloseable {
     /** The offset below which retention has deleted records, by partition. */
     Map<Integer, Long> startOffsets() throws StartException, InterruptedException;
 
+    /** Whether a quota has delayed it within the last half minute. Any thread may ask. */
+    default boolean isThrottled() {
+      return false;
+    }
+
     @Override
     void close();
   }
@@ -80,6 +96,20 @@ public interface ExistingCluster extends AutoCloseable {
 
   /** The user's client settings that are not in effect, by key. None of them is a secret. */
   List<String> ignoredSettings();
+
+  /** The user's keys that no client defines. Never show them, as they may be parts of secrets. */
+  default Set<String> unknownSettings() {
+    return Set.of();
+  }
+
+  /** Sizes the clients for a load, and checks that they can be built. It writes nothing. */
+  default void prepare(int partitions, int producers, int recordBytes)
+      throws StartException, InterruptedException {}
+
+  /** This describes every topic, so ask sparingly. */
+  default Health health() throws StartException, InterruptedException {
+    return Health.WHOLE;
+  }
 
   /** Asks whether the topic could be created, without creating it. */
   void checkCreation(Topic topic) throws StartException, InterruptedException;

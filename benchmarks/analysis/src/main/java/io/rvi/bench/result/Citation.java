@@ -1,5 +1,6 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.result.internal.stored.RunFiles;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -10,10 +11,14 @@ import tools.jackson.databind.node.ObjectNode;
  * @param bundle a complete bundle
  */
 public record Citation(Bundle bundle) {
-  private static final String TITLE = "Raft versus ISR: measured result bundle";
-
-  /** The author that citations name: the project, not a person. */
-  private static final String AUTHOR = "rvi project";
+  /** The title and author that citations name. Users measure their own clusters themselves. */
+  private record Credit(String title, String author) {
+    static Credit of(boolean isAttached) {
+      return isAttached
+          ? new Credit("Existing clusters, measured with rvi", "own measurement")
+          : new Credit("Raft versus ISR: measured result bundle", "rvi project");
+    }
+  }
 
   /** A text citation with its line feed is shorter than this. */
   private static final int LENGTH_LIMIT = 520;
@@ -37,7 +42,7 @@ public record Citation(Bundle bundle) {
    * @throws BundleException when the bundle is incomplete
    */
   public String of(Style style) throws BundleException {
-    String form = TITLE + " [%s]" + source(key());
+    String form = credit().title() + " [%s]" + source(key());
     return of(style, key(), form, CitationText.of(bundle, LENGTH_LIMIT - form.length()));
   }
 
@@ -80,13 +85,17 @@ public record Citation(Bundle bundle) {
     return switch (style) {
       case TEXT -> textForm.replace("%s", finding);
       case BIBTEX -> bibtex(id, finding);
-      case CFF -> cff(date(), id, finding);
+      case CFF -> cff(date(), id, finding, bundle.has(RunFiles.ATTACH));
       case CSL -> csl(id, finding);
     };
   }
 
+  private Credit credit() {
+    return Credit.of(bundle.has(RunFiles.ATTACH));
+  }
+
   private String source(String id) {
-    return " (" + AUTHOR + ", " + date() + ", " + id + ").\n";
+    return " (" + credit().author() + ", " + date() + ", " + id + ").\n";
   }
 
   private String bibtex(String id, String finding) {
@@ -95,8 +104,8 @@ public record Citation(Bundle bundle) {
     return String.join(
         "\n",
         "@misc{" + key + ",",
-        "  author = {{" + AUTHOR + "}},",
-        "  title = {{" + TITLE + "}},",
+        "  author = {{" + credit().author() + "}},",
+        "  title = {{" + credit().title() + "}},",
         "  year = {" + date().substring(0, 4) + "},",
         "  howpublished = {" + tex(id) + "},",
         "  note = {" + tex(finding) + "}",
@@ -109,8 +118,8 @@ public record Citation(Bundle bundle) {
     ObjectNode item = items.addObject();
     item.put("id", id);
     item.put("type", "dataset");
-    item.put("title", TITLE);
-    item.putArray("author").addObject().put("literal", AUTHOR);
+    item.put("title", credit().title());
+    item.putArray("author").addObject().put("literal", credit().author());
     ArrayNode parts = item.putObject("issued").putArray("date-parts").addArray();
     for (String part : date().split("-", -1)) {
       parts.add(Integer.parseInt(part));
@@ -129,14 +138,19 @@ public record Citation(Bundle bundle) {
    * @param standing what the figures are good for
    */
   public static String cff(String started, String id, String standing) {
+    return cff(started, id, standing, false);
+  }
+
+  /** The same for a bundle that may be of existing clusters. */
+  public static String cff(String started, String id, String standing, boolean isAttached) {
     return String.join(
         "\n",
         "cff-version: 1.2.0",
         "message: " + yaml("Cite a figure with its id; its validity is part of it."),
         "type: dataset",
-        "title: " + yaml(TITLE),
+        "title: " + yaml(Credit.of(isAttached).title()),
         "authors:",
-        "  - name: " + yaml(AUTHOR),
+        "  - name: " + yaml(Credit.of(isAttached).author()),
         "date-released: " + started.replaceAll("T.*", ""),
         "identifiers:",
         "  - type: other",

@@ -48,7 +48,7 @@ final class AttachBundle implements RawPlace {
         Planner.plan(
             AttachAnalysis.NAME,
             config.seed(),
-            config.repetitions(),
+            Math.max(1, config.repetitions()),
             config.shape(),
             List.of(),
             new Plan.Trials(null, null, null, null));

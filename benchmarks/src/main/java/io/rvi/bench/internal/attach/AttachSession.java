@@ -7,6 +7,7 @@ import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
 import io.rvi.bench.internal.experiments.attach.analysis.AttachPlan;
 import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.Attachable;
 import io.rvi.spi.attach.ExistingCluster;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +41,7 @@ public final class AttachSession implements AutoCloseable {
    * How a run ended.
    *
    * @param failure what ended it early; null if nothing did
-   * @param isUnhealed whether a cluster did not recover from its fault
+   * @param isUnhealed whether a cluster did not recover from its fault or maintenance
    */
   public record Outcome(
       Path bundle,
@@ -74,28 +76,66 @@ public final class AttachSession implements AutoCloseable {
     for (Target target : targets) {
       Site site = held.add(Site.connect(backend, target, config, run));
       sites.add(site);
-      List<String> ignored = site.cluster.ignoredSettings();
-      if (!ignored.isEmpty()) {
-        out.accept("note: " + target.file() + ": rvi does not use " + String.join(", ", ignored));
+      config.cover(site.cluster.description().brokers());
+      noteUnusedSettings(site);
+    }
+    for (Site site : sites) {
+      Optional<String> damage =
+          config.faultTrials(site.target) > 0 ? site.damage() : Optional.empty();
+      if (damage.isPresent()) {
+        throw refusal(
+            site,
+            "is not healthy: "
+                + damage.get()
+                + "; repair it, unregister any retired broker, or set outageTrials=0");
       }
+      site.check();
     }
     return new Proposal(config, sites, earlier.topics(sites)).lines();
+  }
+
+  private void noteUnusedSettings(Site site) {
+    String note = "note: " + site.target.file() + ": ";
+    List<String> ignored = site.cluster.ignoredSettings();
+    if (!ignored.isEmpty()) {
+      out.accept(note + "rvi does not use " + String.join(", ", ignored));
+    }
+    Set<String> unknown = site.cluster.unknownSettings();
+    if (!unknown.isEmpty()) {
+      out.accept(
+          note
+              + "Kafka's Java clients do not define the "
+              + (unknown.size() == 1 ? "key on line " : "keys on lines ")
+              + Sentence.names(
+                  unknown.stream()
+                      .mapToInt(site.target.lineOf())
+                      .sorted()
+                      .mapToObj(String::valueOf))
+              + ", which only a plug-in could use");
+    }
   }
 
   /**
    * Does what was proposed. Whatever ends it, it deletes its topics or names them.
    *
    * @param steps told what the run does from now on
+   * @param timeline told what happens during a fault or a watch
    */
-  public Outcome run(String version, Consumer<String> steps)
+  public Outcome run(String version, Consumer<String> steps, Consumer<String> timeline)
       throws StartException, IOException, InterruptedException {
     earlier.deleteTopics(sites);
+    if (!earlier.topics(sites).isEmpty()) {
+      throw new StartException(
+          StartException.Kind.SERVICE,
+          "no topic was created, because an earlier one cannot be deleted; see the warning above",
+          null);
+    }
     reserveFaults();
     earlier.close();
     Journal journal = Journal.create(journals, run);
     try (Leftovers own = new Leftovers(List.of(journal), out)) {
       try {
-        return measure(journal, version, steps);
+        return measure(journal, version, steps, timeline);
       } finally {
         // A pending interrupt would end the clean-up before it began.
         var unused = Thread.interrupted();
@@ -130,15 +170,20 @@ public final class AttachSession implements AutoCloseable {
         null);
   }
 
-  private Outcome measure(Journal journal, String version, Consumer<String> steps)
+  private Outcome measure(
+      Journal journal, String version, Consumer<String> steps, Consumer<String> timeline)
       throws StartException, IOException, InterruptedException {
     List<AttachPlan.Target> targets = new ArrayList<>();
     for (Site site : sites) {
+      steps.accept(
+          "checking "
+              + site.name()
+              + (config.faultTrials(site.target) > 0 ? " and its heal command" : ""));
       targets.add(Facts.of(site, probe(site, journal)));
     }
     AttachBundle bundle = new AttachBundle(config, targets, version);
     try {
-      Measuring measuring = new Measuring(config, sites, journal, bundle, steps, out);
+      Measuring measuring = new Measuring(config, sites, journal, bundle, steps, timeline, out);
       String failure = null;
       try {
         measuring.run();
@@ -158,6 +203,7 @@ public final class AttachSession implements AutoCloseable {
   private static ExistingCluster.Guarantees probe(Site site, Journal journal)
       throws StartException, IOException, InterruptedException {
     try (LoadedTopic topic = LoadedTopic.create(site, journal)) {
+      int leader = new PlacementWatch(topic).leader();
       try {
         ExistingCluster.Guarantees guarantees = site.cluster.guarantees(topic.name);
         if (topic.scan().size() < Layouts.of(site.config.shape()).partitions()) {
@@ -168,9 +214,26 @@ public final class AttachSession implements AutoCloseable {
               null);
         }
         topic.delete();
+        tryHeal(site, leader);
         return guarantees;
       } catch (StartException e) {
         throw site.failed(e);
+      }
+    }
+  }
+
+  /** A heal that cannot run must show before there is anything to heal. */
+  private static void tryHeal(Site site, int leader) throws StartException, IOException {
+    Target.Commands commands = site.target.commands();
+    if (commands != null && site.config.faultTrials(site.target) > 0) {
+      int exitCode = new UserCommand(commands.heal(), commands.directory(), leader).finish();
+      if (exitCode != 0) {
+        throw new StartException(
+            StartException.Kind.SERVICE,
+            "no fault was run, because heal exited with "
+                + exitCode
+                + "; it must be executable, and succeed on a healthy cluster too",
+            null);
       }
     }
   }

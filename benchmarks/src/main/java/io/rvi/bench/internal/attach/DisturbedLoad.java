@@ -1,19 +1,27 @@
 package io.rvi.bench.internal.attach;
 
+import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
 import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
+import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Stall;
 import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings;
+import io.rvi.bench.internal.experiments.attach.analysis.TimelineEntry;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OperationsFile;
 import io.rvi.bench.load.RunningLoad;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -24,17 +32,29 @@ final class DisturbedLoad implements AutoCloseable {
   private static final Duration FAULT_LOAD_MAX = Duration.ofMinutes(10);
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
   private static final long LOOK_EVERY_MS = 250;
+  private static final Duration HEALTH_EVERY = Duration.ofSeconds(2);
+  private static final int ENTRIES_MAX = 10_000;
 
   private final LoadedTopic topic;
   private final AttachConfig config;
   private final PlacementWatch placement;
   private final RunningLoad load;
-  private long beginNs;
+  private final StallWatch stallWatch;
+  private final OffsetDateTime startedAt;
+  private final Consumer<String> timeline;
+  private final List<Disturbance.Change> changes = new ArrayList<>();
+  private final List<Stall> stalls = new ArrayList<>();
+  private List<Integer> unwatched = List.of();
+  private @Nullable Long healNs;
+  private @Nullable String damage;
+  private long usualStallNs;
+  private long beginNs = Long.MAX_VALUE;
   private long endNs;
   private boolean isThrottled;
 
   /** Starts the load, which must be the topic's first. */
-  DisturbedLoad(LoadedTopic topic) throws StartException, InterruptedException {
+  DisturbedLoad(LoadedTopic topic, Consumer<String> timeline)
+      throws StartException, InterruptedException {
     this.topic = topic;
     this.config = topic.site.config;
     this.placement = new PlacementWatch(topic);
@@ -43,6 +63,11 @@ final class DisturbedLoad implements AutoCloseable {
     this.load =
         topic.start(
             LoadedTopic.plan(Loads.arrivals(config.shape(), config.seed()), Duration.ZERO, length));
+    this.startedAt = OffsetDateTime.now(ZoneId.systemDefault()).minusNanos(load.loop().elapsedNs());
+    this.stallWatch =
+        new StallWatch(
+            load.loop().operations(), placement, Layouts.of(config.shape()).partitions());
+    this.timeline = timeline;
   }
 
   /** The load ends after this long, whatever the commands and the cluster do. */
@@ -71,11 +96,39 @@ final class DisturbedLoad implements AutoCloseable {
 
   /** Asks the cluster for its state once, and ends the load if a quota delays it. */
   void look() throws InterruptedException {
-    placement.look(this::nowNs);
+    Optional<Disturbance.Change> change = placement.look(this::nowNs);
+    noteEndedStalls();
+    if (change.isPresent() && nowNs() > beginNs && changes.size() < ENTRIES_MAX) {
+      changes.add(change.get());
+      show(TimelineEntry.of(change.get()));
+    }
     if (isRunning() && topic.isThrottled()) {
       isThrottled = true;
       stop();
     }
+  }
+
+  private void noteEndedStalls() {
+    for (List<Stall> some = stallWatch.ended(); !some.isEmpty(); some = stallWatch.ended()) {
+      some.forEach(this::note);
+    }
+  }
+
+  /** The timeline leaves out short stalls like those in the second half of the control. */
+  private void note(Stall stall) {
+    if (stall.endNs() > beginNs) {
+      if (stall.lengthNs() > Math.min(2 * usualStallNs, TimeUnit.SECONDS.toNanos(1))
+          && stalls.size() < ENTRIES_MAX) {
+        stalls.add(stall);
+        show(TimelineEntry.of(stall));
+      }
+    } else if (!stall.isOwn() && stall.endNs() > config.control().toNanos() / 2) {
+      usualStallNs = Math.max(usualStallNs, stall.lengthNs());
+    }
+  }
+
+  private void show(TimelineEntry entry) {
+    timeline.accept(entry.clockTime(startedAt) + "  " + topic.site.name() + ": " + entry.text());
   }
 
   /** Pauses between two looks. */
@@ -94,16 +147,49 @@ final class DisturbedLoad implements AutoCloseable {
     return true;
   }
 
-  /** Lets the control pass, and returns whether the topic was healthy and unthrottled by then. */
-  boolean awaitControl() throws InterruptedException {
+  /** Lets the control pass, and begins the disturbance unless it returns an obstacle. */
+  Optional<String> awaitControl() throws InterruptedException {
     var unused = await(() -> nowNs() > config.control().toNanos(), config.control());
-    boolean isHealthy = awaitWrites() && placement.isWhole() && isRunning();
-    placement.forgetChanges();
-    beginNs = nowNs();
-    if (!isHealthy) {
+    boolean isHealthy = awaitWrites() && awaitWhole(config.control());
+    if (!isHealthy || !isRunning()) {
       stop();
+      return Optional.of(
+          isThrottled
+              ? "a quota throttled the load; lower ratePerSecond"
+              : Objects.requireNonNullElse(damage, "writes had stopped") + "; check the cluster");
     }
-    return isHealthy;
+    beginNs = nowNs();
+    unwatched = placement.unwatched();
+    show(TimelineEntry.begin(beginNs, config.watch() != null));
+    return Optional.empty();
+  }
+
+  List<Integer> unwatched() {
+    return unwatched;
+  }
+
+  /** Waits for all brokers and replicas, and notes as {@link #damage} what is still missing. */
+  private boolean awaitWhole(Duration max) throws InterruptedException {
+    long limitNs = nowNs() + max.toNanos();
+    while (true) {
+      boolean isWhole = await(placement::isWhole, Duration.ofNanos(limitNs - nowNs()));
+      damage = topic.site.damage().orElse(isWhole ? null : "a broker or replica is missing");
+      if (damage == null || nowNs() > limitNs) {
+        return damage == null;
+      }
+      var unused = await(() -> false, HEALTH_EVERY);
+    }
+  }
+
+  /**
+   * After a watch. A broker that has only just died is still listed, but leaves appends pending.
+   */
+  void awaitEndOfMaintenance() throws InterruptedException {
+    boolean isDrained =
+        await(() -> isThrottled || topic.pending() == 0, config.shape().resumeMax());
+    if (awaitWhole(isDrained ? config.shape().resumeMax() : Duration.ZERO) && !isDrained) {
+      damage = "writes have not resumed";
+    }
   }
 
   /** Whether every partition acknowledges an append that is sent from now on. */
@@ -172,12 +258,14 @@ final class DisturbedLoad implements AutoCloseable {
             + RECOVERY_MAX.toMinutes()
             + " min for all brokers and replicas of "
             + topic.site.name());
-    return await(placement::isWhole, RECOVERY_MAX) && (awaitLastingWrites() || !isRunning());
+    return awaitWhole(RECOVERY_MAX) && (awaitLastingWrites() || !isRunning());
   }
 
   /** An interrupt ends the observation, but never the command. */
   private int heal(Target.Commands commands, int leader, Journal.Pending entry) throws IOException {
     UserCommand heal = new UserCommand(commands.heal(), commands.directory(), leader);
+    healNs = nowNs();
+    show(TimelineEntry.heal(healNs));
     try {
       var unused = await(heal::isOver, UserCommand.TIME_MAX);
     } catch (InterruptedException e) {
@@ -197,9 +285,13 @@ final class DisturbedLoad implements AutoCloseable {
     var unused = await(() -> topic.pending() == 0, config.control());
     topic.stopWriting();
     LoadResult result = load.await();
+    noteEndedStalls();
+    stallWatch.open().forEach(this::note);
+    Disturbance.Course course =
+        new Disturbance.Course(startedAt.toString(), healNs, stalls, unwatched, damage);
     Disturbance found =
         new Disturbance(
-            beginNs, endNs, placement.changes(), isThrottled, commands, topic.readBack().lost());
+            beginNs, endNs, changes, isThrottled, commands, topic.readBack().lost(), course);
     Site site = topic.site;
     OperationsFile.write(
         result.operations(),

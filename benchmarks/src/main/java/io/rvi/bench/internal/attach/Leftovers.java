@@ -85,7 +85,7 @@ record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCl
           "warning: topic "
               + topic.entry().text()
               + (" remains on " + topic.entry().target() + why)
-              + "; the next attach to that cluster deletes it, or delete it and "
+              + "; the next attach to that cluster tries again, or delete it and "
               + topic.file());
     }
   }

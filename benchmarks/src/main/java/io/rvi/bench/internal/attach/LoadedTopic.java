@@ -39,6 +39,7 @@ final class LoadedTopic implements AutoCloseable {
   private final List<Writer> writers = new ArrayList<>();
   private final AtomicInteger pending = new AtomicInteger();
   private boolean wasThrottled;
+  private boolean wasScanThrottled;
 
   private LoadedTopic(Site site, String name, Journal.Pending entry) {
     this.site = site;
@@ -51,6 +52,17 @@ final class LoadedTopic implements AutoCloseable {
 
   static LoadedTopic create(Site site, Journal journal)
       throws StartException, IOException, InterruptedException {
+    // Topics must not pile up on a cluster that has stopped deleting them.
+    for (Journal.Pending earlier : journal.pending(Journal.Kind.TOPIC)) {
+      if (earlier.entry().target().equals(Leftovers.label(site))) {
+        try {
+          site.cluster.delete(earlier.entry().text());
+        } catch (StartException e) {
+          throw site.failed(e);
+        }
+        earlier.clear();
+      }
+    }
     ExistingCluster.Topic wanted = site.nextTopic();
     Journal.Entry entry =
         new Journal.Entry(
@@ -69,6 +81,9 @@ final class LoadedTopic implements AutoCloseable {
     site.cluster.create(wanted);
     for (int i = 0; i < layout.producers(); i++) {
       writers.add(site.cluster.writer(name));
+      // A new leader that rejects a first batch but accepts the second never takes the first
+      // (KAFKA-15591), so the first goes alone.
+      var unused = appendToEach(writers.get(i), ledger.next());
     }
     receivers.start(site.cluster, name, layout);
     return this;
@@ -109,9 +124,10 @@ final class LoadedTopic implements AutoCloseable {
     return pending.get();
   }
 
-  /** Whether a quota has delayed its producers at any time that this was asked. */
+  /** Whether a quota has delayed its clients at any time that this was asked. */
   boolean isThrottled() {
-    wasThrottled = wasThrottled || writers.stream().anyMatch(Writer::isThrottled);
+    wasThrottled =
+        wasThrottled || receivers.isThrottled() || writers.stream().anyMatch(Writer::isThrottled);
     return wasThrottled;
   }
 
@@ -130,7 +146,8 @@ final class LoadedTopic implements AutoCloseable {
     } catch (StartException e) {
       obstacle = String.valueOf(e.getMessage());
     }
-    LoadFinding.Records records = ledger.count(scanned, obstacle);
+    LoadFinding.Records records =
+        ledger.count(scanned, wasScanThrottled ? "a quota throttled the reading" : obstacle);
     site.records.add(records);
     return records;
   }
@@ -145,12 +162,15 @@ final class LoadedTopic implements AutoCloseable {
     stopWriting();
     receivers.close();
     int first = ledger.next();
-    List<Integer> all = IntStream.range(0, layout.partitions()).boxed().toList();
-    List<Integer> marked = markEnds(first, all);
+    List<Integer> marked;
+    try (Writer writer = site.cluster.writer(name)) {
+      marked = appendToEach(writer, first);
+    }
     try (ExistingCluster.Reader reader = site.cluster.reader(name, marked)) {
       long progressNs = System.nanoTime();
       while (!marked.stream().allMatch(partition -> ledger.wasFound(first + partition))
           && System.nanoTime() - progressNs < SCAN_PATIENCE.toNanos()) {
+        wasScanThrottled |= reader.isThrottled();
         for (byte[] payload : reader.poll()) {
           ledger.identify(payload).ifPresent(ledger::find);
           progressNs = System.nanoTime();
@@ -162,26 +182,25 @@ final class LoadedTopic implements AutoCloseable {
     }
   }
 
-  /** The partitions that acknowledged their last record; there is at least one. */
-  private List<Integer> markEnds(int first, List<Integer> partitions)
+  /** Appends one record to each partition, and returns those that acknowledged, at least one. */
+  private List<Integer> appendToEach(Writer writer, int first)
       throws StartException, InterruptedException {
+    List<Integer> partitions = IntStream.range(0, layout.partitions()).boxed().toList();
     List<Integer> marked = new ArrayList<>();
     StartException why =
         new StartException(
             StartException.Kind.SERVICE,
             "no append was acknowledged; check that min.insync.replicas is at most replicas",
             null);
-    try (Writer writer = site.cluster.writer(name)) {
-      List<CompletableFuture<Long>> ends =
-          partitions.stream().map(partition -> append(writer, first + partition)).toList();
-      long endNs = System.nanoTime() + SCAN_PATIENCE.toNanos() / 3;
-      for (int partition : partitions) {
-        try {
-          var unused = ends.get(partition).get(endNs - System.nanoTime(), TimeUnit.NANOSECONDS);
-          marked.add(partition);
-        } catch (ExecutionException | TimeoutException e) {
-          why = reason(e, why);
-        }
+    List<CompletableFuture<Long>> ends =
+        partitions.stream().map(partition -> append(writer, first + partition)).toList();
+    long endNs = System.nanoTime() + SCAN_PATIENCE.toNanos() / 3;
+    for (int partition : partitions) {
+      try {
+        var unused = ends.get(partition).get(endNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+        marked.add(partition);
+      } catch (ExecutionException | TimeoutException e) {
+        why = reason(e, why);
       }
     }
     if (marked.isEmpty()) {

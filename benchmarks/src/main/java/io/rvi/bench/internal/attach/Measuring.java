@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
 import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
+import io.rvi.bench.internal.experiments.attach.analysis.TimelineEntry;
 import io.rvi.bench.internal.trial.OpenResources;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -21,6 +23,7 @@ record Measuring(
     Journal journal,
     RawPlace raw,
     Consumer<String> steps,
+    Consumer<String> timeline,
     Consumer<String> warnings) {
   /** Work on one fresh topic of each site. */
   private interface Work {
@@ -30,7 +33,7 @@ record Measuring(
   /** Leaves its results on the sites. It ends early, with an exception, if a cluster fails. */
   void run() throws StartException, IOException, InterruptedException {
     RatePlan sweep = config.sweep();
-    if (sweep == null) {
+    if (config.watch() != null) {
       onFreshTopics(sites, this::watch);
       return;
     }
@@ -39,7 +42,7 @@ record Measuring(
       steps.accept("measuring latency, repetition " + i + " of " + config.repetitions());
       checked(loads::measureLatency);
     }
-    if (!unthrottled().isEmpty()) {
+    if (sweep != null && !unthrottled().isEmpty()) {
       steps.accept("sweeping the rates");
       checked(topics -> loads.sweep(topics, sweep));
     }
@@ -60,8 +63,7 @@ record Measuring(
   boolean isUnhealed() {
     return sites.stream()
         .flatMap(site -> site.disturbances.stream())
-        .map(Disturbance::commands)
-        .anyMatch(commands -> commands != null && !commands.recovered());
+        .anyMatch(Disturbance::endedDegraded);
   }
 
   private void checked(Work work) throws StartException, IOException, InterruptedException {
@@ -107,7 +109,7 @@ record Measuring(
 
   private void inject(LoadedTopic topic) throws StartException, IOException, InterruptedException {
     Target.Commands commands = Objects.requireNonNull(topic.site.target.commands());
-    try (DisturbedLoad load = new DisturbedLoad(topic)) {
+    try (DisturbedLoad load = new DisturbedLoad(topic, timeline)) {
       requireControl(load, topic, "the fault was not run");
       Disturbance.Commands outcome;
       try {
@@ -126,15 +128,12 @@ record Measuring(
 
   private static void requireControl(DisturbedLoad load, LoadedTopic topic, String consequence)
       throws StartException, InterruptedException {
-    if (!load.awaitControl()) {
-      String why =
-          topic.isThrottled()
-              ? "a quota throttled the load; lower ratePerSecond"
-              : "a broker was missing, a replica was out of sync or writes had stopped; check the"
-                  + " cluster";
+    Optional<String> why = load.awaitControl();
+    if (why.isPresent()) {
       readBack(List.of(topic));
       throw topic.site.failed(
-          new StartException(StartException.Kind.SERVICE, consequence + ", because " + why, null));
+          new StartException(
+              StartException.Kind.SERVICE, consequence + ", because " + why.get(), null));
     }
   }
 
@@ -145,16 +144,23 @@ record Measuring(
       steps.accept("measuring the undisturbed load; do not start your maintenance yet");
       List<DisturbedLoad> loads = new ArrayList<>();
       for (LoadedTopic topic : topics) {
-        loads.add(held.add(new DisturbedLoad(topic)));
+        loads.add(held.add(new DisturbedLoad(topic, timeline)));
       }
       for (int i = 0; i < loads.size(); i++) {
         requireControl(loads.get(i), topics.get(i), "the watch did not begin");
+        String missed =
+            TimelineEntry.brokers(loads.get(i).unwatched(), " of " + topics.get(i).site.name());
+        if (!missed.isEmpty()) {
+          warnings.accept(
+              "warning: the watch has no partition led by " + missed + "; raise partitions");
+        }
       }
       steps.accept("watching; start your maintenance now, and press Ctrl-C to end the watch early");
       observe(loads, topics);
       loads.forEach(DisturbedLoad::stop);
-      steps.accept("reading the records back");
+      steps.accept("waiting for all brokers and replicas, and reading the records back");
       for (DisturbedLoad load : loads) {
+        load.awaitEndOfMaintenance();
         load.finish(null, raw);
       }
     } finally {

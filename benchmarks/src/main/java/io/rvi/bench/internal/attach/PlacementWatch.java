@@ -1,34 +1,41 @@
 package io.rvi.bench.internal.attach;
 
 import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Change;
+import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Roles;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.ExistingCluster.Partition;
 import io.rvi.spi.attach.ExistingCluster.Placement;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows what a cluster reports of one topic's brokers, leaders and in-sync replicas. */
 final class PlacementWatch {
-  private static final int CHANGES_MAX = 1_000;
 
   private final LoadedTopic topic;
-  private final List<Change> changes = new ArrayList<>();
+
+  /** The views in which leaders changed, by time. */
+  private final NavigableMap<Long, Placement> history = new TreeMap<>();
+
   private Placement latest;
   private boolean isCurrent = true;
 
   PlacementWatch(LoadedTopic topic) throws StartException, InterruptedException {
     this.topic = topic;
     this.latest = topic.site.ask(() -> topic.site.cluster.placement(topic.name));
+    history.put(Long.MIN_VALUE, latest);
   }
 
   /** Asks once. A request that times out shows nothing, and is no change. */
-  void look(LongSupplier nowNs) throws InterruptedException {
+  Optional<Change> look(LongSupplier nowNs) throws InterruptedException {
     Placement before = latest;
     try {
       Placement now = topic.site.cluster.placement(topic.name);
@@ -43,12 +50,28 @@ final class PlacementWatch {
             missing(before.brokers(), latest),
             missing(latest.brokers(), before),
             differing(before, Partition::leader),
-            differing(before, Partition::inSync));
-    boolean isChange =
-        change.left().size() + change.joined().size() + change.leaders() + change.inSyncSets() > 0;
-    if (isChange && changes.size() < CHANGES_MAX) {
-      changes.add(change);
+            differing(before, Partition::inSync),
+            new Roles(
+                lost(before, latest, one -> one.leader() == null ? Set.of() : Set.of(one.leader())),
+                lost(before, latest, Partition::inSync),
+                lost(latest, before, Partition::inSync)));
+    if (change.leaders() > 0) {
+      history.put(change.atNs(), latest);
     }
+    return Optional.of(change).filter(one -> one.affectsReplicas() || one.leaders() > 0);
+  }
+
+  /** The brokers that have a role for some partition in one view, but not in the other. */
+  private static List<Integer> lost(
+      Placement from, Placement to, Function<Partition, Set<Integer>> role) {
+    return IntStream.range(0, from.partitions().size())
+        .boxed()
+        .flatMap(
+            i ->
+                role.apply(from.partitions().get(i)).stream()
+                    .filter(id -> !role.apply(to.partitions().get(i)).contains(id)))
+        .distinct()
+        .toList();
   }
 
   private int differing(Placement before, Function<Partition, @Nullable Object> part) {
@@ -67,13 +90,20 @@ final class PlacementWatch {
     return brokers.stream().filter(id -> !placement.brokers().contains(id)).sorted().toList();
   }
 
-  /** Starts the list of changes again. */
-  void forgetChanges() {
-    changes.clear();
+  /** The last broker that was seen to lead a partition up to some time; -1 if none was. */
+  int leaderAt(int partition, long atNs) {
+    return history.headMap(atNs, true).descendingMap().values().stream()
+        .flatMap(view -> Stream.ofNullable(view.partitions().get(partition).leader()))
+        .findFirst()
+        .orElse(-1);
   }
 
-  List<Change> changes() {
-    return List.copyOf(changes);
+  /** The live brokers that lead no partition, so that their failure may stall nothing. */
+  List<Integer> unwatched() {
+    return latest.brokers().stream()
+        .filter(id -> latest.partitions().stream().noneMatch(one -> id.equals(one.leader())))
+        .sorted()
+        .toList();
   }
 
   /** Whether the cluster answered the last request. */
@@ -101,8 +131,8 @@ final class PlacementWatch {
             .allMatch(one -> one.leader() != null && one.inSync().containsAll(one.replicas()));
   }
 
-  /** The leader of the first partition of a whole topic. */
+  /** The leader of the first partition. */
   int leader() {
-    return Objects.requireNonNull(latest.partitions().get(0).leader());
+    return leaderAt(0, Long.MAX_VALUE);
   }
 }

@@ -22,6 +22,7 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
     for (Site site : sites) {
       lines.addAll(lines(site));
     }
+    lines.add(duration());
     lines.add("Only a producer's backlog after a stall is sent faster than the peak rate.");
     lines.add("One consumer reads every record back at full speed, and then the topic is deleted.");
     if (!leftovers.isEmpty()) {
@@ -29,8 +30,8 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
     }
     if (sites.stream().anyMatch(this::isFailedRepeatedly)) {
       lines.add(
-          "warning: a cluster gets several faults, and rvi sees only whether its own topic has"
-              + " recovered; make heal wait until all topics have");
+          "warning: a cluster gets several faults, and rvi sees only the topics that its user may"
+              + " describe; make heal wait until all topics have recovered");
     }
     return lines;
   }
@@ -46,7 +47,8 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
   private List<String> lines(Site site) {
     RatePlan sweep = config.sweep();
     int trials = config.faultTrials(site.target);
-    int topics = 2 + (sweep == null ? 0 : config.repetitions() + trials);
+    int topics =
+        config.watch() != null ? 2 : 1 + config.repetitions() + (sweep == null ? 0 : 1) + trials;
     double peak =
         Math.max(
             config.shape().ratePerSecond(), sweep == null ? 0 : Collections.max(sweep.ladder()));
@@ -54,6 +56,10 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
     List<String> lines = new ArrayList<>();
     lines.add(
         Leftovers.label(site) + ", with " + Figures.count(brokers, "broker", "brokers") + ":");
+    lines.add("  address    " + site.target.client().common().get("bootstrap.servers"));
+    if (!site.earlierDamage().isEmpty()) {
+      lines.add("  health     " + site.earlierDamage());
+    }
     lines.add("  topics     " + site.topicStem() + "1 to " + topics + ", one at a time");
     lines.add(
         "             each with "
@@ -67,34 +73,73 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
     if (commands != null && trials > 0) {
       String times = Figures.count(trials, "time", "times");
       lines.add("  fault      " + UserCommand.shown(commands.fault()) + "  (runs " + times + ")");
-      lines.add("  heal       " + UserCommand.shown(commands.heal()));
+      lines.add(
+          "  heal       "
+              + UserCommand.shown(commands.heal())
+              + "  (runs once first, as a test, and after each fault)");
     } else {
       lines.add("  fault      none");
     }
     return lines;
   }
 
+  private String duration() {
+    Duration watch = config.watch();
+    if (watch != null) {
+      return "The watch takes " + words(watch) + ".";
+    }
+    RatePlan sweep = config.sweep();
+    Duration each =
+        latencyTimeMax()
+            .plus(
+                sweep == null ? Duration.ZERO : sweep.length().multipliedBy(sweep.ladder().size()));
+    int faults = sites.stream().mapToInt(site -> config.faultTrials(site.target)).sum();
+    // The load runs on before the fault, after it, and after the heal.
+    Duration all = each.multipliedBy(sites.size()).plus(config.control().multipliedBy(3L * faults));
+    return "The loads take up to "
+        + words(all)
+        + (config.repetitions() > 1
+            ? ", with "
+                + config.repetitions()
+                + " repetitions of "
+                + words(config.shape().measured())
+            : "")
+        + (faults > 0 ? ", plus the time of your commands and of the recovery." : ".");
+  }
+
+  private static String words(Duration time) {
+    return time.toMinutes() < 2
+        ? time.toSeconds() + " s"
+        : time.plusSeconds(59).toMinutes() + " min";
+  }
+
+  private Duration latencyTimeMax() {
+    Shape shape = config.shape();
+    WarmUpLimits limits = shape.warmUpLimits();
+    // A warm-up ends with a whole window of one second.
+    Duration repetition = shape.warmUp().plus(shape.measured()).plusSeconds(1);
+    return shape.measured().isZero()
+        ? Duration.ZERO
+        : limits
+            .max()
+            .plus(limits.forFurtherShape().max().multipliedBy(config.repetitions() - 1L))
+            .plus(repetition.multipliedBy(config.repetitions()));
+  }
+
   private double appendsMax(int topics, int trials) {
     Shape shape = config.shape();
     RatePlan sweep = config.sweep();
-    Duration time = DisturbedLoad.lengthMax(config).multipliedBy(sweep == null ? 1 : trials);
-    double inSweep = 0;
-    if (sweep != null) {
-      // A warm-up ends with a whole window of one second.
-      WarmUpLimits limits = shape.warmUpLimits();
-      time =
-          time.plus(limits.max())
-              .plus(limits.forFurtherShape().max().multipliedBy(config.repetitions() - 1L))
-              .plus(
-                  shape
-                      .warmUp()
-                      .plus(shape.measured())
-                      .plusSeconds(1)
-                      .multipliedBy(config.repetitions()));
-      inSweep = sweep.ladder().stream().mapToDouble(rate -> rate * seconds(sweep.length())).sum();
-    }
-    double endMarks = (double) topics * Layouts.of(shape).partitions();
-    return shape.ratePerSecond() * seconds(time) + inSweep + endMarks;
+    Duration time =
+        DisturbedLoad.lengthMax(config)
+            .multipliedBy(config.watch() == null ? trials : 1)
+            .plus(latencyTimeMax());
+    double inSweep =
+        sweep == null
+            ? 0
+            : sweep.ladder().stream().mapToDouble(rate -> rate * seconds(sweep.length())).sum();
+    double firstAndLast =
+        topics * (Layouts.of(shape).producers() + 1.0) * Layouts.of(shape).partitions();
+    return shape.ratePerSecond() * seconds(time) + inSweep + firstAndLast;
   }
 
   private static double seconds(Duration time) {

@@ -22,7 +22,7 @@ final class Receivers implements AutoCloseable {
   private static final Duration RECEIPT_MAX = Duration.ofSeconds(10);
 
   private final Ledger ledger;
-  private final List<Thread> threads = new ArrayList<>();
+  private final List<ExistingCluster.Reader> readers = new ArrayList<>();
   private final Map<Integer, Long> receivedNs = new ConcurrentHashMap<>();
   private volatile boolean isTiming;
   private volatile boolean isClosed;
@@ -43,7 +43,7 @@ final class Receivers implements AutoCloseable {
       Thread thread = new Thread(() -> receive(reader), "attach-consumer-" + i);
       thread.setDaemon(true);
       thread.start();
-      threads.add(thread);
+      readers.add(reader);
     }
   }
 
@@ -64,10 +64,14 @@ final class Receivers implements AutoCloseable {
     }
   }
 
+  boolean isThrottled() {
+    return readers.stream().anyMatch(ExistingCluster.Reader::isThrottled);
+  }
+
   /** Notes arrivals from now on. Other loads are only consumed. */
   void beginTiming() {
     receivedNs.clear();
-    isTiming = !threads.isEmpty();
+    isTiming = !readers.isEmpty();
   }
 
   /** A finished load, whose first record has this number, timed to the receipt of its records. */

@@ -2,18 +2,24 @@ package io.rvi.bench.internal.attach;
 
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
 import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
 import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings;
+import io.rvi.bench.internal.experiments.attach.analysis.TimelineEntry;
+import io.rvi.bench.report.internal.ConditionsText;
+import io.rvi.bench.report.internal.Figures;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.Attachable;
 import io.rvi.spi.attach.ExistingCluster;
+import io.rvi.spi.attach.ExistingCluster.Health;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +37,7 @@ final class Site implements AutoCloseable {
 
   private final String run;
   private int topics;
+  private Health accepted = Health.WHOLE;
   private @Nullable String failure;
 
   /** A request to a cluster. */
@@ -45,23 +52,61 @@ final class Site implements AutoCloseable {
     this.run = run;
   }
 
-  /** Connects, and checks that the run's topics could be created. It writes nothing. */
+  /** Connects, and writes nothing. */
   static Site connect(Attachable backend, Target target, AttachConfig config, String run)
       throws StartException, InterruptedException {
-    ExistingCluster cluster;
     try {
-      cluster = backend.attach(target.client());
+      return new Site(target, backend.attach(target.client()), config, run);
     } catch (StartException e) {
       throw named(target, e);
     }
-    Site site = new Site(target, cluster, config, run);
+  }
+
+  /**
+   * Checks that the run's clients can be built, and its topics created and deleted. It writes
+   * nothing.
+   */
+  void check() throws StartException, InterruptedException {
+    Workload.Layout layout = Layouts.of(config.shape());
     try {
-      cluster.checkCreation(site.topic(0));
-      return site;
+      cluster.prepare(layout.partitions(), layout.producers(), config.recordBytes());
+      cluster.checkCreation(topic(0));
+      // This topic never exists, but a cluster that would not delete it says so.
+      cluster.delete(topic(0).name());
+      if (config.watch() != null) {
+        // A watch does no harm, and the maintenance is not to blame for what was missing before.
+        accepted = cluster.health();
+      }
     } catch (StartException e) {
-      cluster.close();
       throw named(target, e);
     }
+  }
+
+  /** What was already missing before a watch, in words; empty if nothing was. */
+  String earlierDamage() {
+    return words(accepted);
+  }
+
+  /** The brokers and replicas that the cluster lacks now, or why that is unknown. */
+  Optional<String> damage() throws InterruptedException {
+    try {
+      Health now = cluster.health();
+      boolean isWhole =
+          accepted.down().containsAll(now.down())
+              && now.underReplicated() <= accepted.underReplicated();
+      return isWhole ? Optional.empty() : Optional.of(words(now));
+    } catch (StartException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String words(Health health) {
+    return ConditionsText.join(
+        TimelineEntry.brokers(health.down(), health.down().size() == 1 ? " is down" : " are down"),
+        health.underReplicated() == 0
+            ? ""
+            : Figures.count(health.underReplicated(), "partition is", "partitions are")
+                + " under-replicated");
   }
 
   private static StartException named(Target target, StartException e) {

@@ -152,6 +152,7 @@ final class SteadyLoads {
         return;
       }
       if (result.isEmpty()
+          || result.get().counts().of(Outcome.NOT_COMMITTED) > 0
           || result.get().counts().failures() == Math.max(1, result.get().intended())) {
         StartException behind =
             new StartException(
@@ -174,6 +175,7 @@ final class SteadyLoads {
                     plan,
                     topic.site.ask(() -> topic.receivers.endTiming(load.loop(), first)),
                     result.get().sender()));
+        topic.site.isThrottled = topic.isThrottled();
       }
     }
   }

@@ -15,6 +15,7 @@ import io.rvi.bench.result.Section;
 import io.rvi.bench.result.internal.meaning.Severity;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -72,7 +73,13 @@ public final class BundleCloser {
         verdict.problems());
     writer.addTop("README.md", BundleReadme.text(writer.id(), digest));
     writer.addTop(
-        "CITATION.cff", BundleReadme.citation(writer.started(), digest, verdict, circumstances));
+        "CITATION.cff",
+        BundleReadme.citation(
+            writer.started(),
+            digest,
+            verdict,
+            circumstances,
+            Files.exists(writer.directory().resolve(RunFiles.ATTACH))));
     writer.measuredUnder(circumstances);
     writer.close(verdict.validity(), verdict.reasons());
     return report;

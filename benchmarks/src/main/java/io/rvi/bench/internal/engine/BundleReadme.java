@@ -30,10 +30,15 @@ final class BundleReadme {
   }
 
   static String citation(
-      String started, String digest, RunVerdict verdict, List<String> circumstances) {
+      String started,
+      String digest,
+      RunVerdict verdict,
+      List<String> circumstances,
+      boolean isAttached) {
     return Citation.cff(
         started,
         "rvi:" + digest.substring(0, ResultId.HEX_DIGITS),
-        verdict.sentence() + "; " + String.join("; ", circumstances));
+        verdict.sentence() + "; " + String.join("; ", circumstances),
+        isAttached);
   }
 }

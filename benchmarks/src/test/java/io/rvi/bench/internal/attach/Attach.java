@@ -16,7 +16,9 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -30,6 +32,7 @@ import java.util.zip.GZIPInputStream;
  */
 final class Attach {
   final Path inputs;
+  final Map<String, String> environment = new HashMap<>();
 
   private final Path outputs;
   private final List<Process> started = new ArrayList<>();
@@ -72,6 +75,7 @@ final class Attach {
             classPath,
             Main.class.getName());
     builder.command().addAll(List.of(arguments.split(" ")));
+    builder.environment().putAll(environment);
     builder.environment().put("XDG_STATE_HOME", outputs.resolve("state").toString());
     started.add(
         builder
@@ -87,6 +91,14 @@ final class Attach {
 
   Process process() {
     return started.get(started.size() - 1);
+  }
+
+  void signal(String name) throws Exception {
+    assertThat(
+            new ProcessBuilder("sh", "-c", "kill -" + name + " " + process().pid())
+                .start()
+                .waitFor())
+        .isZero();
   }
 
   /** The latest command's output so far, with wrapped lines joined. */

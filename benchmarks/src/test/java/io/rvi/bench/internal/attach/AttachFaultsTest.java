@@ -9,6 +9,7 @@ import io.rvi.bench.internal.attach.input.Target;
 import io.rvi.bench.internal.attach.input.TargetsFile;
 import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Waits;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.Attachable;
 import io.rvi.spi.attach.ExistingCluster;
@@ -17,12 +18,20 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.AfterAll;
@@ -83,7 +92,7 @@ final class AttachFaultsTest {
   private void target(String file, String fault, String heal) throws Exception {
     rvi.write(
         "targets.yaml",
-        "partitions: 3\ntargets:\n  mine:\n    %s\n    fault: '%s'\n    heal: '%s'\n"
+        "repetitions: 0\npartitions: 3\ntargets:\n  mine:\n    %s\n    fault: '%s'\n    heal: '%s'\n"
             .formatted(file, fault, heal));
   }
 
@@ -123,13 +132,17 @@ final class AttachFaultsTest {
     String output = rvi.smoke(ExitCode.FINE, "");
 
     assertThat(output)
-        .contains("heal has run; waiting", "Stalls by partition", "mine 1 of 1")
-        .doesNotContain("unconfirmed");
+        .contains(
+            "heal has run; waiting", "address " + cluster.plainAddress(), "The loads take up to")
+        .containsPattern(
+            "\\d:\\d\\d\\.\\d\\S+ mine: \\d partitions? of broker \\d resumed after \\d+ ms")
+        .doesNotContain("unconfirmed", "measuring latency", "sweeping", "did not resume");
     assertThat(rvi.value("mine/fault.f00.partition-0.stall"))
         .isGreaterThan(rvi.value("mine/fault.control"));
     assertThat(rvi.figure("mine/fault.stall.max").atLeast()).isFalse();
     assertThat(rvi.value("mine/fault.replicas-lost")).isEqualTo(1);
     assertThat(rvi.value("mine/records.lost")).isZero();
+    assertThat(rvi.value("mine/fault.failed")).isZero();
     assertThat(Attach.textOf(rvi.bundle().directory())).doesNotContain("stop.sh");
     assertThat(rvi.run(0, "verify " + rvi.bundle().id())).doesNotContain("error");
     assertThat(rvi.run(0, "review attach --stall 100ms"))
@@ -151,8 +164,8 @@ final class AttachFaultsTest {
     try (Site site = Site.connect(deaf, target, config, "run");
         Journal journal = Journal.create(journals, "run");
         LoadedTopic topic = LoadedTopic.create(site, journal);
-        DisturbedLoad load = new DisturbedLoad(topic)) {
-      assertThat(load.awaitControl()).isTrue();
+        DisturbedLoad load = new DisturbedLoad(topic, line -> {})) {
+      assertThat(load.awaitControl()).isEmpty();
       timeouts.set(50); // At four requests a second, these outlast the failover.
 
       Disturbance.Commands outcome =
@@ -195,10 +208,81 @@ final class AttachFaultsTest {
   }
 
   @Test
-  void shouldSayThatAWatchSawNothing() throws Exception {
+  void shouldTakeNeitherItsOwnPauseNorALeaderMoveForAMaintenance() throws Exception {
     target("true", "true");
+    rvi.startSmoke("--watch 10m -P ratePerSecond=500");
+    rvi.awaitOutput("start your maintenance now");
+    rvi.signal("STOP");
+    Waits.pace(System.nanoTime() + TimeUnit.SECONDS.toNanos(3));
+    rvi.signal("CONT");
+    TopicPartition partition = loaded();
+    List<Integer> order =
+        new ArrayList<>(state(partition).replicas().stream().map(Node::id).toList());
+    Collections.rotate(order, 1);
+    cluster
+        .admin()
+        .alterPartitionReassignments(
+            Map.of(partition, Optional.of(new NewPartitionReassignment(order))))
+        .all()
+        .get();
+    cluster.admin().electLeaders(ElectionType.PREFERRED, Set.of(partition)).all().get();
+    rvi.awaitOutput("1 leader moved from broker " + order.get(1));
+    rvi.process().destroy();
 
-    assertThat(rvi.smoke(ExitCode.FINE, "--watch 5s")).contains("no maintenance was visible");
+    assertThat(rvi.awaitExit(TERMINATED)).contains("no maintenance was visible");
+    assertThat(rvi.figure("mine/watch.stall.max").value()).isNull();
+  }
+
+  @Test
+  void shouldReportABrokerThatStaysDownAndThenRefuseAFault() throws Exception {
+    target("touch injected", "touch healed");
+    rvi.startSmoke("--watch 12s -P partitions=1 -P replicas=2 -P resumeMax=4s");
+    rvi.awaitOutput("start your maintenance now");
+    int outsider = 3 - state(loaded()).replicas().stream().mapToInt(Node::id).sum();
+    cluster.stop(outsider, "KILL");
+
+    String down = "broker " + outsider + " is down";
+    assertThat(rvi.awaitExit(ExitCode.MACHINE))
+        .contains(
+            "the watch has no partition led by brokers",
+            "did not cover every broker",
+            "did not recover",
+            down);
+    assertThat(rvi.smoke(ExitCode.MACHINE, "-P replicas=2"))
+        .contains("no fault was run", down)
+        .doesNotContain("peak rate");
+    assertThat(List.of("injected", "healed"))
+        .noneMatch(name -> Files.exists(rvi.inputs.resolve(name)));
+  }
+
+  @Test
+  void shouldRunNoFaultWhoseHealCannotRun() throws Exception {
+    rvi.write("start.sh", "rm -f fired");
+    target("touch fired", "./start.sh");
+
+    assertThat(rvi.smoke(ExitCode.MACHINE, ""))
+        .contains("runs once first", "no fault was run, because heal exited with 126");
+    assertThat(rvi.inputs.resolve("fired")).doesNotExist();
+  }
+
+  @Test
+  void shouldRuleOutAClusterThatWritesOnlyAfterTheHeal() throws Exception {
+    target(
+        "client: mine.properties\n    topicConfig: {min.insync.replicas: 3}",
+        script("stop.sh") + " KILL",
+        script("start.sh"));
+    String finding = "did not resume until the heal";
+
+    assertThat(rvi.smoke(ExitCode.FINE, "-P resumeMax=6s")).contains(finding);
+    assertThat(rvi.figure("mine/fault.stall.max").atLeast()).isTrue();
+    assertThat(rvi.value("mine/fault.replicas-lost")).isZero();
+    assertThat(rvi.run(0, "cite attach/mine/fault.stall.max"))
+        .contains(finding)
+        .doesNotContain("rvi project");
+    assertThat(Attach.textOf(rvi.bundle().directory()))
+        .doesNotContain("rvi project", "Which replication protocol");
+    assertThat(rvi.run(0, "review attach --stall 60s"))
+        .startsWith("Existing cluster mine: Ruled out: writes " + finding);
   }
 
   @Test
@@ -216,7 +300,9 @@ final class AttachFaultsTest {
 
     rvi.process().destroy();
 
-    assertThat(rvi.awaitExit(TERMINATED)).contains("During the watch, the longest stall was");
+    assertThat(rvi.awaitExit(TERMINATED))
+        .contains("mine: the watch began", "broker 0 left")
+        .doesNotContain("not recover");
     assertThat(rvi.value("mine/watch.stall.max")).isPositive();
     assertThat(rvi.value("mine/watch.lost")).isZero();
     assertThat(rvi.run(0, "show attach --all")).contains("broker 0 left", "broker 0 joined");
@@ -250,9 +336,13 @@ final class AttachFaultsTest {
     cluster.start(follower);
     rvi.write("ended", "");
 
-    assertThat(rvi.awaitExit(ExitCode.SAFETY))
-        .contains("unclean elections yes (reported)", "Acknowledged records were lost");
+    assertThat(rvi.awaitExit(ExitCode.SAFETY)).contains("Acknowledged records were lost");
     assertThat(rvi.value("mine/fault.lost")).isGreaterThan(40);
+    assertThat(rvi.run(0, "show attach --all")).contains("unclean elections yes (reported)");
+
+    assertThat(rvi.smoke(ExitCode.FINE, "-P repetitions=1 -P rates=none -P outageTrials=0"))
+        .contains("fault none");
+    assertThat(rvi.run(0, "review")).contains("Existing cluster mine: Ruled out: it lost");
   }
 
   @Test
@@ -264,7 +354,8 @@ final class AttachFaultsTest {
     cluster.admin().deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(100))).all().get();
     rvi.write("ended", "");
 
-    assertThat(rvi.awaitExit(ExitCode.FINE)).containsPattern("unreadable mine \\d+ 0 100 0 ");
+    assertThat(rvi.awaitExit(ExitCode.FINE)).contains("No acknowledged record was found missing");
+    assertThat(rvi.run(0, "show attach --all")).containsPattern("unreadable mine \\d+ 0 100 0 ");
   }
 
   @Test
@@ -272,6 +363,7 @@ final class AttachFaultsTest {
     target(HANDED_OVER, "touch healed");
     rvi.startSmoke("");
     rvi.awaitFile("began");
+    Files.delete(rvi.inputs.resolve("healed"));
     rvi.process().destroy();
 
     assertThat(rvi.awaitExit(TERMINATED))
@@ -286,6 +378,7 @@ final class AttachFaultsTest {
     target(HANDED_OVER, "touch healed");
     rvi.startSmoke("");
     rvi.awaitFile("began");
+    Files.delete(rvi.inputs.resolve("healed"));
     rvi.process().destroyForcibly().waitFor();
     Files.delete(rvi.inputs.resolve("began"));
 
@@ -298,10 +391,10 @@ final class AttachFaultsTest {
 
   @Test
   void shouldRunNoFurtherFaultAfterAFailedHeal() throws Exception {
-    target("echo >> faults; exit 3", "exit 5");
+    target("echo >> faults; exit 3", "[ ! -e faults ] || exit 5");
 
     assertThat(rvi.smoke(ExitCode.MACHINE, "-P outageTrials=2"))
-        .contains("gets several faults", "has not succeeded: exit 5", "has not recovered");
+        .contains("gets several faults", "has not succeeded: [ ! -e faults ]", "has not recovered");
     assertThat(Files.readAllLines(rvi.inputs.resolve("faults"))).hasSize(1);
     assertThat(rvi.bundle().reasons())
         .contains(

@@ -18,10 +18,12 @@ final class AttachOldKafkaTest {
     try {
       old.startOld();
       rvi.write("old.properties", "bootstrap.servers=" + old.plainAddress());
-      rvi.write("targets.yaml", "targets: {old: {client: old.properties}}");
+      rvi.write(
+          "targets.yaml", "targets: {old: {client: old.properties, fault: 'true', heal: 'true'}}");
 
       assertThat(rvi.smoke(ExitCode.CONFIGURATION, "")).contains("check replicas");
-      assertThat(rvi.smoke(ExitCode.FINE, "-P replicas=1")).contains("version unknown");
+      assertThat(rvi.smoke(ExitCode.FINE, "-P replicas=1")).contains("the heal command started");
+      assertThat(rvi.run(0, "show attach --all")).contains("version unknown");
       assertThat(rvi.value("old/records.intact")).isGreaterThan(300);
       assertThat(rvi.value("old/records.lost")).isZero();
       Brokers.await("no topic", () -> old.topics().isEmpty());

@@ -2,8 +2,12 @@ package io.rvi.bench.internal.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.stats.Mark;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Attaches to clusters with TLS, logins and ACLs. Every test also searches for the passwords. */
 @Tag("clusters")
@@ -91,9 +96,11 @@ final class AttachSecuredTest {
 
     assertThat(output)
         .contains("reset is ignored", "rvi does not use group.id", "peak rate 200 appends/s")
+        .contains("relative to the first cluster", "UNEQUAL DURABILITY", "end-to-end");
+    assertThat(rvi.run(0, "show attach --all"))
         .contains(
             "protocol unknown Raft (declared)", "waits for fsync no (reported) yes (reported)")
-        .contains("A difference belongs to the deployments, not to their protocols");
+        .contains("It says nothing about their protocols");
     assertThat(rvi.figure("new/append.p50.ratio.within-run").marks())
         .contains(Mark.UNEQUAL_DURABILITY);
     assertThat(rvi.value("new/end-to-end.p50")).isPositive();
@@ -105,7 +112,7 @@ final class AttachSecuredTest {
 
     String id = rvi.bundle().id();
     assertThat(rvi.run(0, "verify " + id)).doesNotContain("error");
-    assertThat(rvi.run(0, "show attach")).contains("Median append latency was");
+    assertThat(rvi.run(0, "show attach")).contains("Median latency");
     assertThat(rvi.run(0, "cite attach/new/append.p50"))
         .contains("existing cluster new, 1 replica, with fsync", "1 repetition on 1 cluster");
     assertThat(rvi.run(0, "compare attach#attach/old/append.p50 attach#attach/new/append.p50"))
@@ -138,16 +145,19 @@ final class AttachSecuredTest {
         .contains("Topics of an earlier run are deleted too: " + left);
   }
 
-  @Test
-  void shouldReportAQuotaAsAQuota() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"producer_byte_rate", "consumer_byte_rate"})
+  void shouldReportAQuotaAsAQuota(String kind) throws Exception {
     ClientQuotaAlteration quota =
         new ClientQuotaAlteration(
-            new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "slow")),
-            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 20_000.0)));
+            new ClientQuotaEntity(
+                Map.of(ClientQuotaEntity.USER, "slow", ClientQuotaEntity.CLIENT_ID, kind)),
+            List.of(new ClientQuotaAlteration.Op(kind, 20_000.0)));
     first.admin().alterClientQuotas(List.of(quota)).all().get();
-    rvi.write("old.properties", first.login("slow"));
+    rvi.write("old.properties", first.login("slow") + "client.id=" + kind);
 
-    assertThat(rvi.smoke(ExitCode.FINE, "-P duration=5s")).contains("QUOTA: the cluster throttled");
+    assertThat(rvi.smoke(ExitCode.FINE, "-P duration=5s -P consumers=1"))
+        .contains("QUOTA: the cluster throttled");
     assertThat(rvi.figure("old/append.p50").value()).isNull();
     assertThat(rvi.figure("old/append.p50").marks()).containsExactly(Mark.QUOTA);
   }
@@ -165,6 +175,105 @@ final class AttachSecuredTest {
     assertThat(rvi.run(ExitCode.USAGE, "attach ../in/targets.yaml")).contains("with 1 broker");
   }
 
+  @Test
+  void shouldLogInWithOAuthUnlessTheUsersAllowListForbidsIt() throws Exception {
+    String token = first.token("rvi");
+    byte[] reply = ("{\"access_token\":\"" + token + "\"}").getBytes(StandardCharsets.UTF_8);
+    HttpServer issuer =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    issuer.createContext(
+        "/token",
+        exchange -> {
+          exchange.sendResponseHeaders(200, reply.length);
+          exchange.getResponseBody().write(reply);
+          exchange.close();
+        });
+    issuer.start();
+    try {
+      rvi.write(
+          "old.properties",
+          first.login("rvi")
+              + """
+    sasl.mechanism=OAUTHBEARER
+    sasl.login.callback.handler.class=%1$sCallbackHandler
+    sasl.jaas.config=%1$sModule required clientId="ops" clientSecret="planted";
+    sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:%2$d/token
+    """
+                  .formatted(
+                      "org.apache.kafka.common.security.oauthbearer.OAuthBearerLogin",
+                      issuer.getAddress().getPort()));
+      assertThat(rvi.run(ExitCode.USAGE, "attach ../in/targets.yaml")).contains("with 1 broker");
+
+      String list = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+      rvi.environment.put("KAFKA_OPTS", "-D" + list + "=file:///planted");
+      assertThat(rvi.smoke(ExitCode.CONFIGURATION, "")).contains(list);
+    } finally {
+      issuer.stop(0);
+    }
+  }
+
+  @Test
+  void shouldReadAJaasFileAndAProvidersFileAndNoteUnknownKeys() throws Exception {
+    String[] parts = first.login("rvi").split("sasl.jaas.config=", 2);
+    rvi.write("jaas.conf", "KafkaClient { " + parts[1] + " };");
+    rvi.environment.put(
+        "KAFKA_OPTS", "-Djava.security.auth.login.config=../in/jaas.conf -javaagent:planted.jar");
+    rvi.write("secrets", "store=" + Brokers.STORE_PASSWORD);
+    rvi.write(
+        "old.properties",
+        "# compression.codec\ncompression.codec=lz4\nplanted\n"
+            + parts[0].replace(Brokers.STORE_PASSWORD, "${f:secrets:store}")
+            + "config.providers=f\nconfig.providers.f.class=org.apache.kafka.common.config.provider.FileConfigProvider");
+
+    assertThat(rvi.smoke(ExitCode.FINE, "-P rates=none"))
+        .contains("keys on lines 2 and 3,", "word 2 of KAFKA_OPTS is ignored");
+  }
+
+  @Test
+  void shouldGiveTheSteadyRateAsALowerBoundIfItsOwnBufferEndsTheSweep() throws Exception {
+    rvi.write("old.properties", first.login("rvi") + "buffer.memory=4000000");
+    rvi.write(
+        "targets.yaml",
+        ONE + "\nrecordBytes: 8KiB\nrates: 50000\nrateTime: 1s\nrateLatencyMax: 5s");
+
+    assertThat(rvi.smoke(ExitCode.FINE, "-P warmup=5s -P duration=20s"))
+        .contains("Highest rate sustained");
+    assertThat(rvi.value("old/sweep.sustained")).isEqualTo(100);
+    assertThat(rvi.figure("old/sweep.sustained").atLeast()).isTrue();
+  }
+
+  @Test
+  void shouldSizeItsBufferForLargeBatches() throws Exception {
+    rvi.write("old.properties", first.login("rvi") + "linger.ms=1\nbatch.size=1048576");
+
+    assertThat(rvi.smoke(ExitCode.FINE, "-P partitions=200 -P rates=none")).doesNotContain("error");
+    assertThat(rvi.value("old/records.unread")).isZero();
+  }
+
+  @Test
+  void shouldCreateNoTopicThatItCannotDeleteAndBlameNoRestartForItsOwnRefusals() throws Exception {
+    rvi.write("old.properties", second.login("rvi"));
+    rvi.startSmoke("--watch 10m");
+    rvi.awaitOutput("start your maintenance now");
+    try {
+      second.restartWith("delete.topic.enable=false");
+      Brokers.await(
+          "the end of the outage", () -> rvi.output().matches(".*resumed after \\d{4,} ms.*"));
+      rvi.process().destroy();
+      assertThat(rvi.awaitExit(128 + 15)).contains("remains on target old");
+      assertThat(rvi.value("old/watch.failed")).isZero();
+      assertThat(rvi.value("old/watch.unsent")).isPositive();
+
+      assertThat(rvi.smoke(ExitCode.CONFIGURATION, ""))
+          .contains("delete.topic.enable")
+          .doesNotContain("peak rate");
+      assertThat(second.topics()).hasSize(1);
+    } finally {
+      second.restartWith("delete.topic.enable=true");
+      second.admin().deleteTopics(second.topics()).all().get();
+    }
+  }
+
   static Stream<Arguments> mistakes() throws Exception {
     String good = first.login("rvi");
     String quoted = '"' + Brokers.PASSWORD + '"';
@@ -178,6 +287,20 @@ final class AttachSecuredTest {
         Arguments.of("each ssl store", setting, good.replace(Brokers.STORE_PASSWORD, "planted-no")),
         Arguments.of("linger.ms has a value", setting, good + "linger.ms=" + Brokers.PASSWORD),
         Arguments.of("acks must be all", setting, good + "acks=1"),
+        Arguments.of("set sasl.mechanism,", setting, good.replace("mechanism=", "mechanisms=")),
+        Arguments.of("remove ssl.truststore.password", setting, good + "ssl.truststore.type=PEM"),
+        Arguments.of(
+            "check delivery.timeout.ms, linger.ms, request.timeout.ms",
+            setting,
+            good + "delivery.timeout.ms=10000"),
+        Arguments.of(
+            "interceptor.classes names", setting, good + "interceptor.classes=planted.Tap"),
+        Arguments.of("exceed max.request.size", setting, good + "max.request.size=1024"),
+        Arguments.of("bytes of buffer.memory", setting, good + "buffer.memory=20000"),
+        Arguments.of(
+            "not a controller's port",
+            ExitCode.MACHINE,
+            "bootstrap.servers=" + first.controllerAddress()),
         Arguments.of(
             "no broker responded",
             ExitCode.MACHINE,
@@ -189,7 +312,9 @@ final class AttachSecuredTest {
   void shouldGiveOneClearError(String complaint, int exitCode, String properties) throws Exception {
     rvi.write("old.properties", properties);
 
-    assertThat(rvi.smoke(exitCode, ""))
+    // Only a missing right to read needs a topic to show, and so the user's consent.
+    String consent = properties.equals(first.login("writer")) ? " --yes" : "";
+    assertThat(rvi.run(exitCode, "attach ../in/targets.yaml --preset smoke --verbose" + consent))
         .containsOnlyOnce("error: ")
         .contains("error: target old (../in/old.properties): ", complaint);
   }

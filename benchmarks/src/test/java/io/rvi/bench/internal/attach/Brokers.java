@@ -13,8 +13,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +27,8 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -43,6 +48,8 @@ final class Brokers {
   static final String PASSWORD = "planted-Pw-7391";
   static final String STORE_PASSWORD = "planted-Store-2846";
 
+  private static final String TOKEN_KEY = "k".repeat(32);
+  private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
   private static final String CONTROLLER = "100";
   private static final Path JDK = Path.of(System.getProperty("java.home"), "bin");
 
@@ -52,6 +59,7 @@ final class Brokers {
   private final List<String> servers = new ArrayList<>();
   private final List<String> plainAddresses = new ArrayList<>();
   private String securedAddress = "";
+  private String controller = "";
   private @Nullable Admin admin;
 
   Brokers(Path directory) throws IOException {
@@ -67,7 +75,7 @@ final class Brokers {
 
   /** Brokers 0, 1 and 2 without security, which notice a failure within seconds. */
   void startThree() throws Exception {
-    String controller = ports.take().toString();
+    controller = ports.take().toString();
     String common =
         """
         controller.quorum.voters=%s@%s
@@ -98,7 +106,10 @@ final class Brokers {
   void startSecured() throws Exception {
     String keys = directory.resolve("keys.p12").toString();
     createStore(keys);
-    String controller = ports.take().toString();
+    Files.writeString(
+        directory.resolve("jwks.json"),
+        "{\"keys\":[{\"kty\":\"oct\",\"kid\":\"1\",\"k\":\"%s\"}]}".formatted(base64(TOKEN_KEY)));
+    controller = ports.take().toString();
     plainAddresses.add(ports.take().toString());
     securedAddress = ports.take().toString();
     startCurrent(
@@ -111,7 +122,14 @@ final class Brokers {
         listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL
         ssl.keystore.location=%4$s
         ssl.keystore.password=%5$s
-        sasl.enabled.mechanisms=PLAIN
+        sasl.enabled.mechanisms=PLAIN,OAUTHBEARER
+        listener.name.sasl_ssl.oauthbearer.sasl.jaas.config=\
+        org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;
+        listener.name.sasl_ssl.oauthbearer.sasl.server.callback.handler.class=\
+        org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler
+        sasl.oauthbearer.jwks.endpoint.url=%7$s
+        sasl.oauthbearer.expected.audience=kafka
+        sasl.oauthbearer.expected.issuer=test
         listener.name.sasl_ssl.plain.sasl.jaas.config=\
         org.apache.kafka.common.security.plain.PlainLoginModule required \
         user_rvi="%6$s" user_slow="%6$s" user_writer="%6$s";
@@ -119,7 +137,13 @@ final class Brokers {
         super.users=User:ANONYMOUS
         """
             .formatted(
-                controller, plainAddresses.get(0), securedAddress, keys, STORE_PASSWORD, PASSWORD));
+                controller,
+                plainAddresses.get(0),
+                securedAddress,
+                keys,
+                STORE_PASSWORD,
+                PASSWORD,
+                tokenKeys()));
     awaitBrokers(1);
     admin()
         .createAcls(
@@ -131,6 +155,26 @@ final class Brokers {
                 allow("writer", AclOperation.DELETE)))
         .all()
         .get();
+  }
+
+  private String tokenKeys() {
+    return directory.resolve("jwks.json").toUri().toString();
+  }
+
+  /** An OAuth token that a secured broker accepts. */
+  String token(String user) throws Exception {
+    long now = Instant.now().getEpochSecond();
+    String claims =
+        "{\"sub\":\"%s\",\"aud\":\"kafka\",\"iss\":\"test\",\"iat\":%d,\"exp\":%d}"
+            .formatted(user, now, now + 3_600);
+    String signed = base64("{\"alg\":\"HS256\",\"kid\":\"1\"}") + "." + base64(claims);
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(TOKEN_KEY.getBytes(UTF_8), mac.getAlgorithm()));
+    return signed + "." + BASE64.encodeToString(mac.doFinal(signed.getBytes(UTF_8)));
+  }
+
+  private static String base64(String text) {
+    return BASE64.encodeToString(text.getBytes(UTF_8));
   }
 
   /** A new key with a certificate for the loopback address. */
@@ -201,6 +245,7 @@ final class Brokers {
         new ArrayList<>(
             List.of(
                 "-Xmx384m",
+                "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + tokenKeys(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
@@ -214,6 +259,14 @@ final class Brokers {
 
   void start(Object id) throws Exception {
     run("sh", "start.sh", id.toString());
+  }
+
+  /** Restarts the only broker with one more setting. */
+  void restartWith(String setting) throws Exception {
+    stop(0, "TERM");
+    Files.writeString(directory.resolve("0.properties"), "\n" + setting, StandardOpenOption.APPEND);
+    start(0);
+    awaitBrokers(1);
   }
 
   void stop(Object id, String signal) throws Exception {
@@ -244,6 +297,10 @@ final class Brokers {
                   "reconnect.backoff.max.ms", 200));
     }
     return admin;
+  }
+
+  String controllerAddress() {
+    return controller;
   }
 
   String plainAddress() {

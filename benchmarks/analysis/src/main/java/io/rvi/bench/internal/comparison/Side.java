@@ -6,6 +6,7 @@ import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.experiments.attach.analysis.AttachAnalysis;
 import io.rvi.bench.internal.experiments.jmh.analysis.ForkTimes;
 import io.rvi.bench.internal.experiments.latency.analysis.ForkLatencies;
 import io.rvi.bench.report.RunJson;
@@ -33,7 +34,13 @@ final class Side {
 
   Side(Bundle bundle) throws BundleException {
     this.bundle = bundle;
-    this.figures = new FigureIndex(StoredReport.figuresOrStored(bundle));
+    // Every bundle stores the protocols' costs in theory, which say nothing of an existing cluster.
+    boolean isAttached = bundle.has(RunFiles.ATTACH);
+    this.figures =
+        new FigureIndex(
+            StoredReport.figuresOrStored(bundle).stream()
+                .filter(one -> !isAttached || one.id().experiment().equals(AttachAnalysis.NAME))
+                .toList());
     this.meanings = MeaningFiles.of(bundle);
     if (bundle.has(RunJson.FINDINGS_PATH)) {
       Plan plan = RunFiles.plan(bundle);

@@ -34,16 +34,23 @@ final class DecisionRecord {
             .say(" and check the data with ")
             .code("./rvi verify " + standing.id())
             .say(".");
+    boolean isAttached = data.cells().isEmpty();
     List<Block> sections =
         List.of(
-            Section.of("Context and Problem Statement", new Paragraph(PROBLEM)),
+            Section.of(
+                "Context and Problem Statement",
+                new Paragraph(isAttached ? "Do these clusters meet our requirements?" : PROBLEM)),
             Section.of("Decision Drivers", Items.of(DRIVERS)),
             new Section("considered-options", "Considered Options", options),
             Section.of("Decision Outcome", new Paragraph("Chosen option: ..., because ...")),
             Section.of("More Information", new Paragraph(Style.PLAIN, source)));
     Document document =
         new Document(
-            "Choice of log replication", List.of(), sections, List.of(), data.book().ids());
+            isAttached ? "Assessment of existing clusters" : "Choice of log replication",
+            List.of(),
+            sections,
+            List.of(),
+            data.book().ids());
     return FRONT_MATTER + MarkdownRenderer.render(document);
   }
 }

@@ -385,9 +385,20 @@ public final class Metrics {
         .warnIf(one -> one.value() > 0);
     disturbance("fault", Topic.ATTACH_FAULT);
     disturbance("watch", Topic.ATTACH_WATCH);
+    row("Writes did not resume until the heal", "attach/fault.stopped")
+        .warnIf(one -> one.value() > 0)
+        .withoutValues();
+    row("Writes had not resumed when the watch ended", "attach/watch.stall.max")
+        .warnIf(one -> one.figure().atLeast())
+        .withoutValues();
+    row("p99 latency during the watch", "attach/watch.p99").summary();
     row("Median latency", "attach/append.p50").underLoad().summary().chart(Topic.ATTACH_LATENCY);
     row("p99 latency", "attach/append.p99").underLoad().summary().chart(Topic.ATTACH_LATENCY);
-    row("Median latency relative to the first cluster", "attach/append.p50.ratio")
+    row("Median end-to-end latency", "attach/end-to-end.p50").underLoad().summary();
+    row(
+            "Median latency relative to the first cluster",
+            "attach/append.p50.ratio",
+            "attach/append.p50.ratio.within-run")
         .unit("x")
         .summary()
         .caveat("A ratio compares two deployments, not their protocols.");
@@ -399,9 +410,7 @@ public final class Metrics {
     row("Longest stall during the " + kind, id + ".stall.max").summary().chart(topic);
     row("Longest stall before the " + kind, id + ".control").summary().chart(topic);
     row("Failed appends during the " + kind, id + ".failed").count().summary();
-    row(STOPPED + " during the " + kind, id + ".stall.max")
-        .warnIf(one -> one.figure().atLeast())
-        .withoutValues();
+    row("Appends that rvi itself could not send", id + ".unsent").count().summary();
   }
 
   private void otherBenchmarks() {

@@ -33,7 +33,12 @@ final class Readings {
     this.data = data;
     this.designs =
         designs.isEmpty()
-            ? book.ids().stream().map(FigureId::cell).distinct().map(Design::existing).toList()
+            ? book.ids().stream()
+                .filter(id -> id.experiment().equals("attach"))
+                .map(FigureId::cell)
+                .distinct()
+                .map(Design::existing)
+                .toList()
             : designs.stream().distinct().sorted(Design.ORDER).toList();
     Map<String, List<CitedFigure>> byCell =
         book.ofSeveralTrials().stream()

@@ -6,9 +6,11 @@ import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
@@ -59,7 +61,7 @@ public final class AttachConfig {
           "seed",
           "output");
 
-  /** One fault is the default, because rvi cannot see whether other topics have recovered. */
+  /** One fault is the default, because rvi may not see whether other topics have recovered. */
   private static final Map<String, String> DEFAULTS =
       Map.of(
           "replicas", "3",
@@ -82,6 +84,10 @@ public final class AttachConfig {
           "repetitions", "1",
           "rateTime", "2s");
 
+  /** The values that skip the latency measurement, the sweep and the faults. */
+  private static final Map<String, String> OFF =
+      Map.of("repetitions", "0", "rates", "none", "outageTrials", "0");
+
   private final Map<String, Assignment> values = new LinkedHashMap<>();
   private final List<Deviation> deviations = new ArrayList<>();
   private final @Nullable Duration watch;
@@ -100,8 +106,7 @@ public final class AttachConfig {
     this.watch = watch;
     this.home = UserPaths.home(sources.environment());
     Problems problems = new Problems();
-    for (Assignment given :
-        new RunConfigReader(backends).readGiven(sources, file.keys(), deviations::add)) {
+    for (Assignment given : read(file, sources, new RunConfigReader(backends))) {
       if (KEYS.contains(given.key())) {
         values.put(given.key(), given);
       } else if (given.origin().kind() == Origin.Kind.ENVIRONMENT) {
@@ -113,7 +118,66 @@ public final class AttachConfig {
     problems.throwIfAny();
     addDefaults();
     check(problems);
+    if (watch == null
+        && isOff("repetitions")
+        && (!isOff("rates") || file.targets().stream().allMatch(one -> faultTrials(one) == 0))) {
+      problems.add(at("repetitions") + "0 runs only the faults, so it needs a fault and no rates");
+    }
     problems.throwIfAny();
+  }
+
+  /**
+   * The user's keys, weakest first. A run refuses the values in {@link #OFF}, so its reader gets
+   * none.
+   */
+  private List<Assignment> read(TargetsFile file, ConfigSources sources, RunConfigReader reader) {
+    List<Assignment> all = new ArrayList<>();
+    List<Input> keys = new ArrayList<>();
+    for (Input one : file.keys()) {
+      if (one.value() instanceof YamlNode.Scalar value && value.text().equals(OFF.get(one.key()))) {
+        all.add(assign(one.key(), value.text(), one.origin()));
+      } else {
+        keys.add(one);
+      }
+    }
+    List<String> properties = new ArrayList<>();
+    Map<String, Assignment> strongest = new LinkedHashMap<>();
+    for (String property : sources.properties()) {
+      String[] parts = property.strip().split("\\s*=\\s*", 2);
+      if (parts.length == 2 && parts[1].equals(OFF.get(parts[0]))) {
+        strongest.put(
+            parts[0], assign(parts[0], parts[1], new Origin(Origin.Kind.COMMAND_LINE, "-P")));
+      } else {
+        strongest.remove(parts[0]);
+        properties.add(property);
+      }
+    }
+    all.addAll(
+        reader.readGiven(
+            new ConfigSources(null, sources.environment(), properties), keys, deviations::add));
+    all.addAll(strongest.values());
+    return all;
+  }
+
+  private static Assignment assign(String key, String text, Origin origin) {
+    return new Assignment(key, text, origin, setting(key).meaning());
+  }
+
+  private boolean isOff(String key) {
+    return assignment(key).text().equals(OFF.get(key));
+  }
+
+  /** Raises the default number of partitions, so that each of so many brokers can lead one. */
+  public void cover(int brokers) {
+    Origin origin = assignment("partitions").origin();
+    if (!origin.isUsers() && brokers > number("partitions")) {
+      values.put(
+          "partitions",
+          assign(
+              "partitions",
+              String.valueOf(Math.min(brokers, WorkloadKeys.PARTITIONS_MAX)),
+              origin));
+    }
   }
 
   private void addDefaults() {
@@ -141,12 +205,12 @@ public final class AttachConfig {
             .distinct()
             .map(String::valueOf)
             .collect(Collectors.joining(", "));
-    putDefault("rates", ladder, Origin.Kind.DEFAULT);
+    putDefault("rates", isOff("repetitions") ? "none" : ladder, Origin.Kind.DEFAULT);
   }
 
   private void putDefault(String key, String text, Origin.Kind kind) {
     Origin origin = new Origin(kind, kind == Origin.Kind.PRESET ? "smoke" : "");
-    values.putIfAbsent(key, new Assignment(key, text, origin, setting(key).meaning()));
+    values.putIfAbsent(key, assign(key, text, origin));
   }
 
   private void check(Problems problems) {
@@ -192,11 +256,13 @@ public final class AttachConfig {
   }
 
   private int number(String key) {
-    return (Integer) value(key);
+    return isOff(key) ? 0 : (Integer) value(key);
   }
 
   private List<Integer> numbers(String key) {
-    return ((List<?>) value(key)).stream().map(Integer.class::cast).toList();
+    return isOff(key)
+        ? List.of()
+        : ((List<?>) value(key)).stream().map(Integer.class::cast).toList();
   }
 
   private Duration time(String key) {
@@ -213,7 +279,7 @@ public final class AttachConfig {
     return new Shape(
         number("ratePerSecond"),
         time("warmup"),
-        watch == null ? time("duration") : Duration.ZERO,
+        watch == null && repetitions() > 0 ? time("duration") : Duration.ZERO,
         Duration.ZERO,
         time("resumeMax"),
         0,
@@ -223,9 +289,9 @@ public final class AttachConfig {
         ROUNDS);
   }
 
-  /** Null for a watch. */
+  /** Null if the run has none. */
   public @Nullable RatePlan sweep() {
-    return watch != null
+    return watch != null || isOff("rates")
         ? null
         : new RatePlan(
             List.of(),

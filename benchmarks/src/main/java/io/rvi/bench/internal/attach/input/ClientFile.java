@@ -15,9 +15,15 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 
@@ -29,6 +35,9 @@ final class ClientFile {
   private static final String SERVERS = "bootstrap.servers";
   private static final List<String> STORES =
       List.of("ssl.truststore.location", "ssl.keystore.location");
+
+  /** A provider's name and path, in a reference such as <code>${file:secrets:password}</code>. */
+  private static final Pattern PROVIDED = Pattern.compile("\\$\\{([^}:]+):([^}:]+):");
 
   /** What the file says of topics; {@code replicas} is null if it says nothing. */
   record Content(ClientConfig client, @Nullable Integer replicas, Map<String, String> topic) {}
@@ -43,14 +52,29 @@ final class ClientFile {
     this.bytes = ConfigFile.read(path).bytes();
   }
 
-  Content asProperties(List<Path> classPath) {
-    String text;
+  private String decoded() {
     try {
-      text = YamlReader.decode(bytes);
+      return YamlReader.decode(bytes);
     } catch (IllegalArgumentException notUnicode) {
-      text = new String(bytes, StandardCharsets.ISO_8859_1);
+      return new String(bytes, StandardCharsets.ISO_8859_1);
     }
-    ClientConfig client = new ClientConfig(withServers(load(text)), Map.of(), Map.of(), classPath);
+  }
+
+  /** The first line that has a key, outside comments; 1 if escapes disguise it. */
+  int lineOf(String key) {
+    Pattern word =
+        Pattern.compile("^(?!\\s*[#!]).*(?<![\\w.-])" + Pattern.quote(key) + "(?![\\w.-])");
+    List<String> lines = decoded().lines().toList();
+    return 1
+        + IntStream.range(0, lines.size())
+            .filter(i -> word.matcher(lines.get(i)).find())
+            .findFirst()
+            .orElse(0);
+  }
+
+  Content asProperties(List<Path> classPath) {
+    ClientConfig client =
+        new ClientConfig(withServers(load(decoded())), Map.of(), Map.of(), classPath);
     return new Content(client, null, Map.of());
   }
 
@@ -75,7 +99,8 @@ final class ClientFile {
             blocks.getOrDefault("producerConfig", Map.of()),
             blocks.getOrDefault("consumerConfig", Map.of()),
             classPath);
-    return new Content(client, replicas, checked(blocks.getOrDefault("topicConfig", Map.of())));
+    return new Content(
+        client, replicas, checked(blocks.getOrDefault("topicConfig", Map.of()), this::error));
   }
 
   private List<YamlNode.Entry> fields() {
@@ -115,34 +140,43 @@ final class ClientFile {
   }
 
   /** A broker's refusal quotes topic settings, so they must be plain words and numbers. */
-  private Map<String, String> checked(Map<String, String> topic) {
+  static Map<String, String> checked(
+      Map<String, String> topic, Function<String, ConfigException> error) {
     if (topic.entrySet().stream()
         .anyMatch(
             one ->
                 !one.getKey().matches("(?!ssl\\.|sasl\\.)[a-z0-9]+(\\.[a-z0-9]+)*")
                     || !one.getValue().matches("[\\w.,:*-]+"))) {
-      throw error("topicConfig must hold only topic settings, one key=value on each line");
+      throw error.apply("topicConfig must hold only topic settings, one key=value on each line");
     }
     if (topic.getOrDefault("retention.ms", "").startsWith("-")) {
-      throw error("topicConfig turns retention off, which a crash of rvi relies on; remove that");
+      throw error.apply(
+          "topicConfig turns retention off, which a crash of rvi relies on; remove that");
     }
     if (!topic.getOrDefault("cleanup.policy", "delete").equals("delete")) {
-      throw error("cleanup.policy must be delete, because rvi's records have no keys");
+      throw error.apply("cleanup.policy must be delete, because rvi's records have no keys");
     }
     return topic;
   }
 
-  private Map<String, String> load(String text) {
+  static Map<String, String> parse(String text, Function<String, ConfigException> error) {
     Properties properties = new Properties();
     try {
       properties.load(new StringReader(text));
     } catch (IOException | IllegalArgumentException e) {
-      throw error("has a malformed escape; write each backslash twice, or use slashes in paths");
+      throw error.apply(
+          "has a malformed escape; write each backslash twice, or use slashes in paths");
     }
     Map<String, String> settings = new TreeMap<>();
     properties
         .stringPropertyNames()
         .forEach(key -> settings.put(key, properties.getProperty(key, "").strip()));
+    return settings;
+  }
+
+  private Map<String, String> load(String text) {
+    Map<String, String> settings = parse(text, this::error);
+    settings.replaceAll((key, value) -> withProvidedPaths(value, settings));
     STORES.forEach(key -> settings.computeIfPresent(key, this::store));
     return settings;
   }
@@ -151,15 +185,38 @@ final class ClientFile {
     if (location.isEmpty() || location.contains("${")) {
       return location;
     }
+    return find(location)
+        .orElseThrow(
+            () ->
+                error(
+                    key
+                        + " names no readable file; a relative path starts at this file's directory"));
+  }
+
+  private String withProvidedPaths(String value, Map<String, String> all) {
+    return PROVIDED
+        .matcher(value)
+        .replaceAll(
+            one -> {
+              boolean readsFiles =
+                  all.getOrDefault("config.providers." + one.group(1) + ".class", "")
+                      .matches(".*\\.(File|Directory)ConfigProvider");
+              String place = find(one.group(2)).filter(any -> readsFiles).orElse(one.group(2));
+              return Matcher.quoteReplacement("${" + one.group(1) + ":" + place + ":");
+            });
+  }
+
+  /** Looks beside this file, and then in the working directory, as Kafka's tools do. */
+  private Optional<String> find(String location) {
     try {
-      Path store = path.resolveSibling(UserPaths.expand(location, home));
-      if (Files.isReadable(store)) {
-        return store.toAbsolutePath().toString();
-      }
-    } catch (InvalidPathException | ConfigException e) {
-      // Their messages quote the value.
+      Path given = Path.of(UserPaths.expand(location, home));
+      return Stream.of(path.resolveSibling(given), given)
+          .filter(Files::isReadable)
+          .findFirst()
+          .map(found -> found.toAbsolutePath().toString());
+    } catch (InvalidPathException | ConfigException quotesTheValue) {
+      return Optional.empty();
     }
-    throw error(key + " names no readable file; a relative path starts at this file's directory");
   }
 
   private Map<String, String> withServers(Map<String, String> settings) {

@@ -4,12 +4,14 @@ import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.attach.ClientConfig;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One cluster to measure.
  *
  * @param file where its client settings come from
+ * @param lineOf finds a key in that file
  * @param replicas null unless a driver file sets them
  * @param prefix starts the names of its topics
  * @param commands null if it gets no fault
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record Target(
     String name,
     Path file,
+    ToIntFunction<String> lineOf,
     ClientConfig client,
     @Nullable Integer replicas,
     Map<String, String> topicSettings,

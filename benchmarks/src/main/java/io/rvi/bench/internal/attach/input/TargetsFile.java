@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class TargetsFile {
   private static final String TARGETS = "targets";
   private static final List<String> FIELDS =
-      List.of("client", "driver", "protocol", "prefix", "fault", "heal", "classPath");
+      List.of(
+          "client", "driver", "protocol", "prefix", "fault", "heal", "classPath", "topicConfig");
   private static final Set<String> PATH_KEYS = Set.of(WorkloadKeys.FILE.key(), "output");
 
   /** Charts have this many distinguishable styles. */
@@ -84,7 +85,7 @@ public final class TargetsFile {
             && entry.value() instanceof YamlNode.Scalar scalar
             && !scalar.text().equalsIgnoreCase(WorkloadKeys.NO_FILE);
     return isPath
-        ? new Input(entry.key(), resolve(text(entry)).toString(), origin(entry))
+        ? new Input(entry.key(), resolve(entry).toString(), origin(entry))
         : new Input(entry.key(), entry.value(), origin(entry));
   }
 
@@ -100,9 +101,11 @@ public final class TargetsFile {
     if (source == null || (client != null && fields.containsKey("driver"))) {
       throw error(entry, "needs either client (Kafka's properties) or driver (an OMB driver file)");
     }
-    Path file = resolve(text(source));
-    if (!Files.exists(file) && text(source).matches(".*:\\d+")) {
-      throw error(source, "must name a file; put this address in one, as bootstrap.servers");
+    Path file = resolve(source);
+    if (!Files.exists(file) && text(source).matches(".*[=:].*")) {
+      throw error(
+          source,
+          source.key() + " must name a file, which holds bootstrap.servers and any other settings");
     }
     List<Path> classPath = classPath(fields.get("classPath"));
     ClientFile reader = new ClientFile(file, home);
@@ -111,9 +114,10 @@ public final class TargetsFile {
     return new Target(
         entry.key(),
         file,
+        reader::lineOf,
         content.client(),
         content.replicas(),
-        content.topic(),
+        topicSettings(content.topic(), fields.get("topicConfig")),
         Optional.ofNullable(fields.get("prefix")).map(this::prefix).orElse("rvi-"),
         Optional.ofNullable(fields.get("protocol"))
             .map(this::protocol)
@@ -139,6 +143,20 @@ public final class TargetsFile {
     return fields;
   }
 
+  /** The target's own settings override a driver file's, and may be written like them. */
+  private Map<String, String> topicSettings(Map<String, String> ofDriver, @Nullable Entry field) {
+    if (field == null) {
+      return ofDriver;
+    }
+    Map<String, String> all = new HashMap<>(ofDriver);
+    if (field.value() instanceof YamlNode.Mapping mapping) {
+      mapping.entries().forEach(one -> all.put(one.key(), text(one)));
+    } else {
+      all.putAll(ClientFile.parse(text(field), complaint -> error(field, complaint)));
+    }
+    return ClientFile.checked(all, complaint -> error(field, complaint));
+  }
+
   private String prefix(Entry field) {
     if (!text(field).matches("[A-Za-z0-9][\\w.-]{0,99}")) {
       throw error(field, "must be up to 100 letters, digits, dots, - and _");
@@ -162,7 +180,8 @@ public final class TargetsFile {
     if (fault == null || heal == null) {
       throw error(target, "needs both fault and heal, or neither");
     }
-    return new Target.Commands(text(fault), text(heal), resolve(".").toAbsolutePath().normalize());
+    return new Target.Commands(
+        text(fault), text(heal), path.resolveSibling(".").toAbsolutePath().normalize());
   }
 
   private List<Path> classPath(@Nullable Entry field) {
@@ -173,7 +192,7 @@ public final class TargetsFile {
         field.value() instanceof YamlNode.Sequence list ? list.items() : List.of(field.value());
     List<Path> jars = new ArrayList<>();
     for (YamlNode item : items) {
-      Path jar = resolve(text(new Entry(field.key(), field.line(), item)));
+      Path jar = resolve(new Entry(field.key(), field.line(), item));
       if (!Files.isReadable(jar)) {
         throw error(field, jar + " cannot be read; name each jar, as in [a.jar, b.jar]");
       }
@@ -182,8 +201,12 @@ public final class TargetsFile {
     return jars;
   }
 
-  private Path resolve(String text) {
-    return path.resolveSibling(UserPaths.expand(text, home));
+  /** Later messages quote the path, so it must not be the pasted content of a file. */
+  private Path resolve(Entry field) {
+    if (text(field).lines().count() > 1) {
+      throw error(field, field.key() + " must name a file; move these lines into one");
+    }
+    return path.resolveSibling(UserPaths.expand(text(field), home));
   }
 
   private String text(Entry field) {

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.attach.input;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.experiment.Workload;
@@ -62,6 +63,8 @@ final class TargetsFileTest {
           targets: {a: {client: a.properties, driver: d.yaml}}  | needs either client
           targets: {a: {client: b.properties}}                  | b.properties: no such file
           targets: {a: {client: "127.0.0.1:1"}}                 | must name a file
+          targets: {a: {client: "ssl.key.password: planted"}}   | client must name a file
+          targets: {a: {client: a.properties, topicConfig: x}}  | only topic settings
           targets: {a/b: {client: a.properties}}                | needs a distinct name
           targets: {a: {clint: a.properties}}                   | client
           targets: {a: {client: a.properties, fault: x}}        | needs both fault and heal
@@ -142,10 +145,35 @@ final class TargetsFileTest {
     "isr.min.insync.replicas=2, does not apply to attach",
     "preset=standard, only the preset smoke",
     "'replicas=1,3', one replica count",
+    "repetitions=0, needs a fault",
     "consumers=7, exceeds partitions",
     "duration=2h, exceeds 4000000 appends"
   })
   void shouldRefuseAKeyThatItCannotHonour(String key, String complaint) {
     assertThatThrownBy(() -> config(ONE, key)).hasMessageContaining(complaint);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"client", "driver", "client: a.properties\n    classPath"})
+  void shouldNotQuoteSettingsThatStandInPlaceOfAFileName(String field) {
+    assertThatThrownBy(
+            () -> read("targets:\n  a:\n    " + field + ": |\n      BEGIN KEY\n      planted\n"))
+        .hasMessageContaining("must name a file")
+        .hasMessageNotContaining("planted");
+  }
+
+  @Test
+  void shouldGiveEveryBrokerAPartitionUnlessTheUserSetsTheirNumber() throws IOException {
+    List<AttachConfig> both = List.of(config(ONE), config(ONE, "partitions=2"));
+    both.forEach(one -> one.cover(9));
+
+    assertThat(both).map(one -> Layouts.of(one.shape()).partitions()).containsExactly(9, 2);
+  }
+
+  @Test
+  void shouldSkipTheSweepAsTheStrongestSourceSays() throws IOException {
+    assertThat(config(ONE + "rates: none").sweep()).isNull();
+    assertThat(config(ONE + "rates: 50", "rates=none").sweep()).isNull();
+    assertThat(config(ONE + "rates: none", "rates=none", "rates=50").sweep()).isNotNull();
   }
 }

@@ -7,21 +7,26 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.security.auth.login.LoginException;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicDeletionDisabledException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Explains a failure of Kafka's clients by the types of its exceptions alone. Their messages quote
+ * Explains a failure of Kafka's clients by the types of its exceptions. Their messages quote
  * settings, and after a quoting mistake they quote parts of passwords that no filter could find.
  */
 final class AttachFailures {
@@ -48,6 +53,10 @@ final class AttachFailures {
               "the cluster refused the login; check the user name and password in"
                   + " sasl.jaas.config"),
           setting(
+              ClusterAuthorizationException.class,
+              "the user lacks a permission on the cluster; allow it IdempotentWrite (with MSK's IAM,"
+                  + " WriteDataIdempotently), or set enable.idempotence=false"),
+          setting(
               AuthorizationException.class,
               "the user lacks an ACL; allow it the operation All on topics with the target's"
                   + " prefix, or set prefix to one that it may use"),
@@ -56,8 +65,22 @@ final class AttachFailures {
               "the cluster does not delete topics; set delete.topic.enable on its brokers"),
           setting(
               LoginException.class,
-              "the login module failed or was not found; check sasl.jaas.config, and name a"
-                  + " plug-in's jars in the target's classPath"),
+              "the login module failed or was not found; check sasl.jaas.config and any"
+                  + " sasl.oauthbearer.token.endpoint.url, and name a plug-in's jars in classPath"),
+          setting(
+              ClassNotFoundException.class,
+              "a plug-in is missing, such as one of metric.reporters; add its jar to classPath"),
+          setting(
+              RecordTooLargeException.class,
+              "the topic refuses records of this size; lower recordBytes, or raise"
+                  + " max.message.bytes in the target's topicConfig"),
+          setting(
+              BufferExhaustedException.class,
+              "rvi's own producer buffer is full; raise buffer.memory, or lower batch.size"),
+          new Known(
+              ThrottlingQuotaExceededException.class,
+              Kind.SERVICE,
+              "a quota throttles rvi; lower partitions, or raise its controller_mutation_rate"),
           setting(
               GeneralSecurityException.class,
               "a key or certificate cannot be read; check the password and type of each ssl store"),
@@ -67,7 +90,7 @@ final class AttachFailures {
           new Known(
               UnsupportedVersionException.class,
               Kind.SERVICE,
-              "the brokers are too old for Kafka's current clients, which need version 2.1"),
+              "bootstrap.servers must name brokers of Kafka 2.1 or later, and not a controller's port"),
           new Known(
               TimeoutException.class,
               Kind.SERVICE,
@@ -117,17 +140,27 @@ final class AttachFailures {
         KNOWN.stream()
             .filter(one -> causes.stream().anyMatch(one.type()::isInstance))
             .findFirst()
-            .orElseGet(() -> unknown(causes.get(causes.size() - 1)));
+            .orElseGet(() -> unknown(causes));
     return new StartException(known.kind(), "cannot " + action + ": " + known.text(), null);
   }
 
-  private static Known unknown(Throwable cause) {
+  /** The names that Kafka defines are the only words of a message that cannot be secret. */
+  private static Known unknown(List<Throwable> causes) {
+    Throwable cause = causes.get(causes.size() - 1);
+    String keys =
+        causes.stream()
+            .flatMap(one -> Stream.of(String.valueOf(one.getMessage()).split("\\.?([^\\w.]|$)")))
+            .filter(word -> AttachSettings.KEYS.contains(word) || AttachLogin.isAllowList(word))
+            .distinct()
+            .collect(Collectors.joining(", "));
     return new Known(
         cause.getClass(),
         Kind.SERVICE,
         "Kafka's client failed with "
             + cause.getClass().getSimpleName()
-            + ", whose message is withheld because it may quote a secret; to read it, try the same"
-            + " settings with Kafka's own command-line tools");
+            + ", whose message is withheld because it may quote a secret; "
+            + (keys.isEmpty()
+                ? "to read it, try the same settings with Kafka's own command-line tools"
+                : "check " + keys));
   }
 }

@@ -7,24 +7,41 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
 
 /** Turns a user's client settings into those of the three clients, and checks them. */
 final class AttachSettings {
+  /** The keys that any of the clients defines. */
+  static final Set<String> KEYS =
+      Stream.of(
+              ProducerConfig.configNames(),
+              ConsumerConfig.configNames(),
+              AdminClientConfig.configNames())
+          .flatMap(Set::stream)
+          .collect(Collectors.toUnmodifiableSet());
+
+  private static final String BUFFER = "buffer.memory";
+  private static final long BUFFER_BYTES_MIN = 128L << 20;
+
+  /** The headers of a batch and of its only record take at most this much. */
+  private static final int HEADER_BYTES = 88;
+
   /** Kafka's own linger of 5 ms would hide most differences between clusters. */
-  private static final Map<String, Object> PRODUCER_DEFAULTS =
-      Map.of("linger.ms", "0", "buffer.memory", "134217728");
+  private static final Map<String, Object> PRODUCER_DEFAULTS = Map.of("linger.ms", "0");
 
   /** A send that blocks would hold up the appends to every other partition. */
   private static final Map<String, Object> PRODUCER_FIXED =
@@ -67,6 +84,9 @@ final class AttachSettings {
   final Map<String, Object> consumer;
   final Map<String, String> recorded = new TreeMap<>();
   final List<String> ignored = new ArrayList<>();
+  final Set<String> unknown;
+
+  private final ProducerConfig effective;
 
   /** Needs the plug-ins' class loader as the thread's. */
   AttachSettings(ClientConfig given) throws StartException {
@@ -75,13 +95,60 @@ final class AttachSettings {
     consumer = merged(Map.of(), given.common(), given.consumer(), CONSUMER_FIXED);
     checkValues(ProducerConfig.configDef(), producer);
     checkValues(ConsumerConfig.configDef(), consumer);
-    ProducerConfig effective = effective(producer);
+    selectInterceptors(producer, ProducerInterceptor.class);
+    selectInterceptors(consumer, ConsumerInterceptor.class);
+    unknown =
+        Stream.concat(producer.keySet().stream(), consumer.keySet().stream())
+            .filter(key -> !KEYS.contains(key) && !key.startsWith("config.providers"))
+            .collect(Collectors.toUnmodifiableSet());
+    effective = effective(producer);
     if (!List.of("all", "-1").contains(effective.getString("acks"))) {
       throw refusal("acks must be all, because otherwise no append waits for replication");
     }
     checkServers(effective.getList("bootstrap.servers"));
-    checkLogin(effective);
+    AttachLogin.prepare(effective);
     RECORDED.forEach(key -> recorded.put(key, String.valueOf(effective.values().get(key))));
+  }
+
+  /** The producer reserves a whole batch for each partition, and another while that is sent. */
+  void sizeBuffer(int partitions, int producers, int recordBytes) throws StartException {
+    if (recordBytes + HEADER_BYTES > effective.getInt("max.request.size")) {
+      throw refusal(
+          "a record and its headers exceed max.request.size; raise it, or lower recordBytes");
+    }
+    long batches =
+        (long) partitions * Math.max(effective.getInt("batch.size"), recordBytes + HEADER_BYTES);
+    String need = "a batch for each partition needs " + batches + " bytes of " + BUFFER;
+    if (producer.containsKey(BUFFER) && effective.getLong(BUFFER) < batches) {
+      throw refusal(need + "; raise it, or lower batch.size or partitions");
+    }
+    if (2 * batches * producers > Runtime.getRuntime().maxMemory() / 2) {
+      throw refusal(need + ", too much for rvi's heap; lower batch.size, partitions or producers");
+    }
+    producer.putIfAbsent(BUFFER, Math.max(BUFFER_BYTES_MIN, 2 * batches));
+  }
+
+  /** One file serves both clients here, and each would refuse the other's interceptors. */
+  private static void selectInterceptors(Map<String, Object> settings, Class<?> kept)
+      throws StartException {
+    String key = "interceptor.classes";
+    if (settings.get(key) instanceof String names && !names.isEmpty() && !names.contains("${")) {
+      List<String> own = new ArrayList<>();
+      for (String name : names.split("\\s*,\\s*", -1)) {
+        try {
+          Class<?> type = Utils.loadClass(name, Object.class);
+          if (kept.isAssignableFrom(type)) {
+            own.add(name);
+          } else if (!ProducerInterceptor.class.isAssignableFrom(type)
+              && !ConsumerInterceptor.class.isAssignableFrom(type)) {
+            throw refusal(key + " names a class that is not an interceptor");
+          }
+        } catch (ClassNotFoundException | LinkageError e) {
+          throw refusal(key + " names a class that is missing; add its jar to classPath");
+        }
+      }
+      settings.put(key, own);
+    }
   }
 
   private Map<String, Object> merged(
@@ -159,19 +226,7 @@ final class AttachSettings {
     }
   }
 
-  private static void checkLogin(ProducerConfig effective) throws StartException {
-    if (effective.getString("security.protocol").toUpperCase(Locale.ROOT).startsWith("SASL")) {
-      try {
-        var unused = JaasContext.loadClientContext(effective.values());
-      } catch (RuntimeException e) {
-        throw refusal(
-            "sasl.jaas.config is missing or malformed; put each option's value in double quotes,"
-                + " and end the entry with a semicolon");
-      }
-    }
-  }
-
-  private static StartException refusal(String text) {
+  static StartException refusal(String text) {
     return new StartException(StartException.Kind.CONFIGURATION, text, null);
   }
 }

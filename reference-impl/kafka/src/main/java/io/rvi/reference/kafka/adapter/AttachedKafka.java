@@ -10,6 +10,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -18,8 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -28,11 +31,15 @@ import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
@@ -43,6 +50,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +92,7 @@ final class AttachedKafka implements ExistingCluster {
     Map<String, Object> own = settings.admin;
     own.put("default.api.timeout.ms", (int) REQUEST.toMillis());
     own.put("request.timeout.ms", (int) REQUEST.toMillis() / 2);
-    admin = withPlugIns(plugIns, () -> guard("connect", () -> Admin.create(own)));
+    admin = build(plugIns, "connect", () -> Admin.create(own));
     try {
       description = describe(admin);
     } catch (StartException | InterruptedException e) {
@@ -115,6 +123,16 @@ final class AttachedKafka implements ExistingCluster {
       return work.run();
     } finally {
       thread.setContextClassLoader(before);
+    }
+  }
+
+  /** Building a client involves no broker, so its settings are at fault if that fails. */
+  private static <T> T build(ClassLoader loader, String action, AttachFailures.Call<T> constructor)
+      throws StartException, InterruptedException {
+    try {
+      return withPlugIns(loader, () -> guard(action, constructor));
+    } catch (StartException e) {
+      throw AttachSettings.refusal(String.valueOf(e.getMessage()));
     }
   }
 
@@ -169,6 +187,55 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   @Override
+  public Set<String> unknownSettings() {
+    return settings.unknown;
+  }
+
+  @Override
+  public void prepare(int partitions, int producers, int recordBytes)
+      throws StartException, InterruptedException {
+    settings.sizeBuffer(partitions, producers, recordBytes);
+    new AttachedWriter(producer(), "").close();
+    reader("", List.of()).close();
+  }
+
+  @Override
+  public Health health() throws StartException, InterruptedException {
+    return guard("check the cluster's health", this::askForHealth);
+  }
+
+  private Health askForHealth() throws ExecutionException, InterruptedException {
+    Set<Integer> down = new TreeSet<>();
+    // Only Kafka 4 lists fenced brokers. Elsewhere, their replicas give them away.
+    var registered = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
+    unless(UnsupportedVersionException.class, registered.nodes())
+        .ifPresent(all -> down.addAll(ids(all)));
+    Set<String> names = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+    List<TopicPartitionInfo> all = new ArrayList<>();
+    for (var topic : admin.describeTopics(names).topicNameValues().values()) {
+      unless(UnknownTopicOrPartitionException.class, topic)
+          .ifPresent(one -> all.addAll(one.partitions()));
+    }
+    all.forEach(one -> down.addAll(ids(one.replicas())));
+    down.removeAll(ids(admin.describeCluster().nodes().get()));
+    return new Health(
+        down, (int) all.stream().filter(one -> one.isr().size() < one.replicas().size()).count());
+  }
+
+  private static <T> Optional<T> unless(
+      Class<? extends KafkaException> expected, KafkaFuture<T> request)
+      throws ExecutionException, InterruptedException {
+    try {
+      return Optional.ofNullable(request.get());
+    } catch (ExecutionException e) {
+      if (expected.isInstance(e.getCause())) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  @Override
   public void checkCreation(Topic topic) throws StartException, InterruptedException {
     request(topic, new CreateTopicsOptions().validateOnly(true));
   }
@@ -204,7 +271,7 @@ final class AttachedKafka implements ExistingCluster {
       }
       throw new StartException(
           StartException.Kind.CONFIGURATION,
-          "the cluster refuses the topic, so check replicas, partitions and any topicConfig: "
+          "the cluster refuses the topic, so check replicas, partitions and the target's topicConfig: "
               + cause.getMessage(),
           null);
     }
@@ -227,13 +294,13 @@ final class AttachedKafka implements ExistingCluster {
 
   @Override
   public void delete(String topic) throws StartException, InterruptedException {
-    try {
-      admin.deleteTopics(List.of(topic)).all().get();
-    } catch (ExecutionException e) {
-      if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-        throw AttachFailures.explain("delete topic " + topic, e);
-      }
-    }
+    var unused =
+        guard(
+            "delete a topic",
+            () ->
+                unless(
+                    UnknownTopicOrPartitionException.class,
+                    admin.deleteTopics(List.of(topic)).all()));
   }
 
   @Override
@@ -312,8 +379,7 @@ final class AttachedKafka implements ExistingCluster {
 
   @Override
   public Writer writer(String topic) throws StartException, InterruptedException {
-    Producer<byte[], byte[]> producer =
-        withPlugIns(plugIns, () -> guard("write", () -> new KafkaProducer<>(settings.producer)));
+    Producer<byte[], byte[]> producer = producer();
     Writer writer = new AttachedWriter(producer, topic);
     try {
       var unused = guard("write", () -> awaitMetadata(producer, topic));
@@ -322,6 +388,10 @@ final class AttachedKafka implements ExistingCluster {
       writer.close();
       throw e;
     }
+  }
+
+  private Producer<byte[], byte[]> producer() throws StartException, InterruptedException {
+    return build(plugIns, "write", () -> new KafkaProducer<>(settings.producer));
   }
 
   /** The producer never blocks, so without metadata it would fail the first appends. */
@@ -343,13 +413,20 @@ final class AttachedKafka implements ExistingCluster {
   @Override
   public Reader reader(String topic, List<Integer> partitions)
       throws StartException, InterruptedException {
-    return withPlugIns(
+    return build(
         plugIns,
-        () ->
-            guard(
-                "read",
-                () ->
-                    new AttachedReader(new KafkaConsumer<>(settings.consumer), topic, partitions)));
+        "read",
+        () -> new AttachedReader(new KafkaConsumer<>(settings.consumer), topic, partitions));
+  }
+
+  /** Follows one of a client's metrics. */
+  static BooleanSupplier isPositive(Map<MetricName, ? extends Metric> metrics, String name) {
+    Metric metric =
+        metrics.values().stream()
+            .filter(one -> one.metricName().name().equals(name))
+            .findAny()
+            .orElseThrow();
+    return () -> metric.metricValue() instanceof Double value && value > 0;
   }
 
   /** A client that fails to close holds nothing that could be saved, and may quote a secret. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -17,9 +18,11 @@ final class AttachedReader implements ExistingCluster.Reader {
   private static final Duration POLL = Duration.ofMillis(100);
 
   private final Consumer<byte[], byte[]> consumer;
+  private final BooleanSupplier quota;
 
   AttachedReader(Consumer<byte[], byte[]> consumer, String topic, List<Integer> partitions) {
     this.consumer = consumer;
+    this.quota = AttachedKafka.isPositive(consumer.metrics(), "fetch-throttle-time-max");
     consumer.assign(partitions.stream().map(one -> new TopicPartition(topic, one)).toList());
   }
 
@@ -42,6 +45,11 @@ final class AttachedReader implements ExistingCluster.Reader {
             "read", () -> consumer.beginningOffsets(consumer.assignment(), AttachedKafka.REQUEST))
         .forEach((partition, offset) -> starts.put(partition.partition(), offset));
     return starts;
+  }
+
+  @Override
+  public boolean isThrottled() {
+    return quota.getAsBoolean();
   }
 
   @Override

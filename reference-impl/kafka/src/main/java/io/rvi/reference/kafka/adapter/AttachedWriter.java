@@ -1,35 +1,34 @@
 package io.rvi.reference.kafka.adapter;
 
 import io.rvi.api.ErrorCode;
+import io.rvi.api.NotCommittedException;
 import io.rvi.api.UnknownOutcomeException;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.ExistingCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /** Kafka's producer on one topic of an existing cluster. */
 final class AttachedWriter implements ExistingCluster.Writer {
   private final Producer<byte[], byte[]> producer;
   private final String topic;
-  private final Metric throttleTime;
+  private final BooleanSupplier quota;
 
   AttachedWriter(Producer<byte[], byte[]> producer, String topic) {
     this.producer = producer;
     this.topic = topic;
-    this.throttleTime =
-        producer.metrics().values().stream()
-            .filter(one -> one.metricName().name().equals("produce-throttle-time-max"))
-            .findAny()
-            .orElseThrow();
+    this.quota = AttachedKafka.isPositive(producer.metrics(), "produce-throttle-time-max");
   }
 
   @Override
   public CompletableFuture<Long> append(int partition, byte[] payload) {
     CompletableFuture<Long> result = new CompletableFuture<>();
+    Thread caller = Thread.currentThread();
     try {
       var unused =
           producer.send(
@@ -37,6 +36,14 @@ final class AttachedWriter implements ExistingCluster.Writer {
               (stored, failure) -> {
                 if (failure == null) {
                   result.complete(stored.hasOffset() ? stored.offset() : NO_OFFSET);
+                } else if (failure instanceof TimeoutException
+                    && Thread.currentThread().equals(caller)) {
+                  // A producer that may block would have waited here for metadata or buffer space.
+                  result.completeExceptionally(
+                      new NotCommittedException(
+                          ErrorCode.OVERLOADED,
+                          "not sent",
+                          AttachFailures.explain("write", failure)));
                 } else {
                   fail(result, failure);
                 }
@@ -55,7 +62,7 @@ final class AttachedWriter implements ExistingCluster.Writer {
 
   @Override
   public boolean isThrottled() {
-    return throttleTime.metricValue() instanceof Double millis && millis > 0;
+    return quota.getAsBoolean();
   }
 
   @Override

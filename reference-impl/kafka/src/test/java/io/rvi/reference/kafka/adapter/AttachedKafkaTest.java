@@ -7,7 +7,9 @@ import io.rvi.spi.attach.ExistingCluster.Guarantees;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.junit.jupiter.api.Test;
 
 /** Interprets what a cluster reports, and what its clients throw. */
@@ -52,5 +54,13 @@ final class AttachedKafkaTest {
         .hasNoCause()
         .hasMessageContaining("IllegalArgumentException")
         .hasMessageNotContaining("planted");
+  }
+
+  @Test
+  void shouldGiveASubtypeItsOwnRemedy() {
+    assertThat(AttachFailures.explain("write", new ClusterAuthorizationException("")))
+        .hasMessageContaining("IdempotentWrite");
+    assertThat(AttachFailures.explain("write", new BufferExhaustedException("")))
+        .hasMessageContaining("buffer.memory");
   }
 }

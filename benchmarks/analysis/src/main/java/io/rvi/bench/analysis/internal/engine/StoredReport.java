@@ -44,11 +44,7 @@ public final class StoredReport {
     DecisionTable table = RunFiles.read(bundle, RunFiles.TABLE, DecisionTable.class);
     Map<String, String> claims =
         bundle.has(CLAIMS_PATH) ? Map.of(DerivedTables.CLAIMS, bundle.read(CLAIMS_PATH)) : Map.of();
-    Conditions conditions =
-        Conditions.of(
-            standing(bundle),
-            bundle.read(Conditions.CONFIG_PATH),
-            bundle.read(Conditions.ENV_PATH));
+    Conditions conditions = conditions(bundle);
     List<CitedFigure> stored = bundle.figures();
 
     List<CitedFigure> figures = derive(bundle, report, run -> run.shown(stored), stored);
@@ -69,11 +65,27 @@ public final class StoredReport {
         : data;
   }
 
+  private static Conditions conditions(Bundle bundle) throws BundleException {
+    Conditions conditions =
+        Conditions.of(
+            standing(bundle),
+            bundle.read(Conditions.CONFIG_PATH),
+            bundle.read(Conditions.ENV_PATH));
+    if (bundle.has("config/" + RunFiles.COMMAND)) {
+      String command = bundle.read("config/" + RunFiles.COMMAND).strip();
+      conditions =
+          new Conditions(standing(bundle), conditions.facts(), command, conditions.processors());
+    }
+    return conditions;
+  }
+
   /** The data behind a bundle's first screen, which needs few of its sections. */
   public static ReportData summary(Bundle bundle) throws BundleException {
     ReportData data = data(bundle, forLimits(bundle), run -> List.of());
-    // Fault schedules, and experiments without a row in the table of metrics, show their sections.
-    return bundle.has(FaultFiles.JSON_PATH) || Summary.of(data).table().isEmpty()
+    // Fault schedules, timelines and experiments without a metric show their sections.
+    return bundle.has(FaultFiles.JSON_PATH)
+            || bundle.has(RunFiles.ATTACH)
+            || Summary.of(data).table().isEmpty()
         ? data(bundle)
         : data;
   }

@@ -77,8 +77,8 @@ public final class Answer {
   Items times() {
     return new Items(
         Stream.concat(
-                all.stream().map(one -> timing(one).times()),
-                library.existing.stream().map(ExistingCluster::times))
+                library.existing.stream().map(ExistingCluster::times),
+                all.stream().map(one -> timing(one).times()))
             .map(one -> one.line(wanted))
             .toList());
   }
@@ -90,8 +90,14 @@ public final class Answer {
    */
   public List<Block> forTerminal(Function<List<String>, String> duration) {
     Block blank = new Paragraph("");
-    List<Block> blocks = new ArrayList<>(sizes());
-    blocks.addAll(List.of(blank, choice(), times()));
+    List<Sentence> lines = times().items();
+    int own = library.existing.size();
+    List<Block> blocks = new ArrayList<>();
+    lines
+        .subList(0, own)
+        .forEach(line -> blocks.addAll(List.of(new Paragraph(Style.PLAIN, line), blank)));
+    blocks.addAll(sizes());
+    blocks.addAll(List.of(blank, choice(), new Items(lines.subList(own, lines.size()))));
     List<Sentence> notes =
         new ArrayList<>(
             List.of(all.isEmpty() ? new Sentence() : Loss.summary(library.losses), ownRuns()));
@@ -122,7 +128,7 @@ public final class Answer {
   }
 
   private String use(Source source) {
-    if (library.existing.stream().anyMatch(one -> one.source().equals(source))) {
+    if (library.existing.stream().anyMatch(one -> one.sources().contains(source))) {
       return "used for existing clusters (" + source.validity() + ")";
     }
     boolean hasFailures =

@@ -5,68 +5,114 @@ import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.report.internal.review.Limit.Measured;
 import io.rvi.bench.report.internal.review.Limit.Verdict;
 import io.rvi.bench.result.CitedFigure;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * A cluster that the reader runs, as one bundle of {@code rvi attach} measured it. It is judged as
- * it is deployed, under the load and the fault of that run.
+ * A cluster that the reader runs, as the bundles of {@code rvi attach} measured it. It is judged as
+ * it is deployed, under the loads and faults of those runs.
  */
-record ExistingCluster(Source source, String name) {
+record ExistingCluster(List<Source> sources, String name) {
   private static final String LOST = "records.lost";
 
-  /** Each name once, from the preferred source that has it. */
+  private record Found(Source source, CitedFigure figure) {
+    double value() {
+      return Figures.value(figure);
+    }
+
+    Sentence words(String before) {
+      return source.cite(figure, figure.shortText()).between(before, "");
+    }
+
+    /** A stall that was seen counts even if the cluster never recovered from it. */
+    Measured asStall() {
+      Measured usual = Measured.stall(source, figure, words("a stall of "), 0);
+      return new Measured(figure, usual.words(), usual.canAdmit(), figure.marks().isEmpty(), 0);
+    }
+  }
+
+  /** Each name once, with all its sources in their order of preference. */
   static List<ExistingCluster> of(List<Source> sources) {
-    Map<String, ExistingCluster> byName = new LinkedHashMap<>();
+    Map<String, List<Source>> byName = new LinkedHashMap<>();
     for (Source source : sources) {
       source
           .data()
           .book()
           .matching(source.experiment(Subject.EXISTING_CLUSTERS), LOST)
-          .map(figure -> new ExistingCluster(source, figure.id().cell()))
-          .forEach(one -> byName.putIfAbsent(one.name, one));
+          .forEach(
+              figure ->
+                  byName
+                      .computeIfAbsent(figure.id().cell(), name -> new ArrayList<>())
+                      .add(source));
     }
-    return List.copyOf(byName.values());
+    return byName.entrySet().stream()
+        .map(one -> new ExistingCluster(one.getValue(), one.getKey()))
+        .toList();
   }
 
   Times times() {
     Sentence opening = new Sentence().strong("Existing cluster " + name + ":");
-    figure(LOST)
-        .ifPresent(
-            lost ->
-                opening
-                    .say(" ")
-                    .append(
-                        Figures.value(lost) > 0
-                            ? Verdict.missed(words("it lost ", lost)).reason()
-                            : words("It lost ", lost))
-                    .say("."));
-    figure("fault.replicas-lost")
-        .filter(count -> Figures.value(count) > 0 && source.doubts(count).isEmpty())
-        .ifPresent(
-            count ->
-                opening.append(
-                    source
-                        .cite(
-                            count, Figures.count((int) Figures.value(count), "replica", "replicas"))
-                        .between(" It kept writing without ", ".")));
-    Optional<CitedFigure> p99 = figure("append.p99");
-    Optional<CitedFigure> stall = figure("fault.stall.max").or(() -> figure("watch.stall.max"));
-    figure("append.p50")
-        .ifPresent(
-            one ->
-                opening
-                    .append(words(" Its median was ", one))
-                    .say(" at " + source.data().meanings().basis(one).load() + "."));
-    p99.ifPresent(one -> opening.append(words(" Its p99 was ", one)).say("."));
-    stall.ifPresent(one -> opening.append(words(" Its longest stall was ", one)).say("."));
+    Optional<Found> lost = positive(LOST);
+    Optional<Found> stopped = positive("fault.stopped");
+    lost.ifPresent(one -> opening.say(" ").append(ruledOut(one.words("it lost "), one)));
+    stopped.ifPresent(
+        one ->
+            opening
+                .say(" ")
+                .append(
+                    ruledOut(
+                        one.source().cite(one.figure(), "writes did not resume until the heal"),
+                        one)));
+    if (lost.isEmpty() && stopped.isEmpty()) {
+      find(LOST).findFirst().ifPresent(one -> opening.append(one.words(" It lost ")).say("."));
+      positive("fault.replicas-lost")
+          .filter(one -> one.source().doubts(one.figure()).isEmpty())
+          .ifPresent(
+              one ->
+                  opening.append(
+                      one.source()
+                          .cite(
+                              one.figure(), Figures.count((int) one.value(), "replica", "replicas"))
+                          .between(" It kept writing without ", ".")));
+    }
+    Optional<Found> median = find("append.p50").findFirst();
+    Optional<Found> p99 =
+        find("append.p99")
+            .filter(one -> median.stream().allMatch(other -> other.source().equals(one.source())))
+            .findFirst();
+    Optional<Found> stall =
+        Stream.concat(find("fault.stall.max"), find("watch.stall.max"))
+            .max(
+                Comparator.comparing((Found one) -> one.figure().marks().isEmpty())
+                    .thenComparingDouble(Found::value));
+    median.ifPresent(
+        one ->
+            opening
+                .append(one.words(" Its median was "))
+                .say(" at " + one.source().data().meanings().basis(one.figure()).load() + "."));
+    p99.ifPresent(one -> opening.append(one.words(" Its p99 was ")).say("."));
+    stall.ifPresent(one -> opening.append(one.words(" Its longest stall was ")).say("."));
     return new Times(
         opening,
-        limit("p99", p99.map(one -> Measured.p99(source, one, words("a p99 of ", one)))),
         limit(
-            "stall", stall.map(one -> Measured.stall(source, one, words("a stall of ", one), 0))));
+            "p99",
+            p99.map(one -> Measured.p99(one.source(), one.figure(), one.words("a p99 of ")))),
+        stopped.isEmpty()
+            ? limit("stall", stall.map(Found::asStall))
+            : Limit.of(
+                Map.of(
+                    0.0, new Verdict(Limit.Status.MISSED, Sentence.of("It meets no stall limit."))),
+                List.of()));
+  }
+
+  /** Names the run, which need not be the latest. */
+  private static Sentence ruledOut(Sentence why, Found in) {
+    return Verdict.missed(why.say(" in run " + in.source().key() + ".")).reason();
   }
 
   private static Limit limit(String name, Optional<Measured> time) {
@@ -75,14 +121,19 @@ record ExistingCluster(Source source, String name) {
         time.stream().toList());
   }
 
-  private Sentence words(String before, CitedFigure figure) {
-    return source.cite(figure, figure.shortText()).between(before, "");
+  private Optional<Found> positive(String metric) {
+    return find(metric).filter(one -> one.value() > 0).findFirst();
   }
 
-  private Optional<CitedFigure> figure(String metric) {
-    return source
-        .data()
-        .book()
-        .measured(source.experiment(Subject.EXISTING_CLUSTERS), name, metric);
+  private Stream<Found> find(String metric) {
+    return sources.stream()
+        .flatMap(
+            source ->
+                source
+                    .data()
+                    .book()
+                    .measured(source.experiment(Subject.EXISTING_CLUSTERS), name, metric)
+                    .map(figure -> new Found(source, figure))
+                    .stream());
   }
 }

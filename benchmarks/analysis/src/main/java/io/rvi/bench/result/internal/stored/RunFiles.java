@@ -19,6 +19,9 @@ public final class RunFiles {
   /** The path of the findings in a bundle. */
   public static final String FINDINGS = "raw/findings.json";
 
+  /** Only a bundle of existing clusters has this file. */
+  public static final String ATTACH = "config/attach.json";
+
   /** The table of all cells. */
   public static final String TABLE = "derived/decision-table.json";
 

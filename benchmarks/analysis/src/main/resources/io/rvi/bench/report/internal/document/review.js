@@ -43,7 +43,7 @@ function startReview(say) {
     show('sizes', '<p class=headline>' + shared(question) + '</p>'
       + (sized.length ? table(rows.map(row => shared(row).map(shared))) : ''));
     show('choice', '<p>' + shared(choices[outcome]) + '</p>');
-    show('times', '<ul>' + sized.concat(data.existing.map(shared).map(judge)).map(one => '<li>' + one.line).join('') + '</ul>');
+    show('times', '<ul>' + data.existing.map(shared).map(judge).concat(sized).map(one => '<li>' + one.line).join('') + '</ul>');
   }
 
   // One site has no zone to lose, and surviving that loss is what zones are for.

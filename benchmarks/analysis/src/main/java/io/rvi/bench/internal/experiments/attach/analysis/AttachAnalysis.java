@@ -62,7 +62,23 @@ public final class AttachAnalysis implements ExperimentAnalysis {
         trial.found().throttled(),
         Severity.DEGRADED,
         new Warning(Mark.QUOTA, "the cluster throttled the load, which ended the trial"));
+    cell.addIf(
+        trial.isSenderLate(),
+        Severity.DEGRADED,
+        new Warning(Mark.SENDER_LATE, "rvi itself was paused during the longest stall"));
+    Disturbance.Course course = trial.found().course();
+    cell.addIf(
+        trial.found().endedDegraded(),
+        Severity.DEGRADED,
+        "the cluster did not recover",
+        course == null ? null : course.damage());
     if (commands == null) {
+      List<Integer> unwatched = course == null ? List.of() : course.unwatched();
+      cell.addIf(
+          !unwatched.isEmpty(),
+          Severity.DEGRADED,
+          "the watch did not cover every broker",
+          TimelineEntry.brokers(unwatched, " led no partition"));
       cell.addIf(!sawAnything, Severity.DEGRADED, "no maintenance was visible");
       return;
     }
@@ -78,7 +94,6 @@ public final class AttachAnalysis implements ExperimentAnalysis {
         Severity.DEGRADED,
         "the heal command failed",
         "exit code " + commands.healExitCode());
-    cell.addIf(!commands.recovered(), Severity.DEGRADED, "the cluster did not recover");
   }
 
   @Override

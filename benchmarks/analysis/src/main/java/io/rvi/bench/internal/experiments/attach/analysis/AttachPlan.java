@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The clusters that {@code rvi attach} measured. The run's plan holds the load, and has no cells.
  *
- * @param sweep null if the run only watched
+ * @param sweep null if the run had none
  */
 public record AttachPlan(
     int version, List<Target> targets, int recordBytes, @Nullable RatePlan sweep) {
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
 
   /** The name of this record's file in {@code config/}, and of each target's in {@code raw/}. */
   public static final String FILE = "attach.json";
@@ -57,11 +57,16 @@ public record AttachPlan(
 
   /** Refuses the format of a later release. */
   public AttachPlan {
-    if (version != VERSION) {
+    if (version < 1 || version > VERSION) {
       throw new IllegalArgumentException(
           FILE + " has version " + version + "; use the rvi release that wrote it");
     }
     targets = List.copyOf(targets);
+  }
+
+  /** Whether the latency measurement counts as the lowest step of the sweep. */
+  boolean sweepsFromSteadyLoad() {
+    return version >= 2;
   }
 
   /** The plan in a bundle; empty if another command made the bundle. */

@@ -10,8 +10,12 @@ import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings.Rung;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
+import io.rvi.bench.report.internal.ReportData;
+import io.rvi.bench.report.internal.document.Block;
+import io.rvi.bench.report.internal.document.Block.Paragraph;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.report.internal.document.Sentence;
+import io.rvi.bench.report.internal.document.Table;
 import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +30,8 @@ final class AttachReporter implements ExperimentReport {
   static final String LOST = "records.lost";
   static final String UNREAD = "records.unread";
   static final String INTACT = "records.intact";
+
+  private static final int FIRST_SCREEN_EVENTS_MAX = 20;
 
   private static final String SOURCES =
       "Reported: the cluster said so. Declared: your files say so, or leave the client's default.";
@@ -109,6 +115,20 @@ final class AttachReporter implements ExperimentReport {
   private static String words(Fact fact) {
     String source = fact.source().name().toLowerCase(Locale.ROOT);
     return fact.value().isEmpty() ? source : fact.value() + " (" + source + ")";
+  }
+
+  @Override
+  public List<Block> summary(ReportData data) {
+    return data.tables().stream()
+        .filter(section -> section.title().equals(StallTables.TIMELINE))
+        .flatMap(section -> section.blocks().stream())
+        .map(
+            block ->
+                block instanceof Table table && table.rows().size() > FIRST_SCREEN_EVENTS_MAX
+                    ? new Paragraph("The report's timeline has " + table.rows().size() + " events.")
+                    : block)
+        .flatMap(block -> Stream.of(new Paragraph(""), block))
+        .toList();
   }
 
   @Override

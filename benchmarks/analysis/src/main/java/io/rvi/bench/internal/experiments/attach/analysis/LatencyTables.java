@@ -92,7 +92,7 @@ record LatencyTables(List<Measured> targets) {
   }
 
   private List<Measured> rows() {
-    return targets.stream().filter(one -> one.plan().sweep() != null).toList();
+    return targets.stream().filter(one -> !one.run().plan().shape().measured().isZero()).toList();
   }
 
   private Columns<Measured> columns() {

@@ -2,17 +2,14 @@ package io.rvi.bench.internal.experiments.attach.analysis;
 
 import io.rvi.bench.analysis.internal.LoadFigures;
 import io.rvi.bench.experiment.Figure;
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Change;
 import io.rvi.bench.internal.experiments.attach.analysis.StallTrial.Gap;
 import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.DescribedFigure;
-import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
-import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,12 +19,9 @@ import java.util.stream.Stream;
 
 /** What a fault or a watched maintenance cost each existing cluster. */
 record StallTables(List<Measured> targets) {
-  static final String WORST = "stall.max";
+  static final String TIMELINE = "Timeline";
 
   private static final double NS_PER_MS = 1e6;
-
-  /** A terminal shows the stalls by partition only up to this many. */
-  private static final int SUMMARY_ROWS_MAX = 24;
 
   private static final String UNCONFIRMED = "unconfirmed: nothing was visible";
   private static final String METHOD =
@@ -57,9 +51,17 @@ record StallTables(List<Measured> targets) {
 
     Figure worst() {
       List<Gap> gaps = confirmed().stream().map(StallTrial::longest).toList();
+      Figure worst =
+          gaps.isEmpty() ? Figure.missing("ms", UNCONFIRMED) : time(Gap.max(gaps), gaps.size());
       return marked(
-          gaps.isEmpty() ? Figure.missing("ms", UNCONFIRMED) : time(Gap.max(gaps), gaps.size()),
+          worst.atLeast() && stopped() > 0
+              ? worst.withRemark("writes did not resume until the heal")
+              : worst,
           trials);
+    }
+
+    long stopped() {
+      return trials.stream().filter(StallTrial::isStopped).count();
     }
 
     Figure median() {
@@ -92,7 +94,14 @@ record StallTables(List<Measured> targets) {
 
   private record PartitionRow(StallTrial trial, int partition) {}
 
-  private record ChangeRow(StallTrial trial, Change change) {}
+  private record EntryRow(StallTrial trial, TimelineEntry entry) {
+    String time() {
+      Disturbance.Course course = trial.found().course();
+      return course == null
+          ? "+" + Figure.of((entry.atNs() - trial.found().beginNs()) / 1e9, "s", 1).text()
+          : entry.clockTime(OffsetDateTime.parse(course.startedAt()));
+    }
+  }
 
   private static Figure time(Gap gap, int trials) {
     double ms = gap.lengthNs() / NS_PER_MS;
@@ -101,7 +110,10 @@ record StallTables(List<Measured> targets) {
 
   private static Figure marked(Figure figure, List<StallTrial> trials) {
     boolean isThrottled = trials.stream().anyMatch(one -> one.found().throttled());
-    return figure.withMarks(isThrottled ? List.of(Mark.QUOTA) : List.of());
+    boolean isLate = trials.stream().anyMatch(StallTrial::isSenderLate);
+    return figure
+        .withMarks(isThrottled ? List.of(Mark.QUOTA) : List.of())
+        .withMarks(isLate ? List.of(Mark.SENDER_LATE) : List.of());
   }
 
   private List<Row> rows() {
@@ -128,7 +140,9 @@ record StallTables(List<Measured> targets) {
     c.about(row -> row.isWatch() ? "during a watch" : "under its fault command");
     c.show("cluster", row -> row.of().name());
     c.show("confirmed", row -> row.confirmed().size() + " of " + row.trials().size()).number();
-    c.show("longest stall", Row::worst).cite(WORST).means("The longest stall of any partition.");
+    c.show("longest stall", Row::worst)
+        .cite("stall.max")
+        .means("The longest stall of any partition.");
     if (rows().stream().anyMatch(row -> row.trials().size() > 1)) {
       c.show("median", Row::median)
           .cite("stall.p50")
@@ -144,12 +158,29 @@ record StallTables(List<Measured> targets) {
                     row.trials().size()))
         .cite("control")
         .means("The longest stall of any partition just before the disturbance.");
-    c.show("failed appends", row -> row.sum(StallTrial::failed))
+    if (rows().stream().anyMatch(Row::isWatch)) {
+      c.show("p99", row -> marked(row.trials().get(0).appends().p99(), row.trials()))
+          .cite("p99")
+          .means("The p99 of append latency over the whole watch.");
+    } else {
+      c.show("stopped until heal", Row::stopped)
+          .cite("stopped", "trials")
+          .means("The trials in which writes did not resume until the heal.");
+    }
+    c.show("failed appends", row -> row.sum(one -> one.appends().failed()))
         .cite("failed", "records")
-        .means("The appends that were not acknowledged.");
+        .means("The appends that the cluster rejected or let time out.");
+    if (rows().stream().anyMatch(row -> row.sum(one -> one.appends().unsent()) > 0)) {
+      c.show("not sent by rvi", row -> row.sum(one -> one.appends().unsent()))
+          .cite("unsent", "records")
+          .means("The appends that rvi's producer refused, where another would have blocked.");
+    }
     c.show("lost records", row -> row.sum(one -> one.found().lost()))
         .cite("lost", "records")
         .means("The acknowledged records that were missing afterwards.");
+    c.csv("degraded", row -> row.sum(one -> one.found().endedDegraded() ? 1 : 0))
+        .cite("unrecovered", "trials")
+        .means("The trials after which the cluster did not recover.");
     c.csv("survived", row -> row.survived().orElse(null))
         .citeAs("replicas-lost", Row::survived)
         .means("The replicas that a partition lost while writes went on and kept every record.");
@@ -194,53 +225,31 @@ record StallTables(List<Measured> targets) {
     }
     Section summary =
         columns().section("Stalls", "Write stalls and lost records", rows(), List.of(METHOD));
-    return Stream.concat(Stream.of(summary), byPartition(true)).toList();
+    return List.of(summary, timeline());
   }
 
   List<Section> supportingSections() {
-    return Stream.concat(byPartition(false), changes()).toList();
-  }
 
-  private Stream<Section> byPartition(boolean isShort) {
     List<PartitionRow> rows = partitions();
-    return rows.isEmpty() || isShort != (rows.size() <= SUMMARY_ROWS_MAX)
-        ? Stream.empty()
-        : Stream.of(
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(
             partitionColumns()
                 .section("Stalls by partition", "Each partition's longest stall", rows, List.of()));
   }
 
-  private Stream<Section> changes() {
-    List<ChangeRow> rows =
-        confirmed()
-            .flatMap(one -> one.found().changes().stream().map(seen -> new ChangeRow(one, seen)))
+  private Section timeline() {
+    List<EntryRow> rows =
+        rows().stream()
+            .flatMap(row -> row.trials().stream())
+            .flatMap(
+                one ->
+                    TimelineEntry.of(one.found()).stream().map(entry -> new EntryRow(one, entry)))
             .toList();
-    Columns<ChangeRow> c = new Columns<>();
+    Columns<EntryRow> c = new Columns<>();
+    c.show("time", EntryRow::time);
     c.show("cluster", row -> row.trial().of().name());
-    c.show("trial", row -> row.trial().number() + 1).number();
-    c.show(
-            "after",
-            row -> Figure.of((row.change().atNs() - row.trial().found().beginNs()) / 1e9, "s", 1))
-        .number();
-    c.show("change", row -> words(row.change()));
-    return rows.isEmpty()
-        ? Stream.empty()
-        : Stream.of(c.section("Reported changes", "What the cluster reported", rows, List.of()));
-  }
-
-  private static String words(Change change) {
-    return ConditionsText.join(
-        brokers(change.left(), " left"),
-        brokers(change.joined(), " joined"),
-        changed(change.leaders(), "leader", "leaders"),
-        changed(change.inSyncSets(), "in-sync set", "in-sync sets"));
-  }
-
-  private static String brokers(List<Integer> ids, String verb) {
-    return ids.isEmpty() ? "" : Sentence.names(ids.stream().map(id -> "broker " + id)) + verb;
-  }
-
-  private static String changed(int count, String one, String several) {
-    return count == 0 ? "" : Figures.count(count, one, several) + " changed";
+    c.show("event", row -> row.entry().text());
+    return Section.of(TIMELINE, c.table("", rows));
   }
 }

@@ -3,17 +3,16 @@ package io.rvi.bench.internal.experiments.attach.analysis;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.raw.OperationLines;
+import io.rvi.bench.experiment.Shape;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -21,10 +20,18 @@ import java.util.stream.Stream;
  *
  * @param stalls by partition
  * @param controlNs the longest gap on any partition before the disturbance began
- * @param failed the appends that were not acknowledged
+ * @param awakeNs the longest stall without the pauses of rvi itself
+ * @param isStopped whether writes had not resumed when the heal began
  */
 record StallTrial(
-    Measured of, int number, Disturbance found, List<Gap> stalls, long controlNs, long failed) {
+    Measured of,
+    int number,
+    Disturbance found,
+    List<Gap> stalls,
+    long controlNs,
+    long awakeNs,
+    boolean isStopped,
+    Appends.Totals appends) {
   /** A shorter stall may be a pause of the client, and so confirms nothing by itself. */
   private static final Duration CONFIRMING_STALL = Duration.ofSeconds(1);
 
@@ -89,43 +96,50 @@ record StallTrial(
 
   private static StallTrial read(Measured target, int number) {
     Disturbance found = target.found().disturbances().get(number);
-    int partitions = Layouts.of(target.run().plan().shape()).partitions();
-    List<LongStream.Builder> sent = Stream.generate(LongStream::builder).limit(partitions).toList();
-    List<LongStream.Builder> acks = Stream.generate(LongStream::builder).limit(partitions).toList();
-    long[] lines = {0};
+    Shape shape = target.run().plan().shape();
+    Appends appends = new Appends(found, Layouts.of(shape).partitions());
     try {
       OperationLines.read(
           target.run().path(target.raw(number, found.label() + TargetFindings.OPERATIONS)),
-          line -> {
-            int partition = (int) (lines[0]++ % partitions);
-            sent.get(partition).add(line.sentNs());
-            acks.get(partition).add(line.isCommitted() ? line.endedNs() : Long.MAX_VALUE);
-          });
+          appends::add);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    List<Gap> stalls = new ArrayList<>();
-    long controlNs = 0;
-    long failed = 0;
-    for (int partition = 0; partition < partitions; partition++) {
-      long[] sentNs = sent.get(partition).build().toArray();
-      long[] ackedNs = acks.get(partition).build().toArray();
-      failed += Arrays.stream(ackedNs).filter(ack -> ack == Long.MAX_VALUE).count();
-      stalls.add(Gap.longest(sentNs, ackedNs, found.beginNs(), found.endNs()));
-      // The first half of the control holds the producer's start.
-      Gap control = Gap.longest(sentNs, ackedNs, found.beginNs() / 2, found.beginNs());
-      controlNs = Math.max(controlNs, control.lengthNs());
-    }
-    return new StallTrial(target, number, found, stalls, controlNs, failed);
+    // The wait for writes can also run out because of a quota or a pause of rvi.
+    boolean isStopped =
+        found.commands() != null
+            && !found.commands().resumed()
+            && !found.throttled()
+            && appends.longestAwakeNs(found.endNs()) > shape.resumeMax().toNanos() / 2;
+    // A stall that only the heal ended says how long rvi waited, so it is a lower bound.
+    Long healNs = found.course() == null ? null : found.course().healNs();
+    long untilNs = isStopped && healNs != null ? Math.min(healNs, found.endNs()) : found.endNs();
+    // The first half of the control holds the producer's start.
+    long controlNs = Gap.max(appends.gaps(found.beginNs() / 2, found.beginNs())).lengthNs();
+    return new StallTrial(
+        target,
+        number,
+        found,
+        appends.gaps(found.beginNs(), untilNs),
+        controlNs,
+        appends.longestAwakeNs(untilNs),
+        isStopped,
+        appends.totals());
   }
 
   Gap longest() {
     return Gap.max(stalls);
   }
 
-  /** Whether the cluster reported a change, or writes stalled far longer than in the control. */
+  boolean isSenderLate() {
+    return Pauses.distort(longest().lengthNs(), awakeNs);
+  }
+
+  /** Whether a broker or replica came or went, or writes stalled far longer than in the control. */
   boolean isConfirmed() {
     long leastNs = Math.max(CONFIRMING_STALL.toNanos(), CONFIRMING_FACTOR * controlNs);
-    return !found.changes().isEmpty() || (!found.throttled() && longest().lengthNs() >= leastNs);
+    return found.changes().stream().anyMatch(one -> one.affectsReplicas() || found.course() == null)
+        || (isStopped && found.course() != null)
+        || (!found.throttled() && awakeNs >= leastNs);
   }
 }

@@ -6,13 +6,16 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings.Rung;
+import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.report.internal.Columns;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.internal.meaning.Basis;
 import io.rvi.bench.stats.Mark;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,7 +38,15 @@ record SweepTables(List<Measured> targets) {
       return load != null && RungVerdict.of(load, plan()) == RungVerdict.HELD;
     }
 
+    /** Whether rvi's own producer refused appends. */
+    boolean isClientLimited() {
+      return rung.load() != null && rung.load().counts().of(Outcome.NOT_COMMITTED) > 0;
+    }
+
     String outcome() {
+      if (!isHeld() && isClientLimited()) {
+        return "limited by rvi's producer";
+      }
       LoadFinding load = rung.load();
       if (load == null) {
         return rung.throttled() ? "throttled by a quota" : "missed";
@@ -67,24 +78,35 @@ record SweepTables(List<Measured> targets) {
     return targets.stream().filter(one -> !one.found().sweep().isEmpty()).toList();
   }
 
-  /** It is only a lower bound if the cap or a quota ended the sweep, and not the cluster. */
+  /**
+   * It is only a lower bound if the cap, a quota or the client ended the sweep, and not the
+   * cluster.
+   */
   private static Figure sustained(Measured one) {
     List<Row> rows = rows(one);
     Row last = rows.get(rows.size() - 1);
     List<Row> held = rows.stream().takeWhile(Row::isHeld).toList();
     List<Mark> marks = new ArrayList<>(last.rung().throttled() ? List.of(Mark.QUOTA) : List.of());
-    if (held.isEmpty()) {
+    Shape steady = one.run().plan().shape();
+    boolean heldSteady =
+        one.plan().sweepsFromSteadyLoad()
+            && steady.ratePerSecond() < last.rung().rate()
+            && one.found().loads().stream()
+                .allMatch(load -> RungVerdict.of(load, last.plan()) == RungVerdict.HELD);
+    if (held.isEmpty() && !heldSteady) {
       return Figure.missing(UNIT, "the lowest rate was not sustained").withMarks(marks);
     }
-    int rate = held.get(held.size() - 1).rung().rate();
-    if (last.plan().length().compareTo(RateGroups.STEP_MIN) < 0 || !last.plan().carries(rate)) {
+    int rate =
+        held.isEmpty() ? (int) steady.ratePerSecond() : held.get(held.size() - 1).rung().rate();
+    Duration length = held.isEmpty() ? steady.measured() : last.plan().length();
+    if (length.compareTo(RateGroups.STEP_MIN) < 0 || !last.plan().carries(rate)) {
       marks.add(Mark.SHORT_STEPS);
     }
     // A late sender can fail a rate that the cluster would have sustained.
     if (!last.isHeld() && last.percentile(LoadFinding::p99).marks().contains(Mark.SENDER_LATE)) {
       marks.add(Mark.SENDER_LATE);
     }
-    boolean isCapped = last.isHeld() || last.rung().throttled();
+    boolean isCapped = last.isHeld() || last.rung().throttled() || last.isClientLimited();
     return (isCapped ? Figure.atLeast(rate, UNIT, 1) : Figure.of(rate, UNIT, 1)).withMarks(marks);
   }
 

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.attach.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.raw.OperationLines.Line;
 import io.rvi.bench.internal.experiments.attach.analysis.AttachPlan.Durability;
 import io.rvi.bench.internal.experiments.attach.analysis.AttachPlan.Target;
 import io.rvi.bench.internal.experiments.attach.analysis.StallTrial.Gap;
@@ -16,6 +17,7 @@ final class AttachFiguresTest {
   private static final Durability USUAL = new Durability(3, 2, false, false);
 
   private static final long FAILED = Long.MAX_VALUE;
+  private static final long MS = 1_000_000;
 
   /** Takes the times at which appends were sent and acknowledged, in pairs. */
   private static Gap longest(long... times) {
@@ -42,6 +44,42 @@ final class AttachFiguresTest {
   void shouldGiveOnlyALowerBoundForWritesThatDidNotResume() {
     assertThat(longest(110, 111, 200, FAILED)).isEqualTo(new Gap(800, true));
     assertThat(longest(200, 5_000)).isEqualTo(new Gap(800, true));
+  }
+
+  private static Appends watchOfTenSeconds(Line... lines) {
+    Disturbance.Course course = new Disturbance.Course("", null, List.of(), List.of(), null);
+    Appends appends =
+        new Appends(new Disturbance(0, 10_000 * MS, List.of(), false, null, 0, course), 1);
+    List.of(lines).forEach(appends::add);
+    return appends;
+  }
+
+  private static Line line(long intendedMs, long sentMs, long endedMs, String outcome) {
+    return new Line(intendedMs * MS, sentMs * MS, endedMs * MS, outcome);
+  }
+
+  @Test
+  void shouldTakeItsOwnPauseOutOfAStall() {
+    Appends appends =
+        watchOfTenSeconds(
+            line(100, 100, 3_112, "committed"),
+            line(110, 3_110, 3_113, "committed"),
+            line(120, 3_111, 3_114, "committed"));
+
+    assertThat(appends.gaps(0, 10_000 * MS)).containsExactly(new Gap(3_012 * MS, false));
+    assertThat(appends.longestAwakeNs(10_000 * MS)).isEqualTo(11 * MS);
+  }
+
+  @Test
+  void shouldNotBlameTheClusterForAppendsThatRviRefusedOrAbandoned() {
+    Appends appends =
+        watchOfTenSeconds(
+            line(1, 1, 5_000, "unknown"),
+            line(2, 2, 2, "not_committed"),
+            line(9_999, 9_999, 10_001, "unknown"));
+
+    assertThat(appends.totals().failed()).isOne();
+    assertThat(appends.totals().unsent()).isOne();
   }
 
   private static List<Mark> against(Durability other, String linger) {
