@@ -155,13 +155,13 @@ final class RunOutputTest {
   }
 
   @Test
-  void shouldCallACleanPreviewOneAndStoreItAsDegraded() {
+  void shouldDegradeAPreviewOnlyForAFurtherProblem() {
     RunVerdict verdict = new RunVerdict();
     verdict.add(
         new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, "any", "PREVIEW, preset quick"));
 
     assertThat(verdict.lines()).containsExactly("PREVIEW, preset quick");
-    assertThat(verdict.validity()).isEqualTo(Validity.DEGRADED);
+    assertThat(verdict.validity()).isEqualTo(Validity.PREVIEW);
     verdict.cell("any", "cell", "cell").addMarks(List.of(Mark.NOT_STEADY));
     verdict.cell("any", "other", "other").addMarks(List.of(Mark.NOT_STEADY));
     assertThat(verdict.lines())

@@ -270,7 +270,9 @@ public final class BundleIndex {
   private static byte[] json(List<Entry> entries) {
     ObjectNode root = Json.object();
     root.put("schema", "rvi-index");
-    root.put("version", 1);
+    boolean hasPreview =
+        entries.stream().anyMatch(entry -> entry.manifest().validity() == Validity.PREVIEW);
+    root.put("version", hasPreview ? 2 : 1);
     ArrayNode nodes = root.putArray("bundles");
     for (Entry entry : entries) {
       Manifest manifest = entry.manifest();

@@ -26,7 +26,7 @@ final class BundleSchemas {
       Map.ofEntries(
           Map.entry(BundleLayout.MANIFEST, "manifest"),
           Map.entry(BundleLayout.PLAN, "plan-1"),
-          Map.entry(BundleIndex.JSON_NAME, "index-1"),
+          Map.entry(BundleIndex.JSON_NAME, "index"),
           Map.entry("config/resolved.json", "resolved-1"),
           Map.entry("config/parity.json", "parity-1"),
           Map.entry("config/backends.json", "backends-1"),
@@ -77,7 +77,11 @@ final class BundleSchemas {
    * @throws IllegalArgumentException in one line that names the place in the file
    */
   static void check(String path, JsonNode tree, int format) {
-    int version = Math.max(1, Math.min(format, tree.path("version").asInt(format)));
+    int newest =
+        path.equals(BundleLayout.MANIFEST)
+            ? BundleLayout.PREVIEW_MANIFEST_VERSION
+            : Math.min(format, BundleLayout.SCHEMA_VERSION);
+    int version = Math.max(1, Math.min(newest, tree.path("version").asInt(newest)));
     Optional<String> name =
         Optional.ofNullable(NAMES.get(unnumbered(path)))
             .map(base -> base.matches(".*-\\d+") ? base : base + "-" + version);

@@ -319,7 +319,9 @@ public final class BundleWriter {
     }
     Manifest manifest =
         new Manifest(
-            BundleLayout.SCHEMA_VERSION,
+            validity == Validity.PREVIEW
+                ? BundleLayout.PREVIEW_MANIFEST_VERSION
+                : BundleLayout.SCHEMA_VERSION,
             id(),
             started(),
             validity,

@@ -68,10 +68,9 @@ final class CitationText {
     List<String> conditions = phrases(basis.conditions(figure));
     List<String> caveats = phrases(basis.caveats(figure));
     boolean isUnaffected = caveats.isEmpty() && figure.marks().isEmpty() && figure.value() != null;
+    boolean isLimited = List.of(Validity.DEGRADED, Validity.PREVIEW).contains(bundle.validity());
     String validity =
-        "; bundle "
-            + validity(bundle)
-            + (isUnaffected && bundle.validity() == Validity.DEGRADED ? " by other figures" : "");
+        "; bundle " + validity(bundle) + (isUnaffected && isLimited ? " by other figures" : "");
     String superseded = superseded(bundle);
     String standing = validity(bundle);
     return fit(

@@ -86,7 +86,7 @@ record Manifest(
   static Manifest parse(String text) {
     JsonNode root = Json.parse(text);
     checkSchema(root);
-    BundleSchemas.check(BundleLayout.MANIFEST, root, BundleLayout.SCHEMA_VERSION);
+    BundleSchemas.check(BundleLayout.MANIFEST, root, BundleLayout.PREVIEW_MANIFEST_VERSION);
     List<String> reasons = new ArrayList<>();
     field(root, "reasons").forEach(reason -> reasons.add(reason.asString()));
     List<String> conditions = new ArrayList<>();
@@ -115,13 +115,13 @@ record Manifest(
           "schema " + text(root, "schema") + " is not " + BundleLayout.SCHEMA_NAME);
     }
     int version = field(root, "version").asInt();
-    if (version < 1 || version > BundleLayout.SCHEMA_VERSION) {
+    if (version < 1 || version > BundleLayout.PREVIEW_MANIFEST_VERSION) {
       throw new IllegalArgumentException(
           "schema version "
               + version
               + " is not between 1 and "
-              + BundleLayout.SCHEMA_VERSION
-              + (version > BundleLayout.SCHEMA_VERSION
+              + BundleLayout.PREVIEW_MANIFEST_VERSION
+              + (version > BundleLayout.PREVIEW_MANIFEST_VERSION
                   ? "; a newer rvi wrote it: use that one"
                   : "; an older rvi wrote it: use that one"));
     }

@@ -4,8 +4,10 @@ package io.rvi.bench.result;
 public enum Validity {
   /** Every cell ran as planned and every check passed. */
   VALID,
-  /** Figures stand, with the reasons beside them: unequal settings, a missed rate, a preview. */
+  /** Figures stand, with the reasons beside them: unequal settings, a missed rate. */
   DEGRADED,
   /** The figures must not be used: a failed cell, a lost record, a fault that did not land. */
-  INVALID
+  INVALID,
+  /** Every check passed, but the loads were repeated too rarely for their times to be cited. */
+  PREVIEW
 }

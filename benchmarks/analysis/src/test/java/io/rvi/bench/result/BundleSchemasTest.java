@@ -96,7 +96,7 @@ final class BundleSchemasTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, a newer rvi wrote it", "0, an older rvi wrote it"})
+  @CsvSource({"4, a newer rvi wrote it", "0, an older rvi wrote it"})
   void shouldSayWhichRviReadsAnotherVersion(int version, String advice) throws IOException {
     Path directory = complete();
     Path manifest = directory.resolve("manifest.json");

@@ -59,6 +59,26 @@ final class BundleTest {
   }
 
   @Test
+  void shouldUseTheNewerFormatsOnlyForAPreview() throws IOException {
+    Path degraded = complete();
+    Path index = results.resolve(BundleIndex.JSON_NAME);
+    new BundleIndex(results).refresh();
+    assertThat(index).content().contains("\"version\" : 1");
+
+    BundleWriter writer = BundleWriter.create(results, START.plusSeconds(1), PLAN);
+    writer.close(Validity.PREVIEW, List.of("PREVIEW, preset brief"));
+    new BundleIndex(results).refresh();
+
+    Bundle preview = Bundle.open(writer.directory());
+    assertThat(preview.validity()).isEqualTo(Validity.PREVIEW);
+    assertThat(preview.verify()).isEmpty();
+    assertThat(new Citation(preview).of(Citation.Style.TEXT)).contains("[PREVIEW: preset brief");
+    assertThat(writer.directory().resolve("manifest.json")).content().contains("\"version\" : 3");
+    assertThat(degraded.resolve("manifest.json")).content().contains("\"version\" : 2");
+    assertThat(index).content().contains("\"version\" : 2", "\"validity\" : \"PREVIEW\"");
+  }
+
+  @Test
   void shouldCiteWhatAllFiguresWereMeasuredUnder() throws IOException {
     BundleWriter writer = BundleWriter.create(results, START, PLAN);
     writer.measuredUnder(List.of("all nodes on one host", "links over loopback"));
@@ -224,11 +244,11 @@ final class BundleTest {
     Path directory = complete();
     Path manifest = directory.resolve("manifest.json");
     Files.writeString(
-        manifest, Files.readString(manifest).replace("\"version\" : 2", "\"version\" : 3"));
+        manifest, Files.readString(manifest).replace("\"version\" : 2", "\"version\" : 4"));
 
     assertThatThrownBy(() -> Bundle.open(directory))
         .isInstanceOf(BundleException.class)
-        .hasMessageContaining("schema version 3");
+        .hasMessageContaining("schema version 4");
   }
 
   private static String complaint(Path directory) {

@@ -117,7 +117,7 @@ record Caveats(ReportData data) {
     Conditions.Standing standing = data.conditions().standing();
     Sentence text = new Sentence();
     List<Problem> problems = data.meanings().problems();
-    boolean isPreview = standing.validity() == Validity.DEGRADED && Problem.onlyPreview(problems);
+    boolean isPreview = !isInvalid() && Problem.onlyPreview(problems);
     if (isInvalid()) {
       text.say(" Do not use these figures.");
     } else if (isGrave()) {

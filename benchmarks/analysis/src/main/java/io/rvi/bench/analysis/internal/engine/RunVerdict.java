@@ -116,6 +116,9 @@ public final class RunVerdict {
     if (problems.stream().anyMatch(problem -> problem.severity() == Severity.INVALID)) {
       return Validity.INVALID;
     }
+    if (Problem.onlyPreview(problems())) {
+      return Validity.PREVIEW;
+    }
     return reasons().isEmpty() ? Validity.VALID : Validity.DEGRADED;
   }
 

@@ -57,8 +57,8 @@ public record Problem(
   }
 
   /**
-   * Whether too few repetitions are all that limits a run. It is then shown as a preview, and
-   * stored as DEGRADED.
+   * Whether too few repetitions are all that limits a run. Manifests before version 3 store such a
+   * run as DEGRADED.
    */
   public static boolean onlyPreview(List<Problem> problems) {
     return !problems.isEmpty()
