@@ -3,8 +3,13 @@ package io.rvi.bench.cli;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Validity;
@@ -12,24 +17,38 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What a run prints last: its results, what they are good for, and the command to run next. */
-record RunEnding(Terminal terminal, RunConfig config) {
+record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file) {
+  /** Whether the user only asks if the installation works. Its cold times would mislead. */
+  boolean isInstallationCheck() {
+    return config.preset() == Preset.SMOKE && !config.origin(Experiments.KEY).isUsers();
+  }
+
+  private boolean hasResults(RunVerdict verdict) {
+    return !isInstallationCheck() || verdict.failure().isPresent();
+  }
+
   /** Prints the summary. */
-  void results(RunReport report) {
+  void results(RunReport report, RunVerdict verdict) {
     terminal.say("");
-    report.summary(RunProgress.width(terminal)).forEach(terminal::print);
+    if (hasResults(verdict)) {
+      report.summary(RunProgress.width(terminal)).forEach(terminal::print);
+    }
   }
 
   /** Prints the verdict, the report's path and the next command. */
   void verdict(RunVerdict verdict, Path bundle) {
-    verdict.lines().forEach(this::say);
     boolean hasPassed = verdict.failure().isEmpty();
+    if (hasResults(verdict)) {
+      verdict.lines().forEach(this::say);
+      terminal.say("Report: " + bundle.resolve(Rederivation.HTML_PATH));
+      terminal.say("To quote this table: " + ShellCommand.of(List.of("cite", bundle.toString())));
+    }
     if (config.preset() == Preset.SMOKE) {
       say(hasPassed ? "The installation works." : "The installation check failed.");
     }
-    terminal.say("Report: " + bundle.resolve(Rederivation.HTML_PATH));
-    terminal.say("To quote this table: " + ShellCommand.of(List.of("cite", bundle.toString())));
     if (hasPassed && verdict.validity() == Validity.VALID) {
       terminal.say("For a design review with these results: " + review());
     }
@@ -50,14 +69,26 @@ record RunEnding(Terminal terminal, RunConfig config) {
   private Optional<String> next() {
     return Optional.ofNullable(
         switch (config.preset()) {
-          case SMOKE ->
-              "Next, for a first answer: "
-                  + ShellCommand.of(List.of("run", "--preset", Preset.BRIEF.label()));
-          case BRIEF ->
-              "Next, for fsync, disk losses, p99 and throughput: "
-                  + ShellCommand.of(List.of("run"));
+          case SMOKE -> "Next, for a first answer: " + run(Preset.BRIEF);
+          case BRIEF -> "Next, for fsync, disk losses, p99 and throughput: " + run(Preset.QUICK);
           default -> null;
         });
+  }
+
+  /** Names even the default preset, because the user's file or environment may name another. */
+  private String run(Preset preset) {
+    List<String> words = new ArrayList<>(List.of("run", "--preset", preset.label()));
+    if (file != null) {
+      words.addAll(List.of("-c", file.path().toString()));
+    }
+    for (Assignment given : config.assignments()) {
+      boolean isOption = given.origin().isUsers() && given.origin().kind() != Origin.Kind.FILE;
+      if (isOption && !given.key().equals("preset")) {
+        String text = Secrets.isKey(given.key()) ? Secrets.HIDDEN : given.text();
+        words.addAll(List.of("-P", given.key() + "=" + text));
+      }
+    }
+    return ShellCommand.of(words);
   }
 
   private void say(String text) {

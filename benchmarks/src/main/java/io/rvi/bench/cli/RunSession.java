@@ -1,6 +1,7 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
@@ -10,7 +11,6 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.checks.MachineCheck;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
-import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.experiment.Cell;
@@ -62,6 +62,7 @@ final class RunSession {
   private final PlannedRun planned;
   private final List<Trial> trials;
   private final WorkDirectory workPlace;
+  private final RunEnding ending;
   private @Nullable Path bundle;
   private @Nullable FleetRecord hosts;
 
@@ -73,6 +74,7 @@ final class RunSession {
     this.planned = PlanDraft.plan(config);
     this.trials = JmhTrials.after(planned);
     this.workPlace = new WorkDirectory(config.work());
+    this.ending = new RunEnding(context.terminal(), config, file);
   }
 
   /**
@@ -159,6 +161,11 @@ final class RunSession {
             planned.withoutDirectories(RunJson.write(plan)).getBytes(StandardCharsets.UTF_8));
     bundle = writer.directory();
     context.terminal().say(trials.size() + " steps; bundle " + writer.directory());
+    if (Pairing.haltsNodes(plan)) {
+      context
+          .terminal()
+          .say("This preview halts nodes in one JVM; other presets kill real processes.");
+    }
     try {
       RunInputs.write(writer, planned, file, parity, calibration, hosts, VersionProvider.version());
       try (Journal journal = startJournal(writer)) {
@@ -223,7 +230,7 @@ final class RunSession {
       try {
         shareClasses(lab, progress);
         findings =
-            new TrialLoop(runner, progress, plan, journal, config.preset() != Preset.BRIEF)
+            new TrialLoop(runner, progress, plan, journal, !ending.isInstallationCheck())
                 .run(trials);
       } catch (CliException e) {
         // Resuming would run the benchmark again and hide its lost records. Any other failure is
@@ -249,6 +256,7 @@ final class RunSession {
   /** Servers that start in half the time leave the cores to what is measured. */
   private void shareClasses(Lab lab, RunProgress progress) throws InterruptedException {
     if (config.topology() != Topology.PROCESSES
+        || Pairing.haltsNodes(planned.plan())
         || CellFilter.cells(planned.plan()).allMatch(cell -> cell.has(Cell.Trait.EXTERNAL))) {
       return;
     }
@@ -287,11 +295,10 @@ final class RunSession {
     }
     progress.close();
     BundleCloser.updateIndex(config.output(), context.terminal()::say);
-    RunEnding ending = new RunEnding(context.terminal(), config);
     if (json) {
       context.terminal().out().print(report.json());
     } else {
-      ending.results(report);
+      ending.results(report, verdict);
     }
     ending.verdict(verdict, writer.directory());
     if (lost != null) {

@@ -1,9 +1,11 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.resume.Journal;
@@ -21,7 +23,9 @@ final class TrialLoop {
   private final Journal journal;
   private final boolean printsEarlyTable;
 
-  /** The early table gives the failure results while the loads are still to come. */
+  /**
+   * The early table gives the failure results before the loads, or the reverse if nodes are halted.
+   */
   TrialLoop(
       TrialRunner runner,
       RunProgress progress,
@@ -41,8 +45,7 @@ final class TrialLoop {
     for (int i = journal.finished().size(); i < trials.size(); i++) {
       Trial trial = trials.get(i);
       Findings before = runner.findings();
-      boolean endsFailures = i > 0 && trials.get(i - 1).task().isEarly() && !trial.task().isEarly();
-      if (endsFailures && printsEarlyTable) {
+      if (printsEarlyTable && i > 0 && startsSecondHalf(trials.get(i - 1), trial)) {
         new RunReport(new RunData(plan, before, journal.bundle()))
             .early(progress.width())
             .forEach(progress::say);
@@ -66,6 +69,12 @@ final class TrialLoop {
     }
     runner.finish();
     return runner.findings();
+  }
+
+  private boolean startsSecondHalf(Trial previous, Trial next) {
+    return Pairing.haltsNodes(plan)
+        ? next.step() instanceof Step.CellStep && next.fork() == 0
+        : previous.task().isEarly() && !next.task().isEarly();
   }
 
   /** A change to the journal or its bundle. */

@@ -173,7 +173,9 @@ final class ConfigLayers implements HostKeys.Values {
     if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(all, nodes)) {
       texts.putAll(Preset.firstLook());
     }
-    if (preset == Preset.BRIEF && !(isRun && fitsOneJvm(all, BRIEF_NODES))) {
+    boolean wantsProcesses =
+        isUsers(RunKeys.TOPOLOGY) && value(RunKeys.TOPOLOGY) == Topology.PROCESSES;
+    if (preset == Preset.BRIEF && !(isRun && !wantsProcesses && fitsOneJvm(all, BRIEF_NODES))) {
       // Separate processes need more CPU time for each append, and minutes to warm up.
       texts.remove(OneJvm.KEY.key());
       for (Setting<?> key : List.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP_MAX)) {

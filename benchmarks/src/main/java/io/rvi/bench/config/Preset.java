@@ -42,7 +42,7 @@ public enum Preset {
   REFERENCE,
   /** Latency of the backends and both baseline rules at three round trips between nodes. */
   DISTANCE,
-  /** Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in a few minutes. */
+  /** Crashes tolerated, stalls and median latency at 1, 2, 3 and 5 replicas, in one JVM. */
   BRIEF,
   /**
    * Raft and ISR at min ISR 2, each with and without fsync, beside Kafka: one node's power loss,

@@ -166,7 +166,7 @@ final class CliTest {
     assertThat(run("cite", id, "-o", "../results")).isZero();
     assertThat(out.toString(UTF_8))
         .startsWith(
-            "Median of the longest gap in writes after a crash trial's first leader kill was ")
+            "Median of the longest gap in writes after a leader kill with all replicas running was ")
         .contains("for raft, 3 replicas");
   }
 

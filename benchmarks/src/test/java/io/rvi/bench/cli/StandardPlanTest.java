@@ -90,6 +90,19 @@ final class StandardPlanTest {
   }
 
   @Test
+  void shouldHaltNodesAfterTheLoadsOnlyWhereBriefRunsInOneJvm() {
+    assertThat(run("preset=brief").trials())
+        .map(Trial::name)
+        .containsExactly("latency-isr-raft", "crashes");
+    for (String key : List.of("topology=processes", "experiment=tolerance", "lossRecords=5")) {
+      assertThat(run("preset=brief", key).trials())
+          .as(key)
+          .filteredOn(trial -> trial.task().isEarly())
+          .hasSize(8);
+    }
+  }
+
+  @Test
   void shouldLoadButNotCrashTheFsyncCellsOfThePlainRun() {
     PlannedRun run = run();
 
@@ -97,7 +110,8 @@ final class StandardPlanTest {
     assertThat(run.trials())
         .filteredOn(trial -> trial.step() instanceof Step.CellStep)
         .map(Trial::name)
-        .containsExactlyInAnyOrder("isr-n5-none-1024", "raft-n5-none-1024");
+        .hasSize(8)
+        .allMatch(name -> name.endsWith("-none-1024"));
     assertThat(planned("flush=none,group", "latencyInOneJvm=true").cells()).allMatch(Cell::crashes);
   }
 

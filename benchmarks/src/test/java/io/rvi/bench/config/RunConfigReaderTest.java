@@ -88,6 +88,7 @@ final class RunConfigReaderTest {
   @Test
   void shouldGiveBriefProcessesWhereNodesCannotShareTheJvm() {
     assertThat(read("preset=brief", "recordBytes=100B").value(OneJvm.KEY)).isTrue();
+    assertThat(read("preset=brief", "topology=processes").value(OneJvm.KEY)).isFalse();
 
     RunConfig config = read("preset=brief", "topology=hosts", "hosts=a,b,c,d,e");
 

@@ -24,7 +24,6 @@ import io.rvi.bench.model.Tolerance;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,15 +71,9 @@ class RealTrialsTest {
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
       Path history = directory.resolve("history");
-      List<CrashTrial.Result> results = new ArrayList<>();
-      new CrashTrial(
-              new Machines(cluster, false),
-              List.of(new CrashTrial.Subject(cell, history)),
-              SHAPE,
-              variant,
-              5)
-          .run(results::add);
-      finding = results.get(0).finding();
+      CrashTrial.Result result =
+          new CrashTrial(new Machines(cluster, false), cell, SHAPE, variant, 5, 0).run(history);
+      finding = result.finding();
     }
 
     assertThat(finding.writesResume())

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.ResultId;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.LogBackend;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,13 +23,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole runs of preset {@code brief} on in-memory backends, whose replica counts share kills. */
+/** Whole runs of preset {@code brief} on in-memory backends. */
 @Tag("slow")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 final class BriefRunTest {
   private static final String BRIEF =
-      "run --preset brief -P backendPath=backends.jar -P topology=embedded -P warmup=100ms"
+      "run --preset brief -P backendPath=backends.jar -P warmup=100ms"
           + " -P latencyRounds=5 -P failureDetection=100ms -P resumeMax=1s";
+
+  private static final String CELL = "memory-n3-none-1024";
 
   @TempDir Path temp;
   private Rvi rvi;
@@ -64,7 +69,7 @@ final class BriefRunTest {
   }
 
   @Test
-  void shouldCountEveryReplicaCountFromOneSequenceAndEndShortly() throws Exception {
+  void shouldCountEveryCellAndTakeTheMedianOfFiveLeaderStalls() throws Exception {
     String output =
         rvi.run(0, BRIEF + " -P backend=boastful,memory -P boastful.memory.replication=in-sync");
 
@@ -78,18 +83,58 @@ final class BriefRunTest {
             crash -> assertThat(crash.follower() != null).isEqualTo(crash.writesResume() > 0))
         .extracting(crash -> crash.kills().size())
         .containsExactlyInAnyOrder(1, 1, 2, 2, 3, 3, 5, 5);
+    assertMedianOfFiveStalls(bundle);
+    assertThat(bundle.reasons()).noneMatch(reason -> reason.contains(Mark.ONE_JVM.label()));
     assertThat(output)
-        .contains("3 steps", "survives 2 crashes on 3 replicas, where memory needs 5")
-        .containsPattern("(?m)^ *5 +4 / 2 .*x ")
-        .containsPattern("(?m)^ *2 +1 / 0 .*/ stops$")
-        .containsPattern("Published times differ(?s).*Report: .*\\nNext, for fsync.* run\\n");
-    assertThat(output.lines().filter(line -> !line.contains("running for")))
-        .hasSizeLessThanOrEqualTo(25);
+        .containsSubsequence(
+            "2 steps",
+            "halts nodes in one JVM",
+            "Median latency",
+            "2/2] crashes: 0 of",
+            "Crashes survived",
+            "Report: ")
+        .containsPattern("Next, for fsync.* run --preset quick .*-P backend=boastful,memory");
+    String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
+    assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
+        .contains("nodes halted in one JVM", "preset brief")
+        .doesNotContain("by other figures");
+    assertThat(rvi.run(0, "cite " + key + "#tolerance/" + CELL + "/writes-resume.measured"))
+        .contains("nodes halted in one JVM")
+        .contains("by other figures");
+  }
+
+  private static void assertMedianOfFiveStalls(Bundle bundle) throws IOException {
+    List<Long> stallsNs =
+        RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().stream()
+            .filter(found -> found.cell().equals(CELL))
+            .flatMap(found -> Objects.requireNonNull(found.crash()).allKills().stream())
+            .filter(kill -> kill.leader() && kill.downAfter() == 1)
+            .map(kill -> Objects.requireNonNull(kill.outageNs()))
+            .sorted()
+            .toList();
+    assertThat(stallsNs).hasSize(5);
+    assertThat(RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows())
+        .filteredOn(row -> row.cell().equals(CELL))
+        .extracting(row -> row.faults().outage())
+        .containsExactly(Figure.of(stallsNs.get(2) / 1e6, "ms", 5));
+  }
+
+  @Test
+  void shouldPrintNoTableAfterASmokeRun() throws Exception {
+    String output =
+        rvi.run(
+            0,
+            BRIEF.replace("brief", "smoke")
+                + " -P topology=embedded -P backend=memory -P replicas=1 -P duration=1s -P saturation=0s");
+
+    assertThat(counts(verified(), "memory")).containsExactly(0);
+    assertThat(output)
+        .contains("2 steps", "\n\nThe installation works.\nNext")
+        .doesNotContain("halts nodes", "Median latency", "Crashes survived");
   }
 
   @Test
   void shouldExitWithFiveAndTheTrueCountsIfABackendToleratesLessThanItDeclares() throws Exception {
-    // A stop that theory excludes takes ten seconds to prove, so the widest topic is left out.
     rvi.run(5, BRIEF + " -P backend=boastful -P replicas=1,2,3");
 
     Bundle bundle = verified();

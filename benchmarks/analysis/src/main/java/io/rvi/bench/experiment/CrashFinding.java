@@ -1,5 +1,6 @@
 package io.rvi.bench.experiment;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rvi.api.NodeId;
 import io.rvi.bench.load.OutcomeCounts;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param undecided why the trial gives no count; null if it gives one
  * @param earlier trials that were undecided or contradicted theory, each on a cluster of its own,
  *     which this one repeats; null if there were none
+ * @param leaders leaders that were killed and restored before the other kills; null if none were
  */
 public record CrashFinding(
     List<Kill> kills,
@@ -36,11 +38,43 @@ public record CrashFinding(
     @Nullable Kill follower,
     @Nullable Double ratePerSecond,
     @Nullable String undecided,
-    @Nullable List<CrashFinding> earlier) {
+    @Nullable List<CrashFinding> earlier,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Kill> leaders) {
   public CrashFinding {
     kills = List.copyOf(kills);
     crowds = crowds == null ? null : List.copyOf(crowds);
     earlier = earlier == null ? null : List.copyOf(earlier);
+    leaders = leaders == null || leaders.isEmpty() ? null : List.copyOf(leaders);
+  }
+
+  /** A trial that restored no leader. */
+  public CrashFinding(
+      List<Kill> kills,
+      AckAudit audit,
+      OutcomeCounts counts,
+      long restartedAfterMs,
+      @Nullable CrashVariant variant,
+      @Nullable Long seed,
+      @Nullable List<Crowd> crowds,
+      @Nullable Refusal refusal,
+      @Nullable Kill follower,
+      @Nullable Double ratePerSecond,
+      @Nullable String undecided,
+      @Nullable List<CrashFinding> earlier) {
+    this(
+        kills,
+        audit,
+        counts,
+        restartedAfterMs,
+        variant,
+        seed,
+        crowds,
+        refusal,
+        follower,
+        ratePerSecond,
+        undecided,
+        earlier,
+        null);
   }
 
   /** A single trial that gave a count. */
@@ -66,6 +100,16 @@ public record CrashFinding(
         null,
         null,
         null);
+  }
+
+  /** Every kill of a single replica in this trial, in order, including those that were undone. */
+  public List<Kill> allKills() {
+    return Stream.of(
+            Stream.ofNullable(leaders).flatMap(List::stream),
+            Stream.ofNullable(follower),
+            kills.stream())
+        .flatMap(some -> some)
+        .toList();
   }
 
   /** The earlier trials in order, then this one. A lost record counts in any of them. */

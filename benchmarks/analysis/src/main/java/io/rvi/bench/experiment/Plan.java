@@ -46,18 +46,10 @@ public record Plan(
     int rules,
     List<Extra> extras) {
   /**
-   * The rules of new runs. Version 1 marks whole cells; version 2 marks individual figures; version
-   * 3 judges claims per backend; version 4 judges direction and size separately; version 5 counts
-   * machines, records at risk and detection overhead, and lets flush classes share JVMs; version 6
-   * measures failures first, bases counts on evidence and checks every load; version 7 measures
-   * loads in slices, on clusters that are alive together; version 8 runs the flush classes of a
-   * load in the same JVMs, and crashes each of them; version 9 sweeps rates in those JVMs too, and
-   * times high rates in groups; version 10 lets a preview in one JVM share its warm-ups and crash
-   * clusters; version 11 claims less from small samples, and injects a deployment's failures into
-   * clusters of their own; version 12 places a deployment in three zones at any replica count. A
+   * The rules of new runs; docs/reference/compatibility.md lists what each version changed. A
    * bundle is always derived under the rules it was recorded with.
    */
-  public static final int RULES = 12;
+  public static final int RULES = 13;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}

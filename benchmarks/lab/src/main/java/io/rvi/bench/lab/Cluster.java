@@ -382,6 +382,11 @@ public final class Cluster implements AutoCloseable {
     Cleanup closing = new Cleanup();
     closing.attempt(clients::close);
     closing.attempt(launcher::close);
+    if (spec.topology() == Topology.EMBEDDED && !Thread.currentThread().isInterrupted()) {
+      // A halt can wait a second for a node's threads. The next line retries any that failed.
+      closing.attempt(
+          () -> ParallelStart.concurrently(List.copyOf(nodes.values()), ServerSlot::discard));
+    }
     nodes.values().forEach(node -> closing.attempt(node::discard));
     coordinators.forEach(server -> closing.attempt(server::discard));
     ZooKeeperEnsemble ensemble = zooKeeper;

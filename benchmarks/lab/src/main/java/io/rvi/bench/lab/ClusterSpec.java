@@ -65,6 +65,12 @@ public record ClusterSpec(
     return new ClusterSpec(backend, nodes, topology, settings, services, changed, wiring, volumes);
   }
 
+  /** This with all its servers in the caller's JVM. */
+  public ClusterSpec embedded() {
+    return new ClusterSpec(
+        backend, nodes, Topology.EMBEDDED, settings, services, jvm, wiring, volumes);
+  }
+
   /** This with JVMs for nodes that are killed and started all the time. */
   public ClusterSpec startingOften() {
     return withJvm(jvm.withoutOptimizingCompiler());

@@ -11,8 +11,7 @@ public final class OneJvm {
           SettingType.BOOLEAN,
           "false",
           "Whether the latency experiment runs all nodes in the client's JVM. They warm up sooner"
-              + " there, but their times must not be cited. The replica counts then also share"
-              + " one cluster for crash trials, which send at most 150 appends per second. The"
+              + " there, but their times must not be cited. The"
               + " default run and the preset brief turn this on.");
 
   private OneJvm() {}

@@ -58,6 +58,9 @@ public record Trial(
 
   /** What progress lines call it. */
   public String name() {
+    if (step instanceof Step.CellStep && cells.size() > 1) {
+      return "crashes";
+    }
     return step != null
         ? step.name()
         : cells.stream().map(Cell::name).collect(Collectors.joining(" and "))

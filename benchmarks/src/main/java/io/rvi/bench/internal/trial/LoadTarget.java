@@ -18,12 +18,13 @@ public interface LoadTarget extends PairedGroup.Member {
       PairedGroup<LoadTarget> set, int number, int rounds, Consumer<String> phases)
       throws InterruptedException {
     set.each(
+        LoadTarget::warmsBesideOthers,
         one -> {
-          phases.accept("warming up " + one.name());
+          phases.accept("warming up " + (one.warmsBesideOthers() ? "the backends" : one.name()));
           one.start(number);
         });
     phases.accept("waiting for steady latency");
-    set.each(LoadTarget::settle);
+    set.each(LoadTarget::warmsBesideOthers, LoadTarget::settle);
     set.each(LoadTarget::level);
     phases.accept("measuring latency");
     set.inRounds(rounds, LoadTarget::latencySlices);
@@ -40,6 +41,11 @@ public interface LoadTarget extends PairedGroup.Member {
 
   /** Its memory. */
   MemoryBudget.Need need();
+
+  /** Whether its warm-up only counts operations, so that another's load cannot mislead it. */
+  default boolean warmsBesideOthers() {
+    return false;
+  }
 
   /** Starts its processes and gets their code compiled. */
   void start(int set) throws StartException, TrialException, IOException, InterruptedException;

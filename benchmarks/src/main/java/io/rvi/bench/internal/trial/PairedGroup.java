@@ -6,13 +6,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * Clusters and baselines that are alive at the same time and work in turn, so that the host's
@@ -21,8 +23,8 @@ import java.util.function.IntFunction;
 public final class PairedGroup<T extends PairedGroup.Member> {
   private final List<T> members;
   private final Random order;
-  private final Set<T> closed = new HashSet<>();
-  private final Map<T, String> failures = new HashMap<>();
+  private final Set<T> closed = ConcurrentHashMap.newKeySet();
+  private final Map<T, String> failures = new ConcurrentHashMap<>();
 
   /** Something that holds processes or connections. */
   public interface Member {
@@ -79,6 +81,25 @@ public final class PairedGroup<T extends PairedGroup.Member> {
     for (T member : members) {
       attempt(member, () -> action.on(member));
     }
+  }
+
+  /** The same, except that some members go first, all at the same time. */
+  public void each(Predicate<T> isConcurrent, Action<T> action) throws InterruptedException {
+    List<Callable<T>> tasks = new ArrayList<>();
+    for (T member : members.stream().filter(isConcurrent).toList()) {
+      tasks.add(
+          () -> {
+            attempt(member, () -> action.on(member));
+            return member;
+          });
+    }
+    List<T> done = SideBySide.run(tasks);
+    each(
+        member -> {
+          if (!done.contains(member)) {
+            action.on(member);
+          }
+        });
   }
 
   /** Each member that has not failed, in a new random order. */

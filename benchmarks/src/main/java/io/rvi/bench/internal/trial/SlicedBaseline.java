@@ -37,6 +37,7 @@ public final class SlicedBaseline {
   private final List<FloorSpec> specs;
   private final Delay delay;
   private Function<FloorSpec, String> names;
+  private int setUpDivisor = 1;
   private final OpenResources held = new OpenResources();
   private final List<Rule> rules = new ArrayList<>();
 
@@ -67,6 +68,11 @@ public final class SlicedBaseline {
     return this;
   }
 
+  /** Shortens its set-up for a preview of medians. The warm-up keeps its minimum of operations. */
+  public void setUpBriefly() {
+    setUpDivisor = 3;
+  }
+
   /** The rule that waits for all followers. */
   public FloorSpec widest() {
     return specs.get(0);
@@ -76,9 +82,9 @@ public final class SlicedBaseline {
     return hasJitter || Floors.delay(widest(), shape).isPresent();
   }
 
-  /** The expected duration of all its work. */
+  /** The expected duration of all its work. A brief set-up starts its processes no sooner. */
   public double seconds() {
-    return (isProxied() ? Baselines.PROXIED_SETUP_S : Baselines.SETUP_S)
+    return (isProxied() ? Baselines.PROXIED_SETUP_S : Baselines.SETUP_S) / Math.sqrt(setUpDivisor)
         + specs.size() * Estimates.seconds(shape.warmUp().plus(shape.measured()));
   }
 
@@ -99,9 +105,11 @@ public final class SlicedBaseline {
     for (FloorSpec spec : specs) {
       floor.waitFor(spec.acks());
       floor.warmUp(
-          (isProxied() ? Baselines.PROXIED_WARM_UP : Baselines.WARM_UP).dividedBy(specs.size()));
+          (isProxied() ? Baselines.PROXIED_WARM_UP : Baselines.WARM_UP)
+              .dividedBy((long) setUpDivisor * specs.size()));
     }
     faults.delay(links, Delay.NONE);
+    Duration closed = Baselines.CLOSED.dividedBy(setUpDivisor);
     for (FloorSpec spec : specs) {
       floor.waitFor(spec.acks());
       boolean isLast = rules.size() == specs.size() - 1;
@@ -109,7 +117,7 @@ public final class SlicedBaseline {
           new Rule(
               spec,
               floor,
-              isLast ? floor.closed(Baselines.CLOSED) : floor.backToBack(Baselines.CLOSED),
+              isLast ? floor.closed(closed) : floor.backToBack(closed),
               new ArrayList<>()));
     }
     faults.delay(links, delay);

@@ -43,6 +43,9 @@ public final class CellFilter {
     if (step instanceof Step.LoadStep load) {
       return load.cells();
     }
+    if (step instanceof Step.CellStep && Pairing.haltsNodes(plan)) {
+      return only(plan.cells(), cell -> Repetitions.of(plan).crashes(cell, step.fork()));
+    }
     if (step instanceof Step.OutageStep outage) {
       return List.of(outage.cell());
     }

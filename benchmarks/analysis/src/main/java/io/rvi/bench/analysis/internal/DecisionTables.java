@@ -140,8 +140,9 @@ public final class DecisionTables {
       pooling(findings, rows).ifPresent(notes::add);
     }
     notes.add(
-        "W: writes resumed by themselves after so many kills (SIGKILL), in turn or at once by"
-            + " repetition. "
+        "W: writes resumed by themselves after so many "
+            + (Pairing.haltsNodes(plan) ? "halts in one JVM" : "kills (SIGKILL)")
+            + ", in turn or at once by repetition. "
             + (Rules.of(plan).needsStopEvidence()
                 ? "They count as stopped only if the survivors responded promptly for at least "
                 : "They count as stopped if they did not resume within ")
@@ -286,13 +287,18 @@ public final class DecisionTables {
   private Figure outage(List<CrashFinding> crashes) {
     List<Long> outages =
         crashes.stream()
-            .flatMap(crash -> crash.kills().stream())
+            .flatMap(crash -> crash.allKills().stream())
             .filter(kill -> kill.downAfter() == 1 && kill.leader())
             .map(CrashFinding.Kill::outageNs)
             .filter(Objects::nonNull)
             .toList();
-    return outages.isEmpty()
-        ? Figure.missing("ms", "writes did not resume, or no trial")
-        : figures.median(outages, outage -> outage / NS_PER_MS, "ms");
+    Figure median =
+        outages.isEmpty()
+            ? Figure.missing("ms", "writes did not resume, or no trial")
+            : figures.median(outages, outage -> outage / NS_PER_MS, "ms");
+    // Kills on the same cluster are not the independent repetitions that an interval needs.
+    return median.value() != null && outages.size() > crashes.size()
+        ? Figure.of(median.value(), "ms", outages.size())
+        : median;
   }
 }

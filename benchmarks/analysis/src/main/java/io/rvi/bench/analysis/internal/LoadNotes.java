@@ -118,11 +118,14 @@ public final class LoadNotes {
     if (new SharedClusters(plan).mixFlushClasses() && !Pairing.isInOneJvm(plan)) {
       notes.add("Each node process ran one node for every flush class.");
     }
-    if (Pairing.isInOneJvm(plan)) {
+    if (Pairing.haltsNodes(plan)) {
+      notes.add(
+          "All nodes and the client shared one JVM, in which the crash trials ran side by side.");
+    } else if (Pairing.isInOneJvm(plan)) {
       notes.add(
           "Under load, the nodes of all backends and the client shared one JVM; crash trials use processes.");
     }
-    if (Pairing.isShortened(plan)) {
+    if (Pairing.isInOneJvm(plan) && Rules.of(plan).sharesCrashClusters()) {
       notes.add(
           "Where a backend can reassign partitions, its replica counts were crashed together, as"
               + " topics of one cluster. Raft derives its election timeout from the size of that"

@@ -38,7 +38,19 @@ public final class Pairing {
     return Rules.of(plan).shortensPreviews() && isInOneJvm(plan);
   }
 
-  /** Whether such a preview has neither bursts nor enough appends for a p99. */
+  /**
+   * Whether crash trials halt nodes in the client's JVM, whose code the loads have compiled.
+   * Disk-loss trials take over the crash clusters, and keep them on processes.
+   */
+  public static boolean haltsNodes(Plan plan) {
+    return Rules.of(plan).haltsNodesInBrief()
+        && plan.name().equals("brief")
+        && isInOneJvm(plan)
+        && Loads.lossRecords(plan.shape()) == 0
+        && plan.cells().stream().anyMatch(Cell::crashes);
+  }
+
+  /** Whether a shortened preview has neither bursts nor enough appends for a p99. */
   public static boolean hasOnlyMedians(Plan plan) {
     Shape shape = plan.shape();
     double appends = shape.ratePerSecond() * shape.measured().toMillis() / 1e3;

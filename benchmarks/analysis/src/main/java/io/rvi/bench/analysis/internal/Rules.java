@@ -115,10 +115,7 @@ public record Rules(int version) {
     return version >= 9;
   }
 
-  /**
-   * Whether a preview in one JVM warms its flush classes together, shortens its baselines, and
-   * crashes its replica counts on one cluster.
-   */
+  /** Whether a preview in one JVM warms its flush classes together and shortens its baselines. */
   public boolean shortensPreviews() {
     return version >= 10;
   }
@@ -142,6 +139,16 @@ public record Rules(int version) {
    */
   public boolean losesWholeZone(int replicas) {
     return version >= 12 || replicas <= Layouts.ZONES;
+  }
+
+  /** Whether a preview in one JVM crashed all replica counts of a backend on one cluster. */
+  public boolean sharesCrashClusters() {
+    return shortensPreviews() && version < 13;
+  }
+
+  /** Whether the preset brief halts nodes in the client's JVM, after it has measured latency. */
+  public boolean haltsNodesInBrief() {
+    return version >= 13;
   }
 
   /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */

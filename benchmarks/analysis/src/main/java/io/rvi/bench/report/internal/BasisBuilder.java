@@ -73,16 +73,20 @@ public final class BasisBuilder {
     boolean hasValue = described.figure().value() != null;
     // A load that missed its rate has no value, but its conditions still matter.
     boolean isMeasured = (hasValue ? described.size() : how.made) > 0;
+    // A stall in the loads' JVM is no more citable than they are, whereas a count is. Their marks
+    // do not apply to it.
+    boolean isHaltedTime = isHalted(how) && SPEEDS.contains(described.figure().unit());
     Predicate<Basis.Trait> has =
         trait ->
             switch (trait) {
               case MEASURED -> isMeasured;
-              case UNDER_LOAD -> how.traits.contains(trait);
+              case UNDER_LOAD -> how.traits.contains(trait) || isHaltedTime;
               case SPEED ->
                   how.traits.contains(trait)
                       && isMeasured
                       && SPEEDS.contains(described.figure().unit());
-              case OWN_MARKS -> how.traits.contains(trait) && run.plan().marksFigures();
+              case OWN_MARKS ->
+                  (how.traits.contains(trait) || isHaltedTime) && run.plan().marksFigures();
             };
     // First, because a citation drops its last caveats when it is too long.
     List<String> caveats = new ArrayList<>(deviations.labels(how.cells::contains));
@@ -109,6 +113,10 @@ public final class BasisBuilder {
             List.copyOf(how.cells),
             how.part,
             Stream.of(Basis.Trait.values()).filter(has).toList()));
+  }
+
+  private boolean isHalted(Measurement how) {
+    return how.conditions.contains(Condition.GRID_CRASH) && Pairing.haltsNodes(run.plan());
   }
 
   private static List<String> withoutCell(Measurement how, String load) {
@@ -166,7 +174,7 @@ public final class BasisBuilder {
             case EMBEDDED -> "one JVM (not citable)";
             case HOSTS -> sharesKernel ? "hosts that share a kernel" : "one host per node";
             case KUBERNETES -> sharesKernel ? "pods that share a node" : "one pod per machine";
-            case PROCESSES -> "one host";
+            case PROCESSES -> isHalted(how) ? "nodes halted in one JVM" : "one host";
           });
     }
     conditions.addAll(settings(cell));

@@ -63,6 +63,8 @@ public final class Measurement {
     ZONES,
     /** The plan may have put the nodes into the client's JVM. */
     GRID_LOAD,
+    /** A crash trial of the grid, which may halt nodes in the client's JVM. */
+    GRID_CRASH,
     /** A separate ZooKeeper or controllers were never failed. */
     SERVICE_KEPT_RUNNING
   }

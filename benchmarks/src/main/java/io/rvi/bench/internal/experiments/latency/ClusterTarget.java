@@ -53,6 +53,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -100,15 +101,8 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
   /** The widest cell's own cluster, as the plan's loads need it. */
   static ClusterSpec spec(Plan plan, Cell widest, ClusterSpec own) {
-    return new ClusterSpec(
-        own.backend(),
-        own.nodes(),
-        Pairing.isInOneJvm(plan) ? Topology.EMBEDDED : own.topology(),
-        own.settings(),
-        own.services(),
-        own.jvm(),
-        Loads.delay(plan.shape(), widest).isPresent() ? Wiring.PROXIED : own.wiring(),
-        own.volumes());
+    return (Pairing.isInOneJvm(plan) ? own.embedded() : own)
+        .withWiring(Loads.delay(plan.shape(), widest).isPresent() ? Wiring.PROXIED : own.wiring());
   }
 
   /** The flush classes share their node JVMs, but each has its own services or embedded nodes. */
@@ -148,14 +142,21 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   @Override
+  public boolean warmsBesideOthers() {
+    return Pairing.hasOnlyMedians(plan);
+  }
+
+  @Override
   public void start(int set) throws StartException, TrialException, InterruptedException {
     List<LoadTrial> primed = new ArrayList<>();
     for (List<Cell> flushClass : Groups.by(cells, Cell::flush)) {
       List<CellTopic> own = startFlushClass(flushClass);
-      // With a common leader, the widest topic alone exercises every node in its role.
-      boolean hasCommonLeader =
-          clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);
-      own.subList(0, hasCommonLeader ? 1 : own.size()).forEach(topic -> primed.add(topic.trial()));
+      // With a common leader, the widest topic alone exercises every node in its role. In one
+      // JVM, narrower topics run the same code, and reach the count that medians need sooner.
+      boolean primesWidest =
+          !Pairing.hasOnlyMedians(plan)
+              && clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);
+      own.subList(0, primesWidest ? 1 : own.size()).forEach(topic -> primed.add(topic.trial()));
     }
     if (Pairing.applies(plan)) {
       for (LoadLevel level : LoadLevel.of(plan)) {
@@ -203,15 +204,20 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     if (isEmbedded()) {
       placement = List.of();
     }
-    for (Cell cell : own) {
-      String name = created.isEmpty() ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + created.size();
+    Map<String, List<NodeId>> further = new LinkedHashMap<>();
+    for (int i = 0; i < own.size(); i++) {
+      int replicas = own.get(i).replicas();
       if (placement.isEmpty()) {
-        Topics.create(client, name, Layouts.of(shape).partitions(), cell.replicas());
-        placement = Topics.placement(client, name);
-        Topics.spreadLeaders(cluster, client, name);
+        Topics.create(client, topicName(i), Layouts.of(shape).partitions(), replicas);
+        placement = Topics.placement(client, topicName(i));
+        Topics.spreadLeaders(cluster, client, topicName(i));
       } else {
-        Topics.createOn(cluster, client, name, placement.subList(0, cell.replicas()));
+        further.put(topicName(i), placement.subList(0, replicas));
       }
+    }
+    Topics.createOn(cluster, client, further);
+    for (Cell cell : own) {
+      String name = topicName(created.size());
       TopicClients clients = clients(cluster, client, name, cell);
       Map<LoadLevel, LoadTrial> trials = new EnumMap<>(LoadLevel.class);
       for (LoadLevel level : LoadLevel.of(plan)) {
@@ -224,6 +230,10 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     }
     topics.addAll(created);
     return created;
+  }
+
+  private static String topicName(int index) {
+    return index == 0 ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + index;
   }
 
   private Cluster startCluster(Cell cell) throws StartException {

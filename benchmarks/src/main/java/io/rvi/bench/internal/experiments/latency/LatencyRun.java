@@ -85,9 +85,14 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
 
   /** None for several partitions or clients: the baseline replicates one log for one sender. */
   private List<SlicedBaseline> baselines(long seed) {
-    return Pairing.applies(plan) && Layouts.isSingle(plan.shape())
-        ? BaselineTarget.under(step.cells(), baselineShape(), seed)
-        : List.of();
+    List<SlicedBaseline> baselines =
+        Pairing.applies(plan) && Layouts.isSingle(plan.shape())
+            ? BaselineTarget.under(step.cells(), baselineShape(), seed)
+            : List.of();
+    if (Pairing.hasOnlyMedians(plan)) {
+      baselines.forEach(SlicedBaseline::setUpBriefly);
+    }
+    return baselines;
   }
 
   /** A preview reports only the medians of its baselines, which need far fewer appends. */
@@ -249,8 +254,9 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   private double warmUpSeconds(Cell cell) {
+    // For medians, the backends warm up together, and only until a count of operations.
     return isEmbedded()
-        ? Estimates.warmUpInOneJvm(plan.shape(), cell) / (Pairing.hasOnlyMedians(plan) ? 2 : 1)
+        ? Estimates.warmUpInOneJvm(plan.shape(), cell) / (Pairing.hasOnlyMedians(plan) ? 3 : 1)
         : Estimates.warmUp(plan.shape(), cell);
   }
 }

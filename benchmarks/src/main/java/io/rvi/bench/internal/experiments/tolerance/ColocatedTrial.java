@@ -6,7 +6,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
-import java.util.List;
 
 /** A crash trial on a fresh cluster in which each kill takes a ZooKeeper server too. */
 final class ColocatedTrial {
@@ -24,15 +23,15 @@ final class ColocatedTrial {
   Colocation.Finding run() throws InterruptedException {
     Cell cell = trial.cell();
     int servers = Colocation.servers(cell.replicas());
-    CrashSeries crashes = new CrashSeries(context, shape, List.of(cell), trial.fork(), true);
+    CrashSeries crashes = new CrashSeries(context, shape, cell, trial.fork(), true, 0);
     String failure =
         StepWork.failure(
             () ->
                 crashes.run(
                     spec -> spec.withServices(spec.services().withServers(servers)),
-                    (own, cluster) -> {}));
+                    cluster -> {}));
     Colocation.Finding found =
-        new Colocation.Finding(cell.name(), trial.fork(), servers, crashes.finding(cell), failure);
+        new Colocation.Finding(cell.name(), trial.fork(), servers, crashes.finding(), failure);
     context.store(trial, found);
     return found;
   }

@@ -17,10 +17,7 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -29,150 +26,125 @@ import org.jspecify.annotations.Nullable;
 
 /** The crash trials of one repetition, each on a fresh cluster, and their raw files. */
 public final class CrashSeries {
-  /** The rate of each topic on a shared cluster, which must carry all of them on cold JVMs. */
-  private static final double SHARED_RATE_PER_SECOND_MAX = 50;
 
   private final TrialContext context;
   private final Shape shape;
   private final int fork;
   private final boolean isColocated;
-  private final Map<Cell, RepeatedCrashes> trials = new LinkedHashMap<>();
+  private final int restoredLeaders;
+  private final Cell cell;
+  private final RepeatedCrashes trials;
 
-  /** Further work on the cluster of a cell's last trial, whose nodes are all running. */
+  /** Further work on the cluster of the last trial, whose nodes are all running. */
   interface FollowUp {
-    /** Called only for a cell that has a replica on every node. */
-    void run(Cell cell, Cluster cluster)
+    void run(Cluster cluster)
         throws StartException, TrialException, IOException, InterruptedException;
   }
 
-  /** {@code cells} share their clusters; the narrowest comes first. */
-  CrashSeries(TrialContext context, Shape shape, List<Cell> cells, int fork, boolean isColocated) {
+  CrashSeries(
+      TrialContext context,
+      Shape shape,
+      Cell cell,
+      int fork,
+      boolean isColocated,
+      int restoredLeaders) {
     this.context = context;
     this.shape = shape;
+    this.cell = cell;
     this.fork = fork;
     this.isColocated = isColocated;
-    cells.forEach(
-        cell -> trials.put(cell, new RepeatedCrashes(Machines.theory(cell, isColocated))));
+    this.restoredLeaders = restoredLeaders;
+    this.trials = new RepeatedCrashes(Machines.theory(cell, isColocated));
   }
 
-  /** Runs trials until every count is settled or undecided. Only open counts are repeated. */
+  /** Runs trials until the count is settled or undecided. */
   void run(UnaryOperator<ClusterSpec> tuning, FollowUp followUp)
       throws StartException, TrialException, IOException, InterruptedException {
     try {
-      for (List<Cell> open = open(); !open.isEmpty(); open = open()) {
-        runOnFreshCluster(open, tuning, followUp);
+      while (!trials.isOver()) {
+        runOnFreshCluster(tuning.apply(context.spec(cell).startingOften()), followUp);
       }
     } finally {
-      for (Cell cell : trials.keySet()) {
-        giveLastTrialTheBaseName(cell);
-      }
+      giveLastTrialTheBaseName();
     }
   }
 
-  /** The cells that need a further trial; after a failure, those that it concerns. */
-  List<Cell> open() {
-    return trials.keySet().stream().filter(cell -> !trials(cell).isOver()).toList();
-  }
-
-  private RepeatedCrashes trials(Cell cell) {
-    return Objects.requireNonNull(trials.get(cell));
-  }
-
-  private void runOnFreshCluster(
-      List<Cell> cells, UnaryOperator<ClusterSpec> tuning, FollowUp followUp)
+  private void runOnFreshCluster(ClusterSpec spec, FollowUp followUp)
       throws StartException, TrialException, IOException, InterruptedException {
-    Cell widest = cells.get(cells.size() - 1);
-    // A cell that is still open has been in every trial.
-    String name = CrashFiles.trialName(isColocated, trials(widest).size() + 1);
-    try (Cluster cluster =
-        context.lab().start(tuning.apply(context.spec(widest).startingOften()))) {
+    String name = CrashFiles.trialName(isColocated, trials.size() + 1);
+    try (Cluster cluster = context.lab().start(spec)) {
       try {
-        runTrial(cluster, cells, name);
+        runTrial(cluster, name);
       } catch (TrialException | StartException e) {
-        keepLogsAfter(e, cluster, widest, name);
+        keepLogsAfter(e, cluster, name);
         throw e;
       }
-      for (Cell cell : cells) {
-        if (trials(cell).isLatestUnexpected()) {
-          keepLogs(cluster, cell, name);
-        }
+      if (trials.isLatestUnexpected()) {
+        keepLogs(cluster, name);
       }
-      if (trials(widest).isOver()) {
-        followUp.run(widest, cluster);
+      if (trials.isOver()) {
+        followUp.run(cluster);
       }
     }
   }
 
   /** Readers of a bundle expect the finding's own files under these names. */
-  private void giveLastTrialTheBaseName(Cell cell) throws IOException {
-    String prefix = CrashFiles.trialName(isColocated, trials(cell).size()) + ".";
+  private void giveLastTrialTheBaseName() throws IOException {
+    String prefix = CrashFiles.trialName(isColocated, trials.size()) + ".";
     try (Stream<Path> files =
-        Files.list(Objects.requireNonNull(file(cell, prefix + "history").getParent()))) {
+        Files.list(Objects.requireNonNull(file(prefix + "history").getParent()))) {
       for (Path file : files.toList()) {
         String name = file.getFileName().toString();
         if (name.startsWith(prefix)) {
           String extension = name.substring(prefix.length());
-          Files.move(file, file(cell, CrashFiles.baseName(isColocated) + "." + extension));
+          Files.move(file, file(CrashFiles.baseName(isColocated) + "." + extension));
         }
       }
     }
   }
 
-  /** What a cell's finished trials show; null if there is none. */
-  @Nullable CrashFinding finding(Cell cell) {
-    return trials(cell).size() == 0 ? null : trials(cell).finding();
+  /** What the finished trials show; null if there is none. */
+  @Nullable CrashFinding finding() {
+    return trials.size() == 0 ? null : trials.finding();
   }
 
-  private void runTrial(Cluster cluster, List<Cell> cells, String name)
+  private void runTrial(Cluster cluster, String name)
       throws StartException, TrialException, IOException, InterruptedException {
-    List<CrashTrial.Subject> subjects = new ArrayList<>();
-    double rate = shape.ratePerSecond();
-    for (Cell cell : cells) {
-      subjects.add(new CrashTrial.Subject(cell, file(cell, name + ".history")));
-      rate = trials(cell).rate(rate);
-    }
-    Shape own =
-        Loads.withRate(shape, cells.size() > 1 ? Math.min(rate, SHARED_RATE_PER_SECOND_MAX) : rate);
-    CrashVariant variant = Variants.crash(fork, cells.get(0));
-    List<CrashTrial.Result> results = new ArrayList<>();
-    try {
-      new CrashTrial(new Machines(cluster, isColocated), subjects, own, variant, context.seed())
-          .run(results::add);
-    } finally {
-      for (CrashTrial.Result result : results) {
-        trials(result.cell()).add(result.finding());
-        Step step = new Step.CellStep(result.cell(), fork);
-        result.load().files().write(context.raw(), step, name, killsNs(result.finding()));
-      }
-    }
+    Shape own = Loads.withRate(shape, trials.rate(shape.ratePerSecond()));
+    Machines machines = new Machines(cluster, isColocated);
+    CrashVariant variant = Variants.crash(fork, cell);
+    CrashTrial.Result result =
+        new CrashTrial(machines, cell, own, variant, context.seed(), restoredLeaders)
+            .run(file(name + ".history"));
+    trials.add(result.finding());
+    Step step = new Step.CellStep(cell, fork);
+    result.load().files().write(context.raw(), step, name, killsNs(result.finding()));
   }
 
-  private void keepLogsAfter(Exception failure, Cluster cluster, Cell cell, String name) {
+  private void keepLogsAfter(Exception failure, Cluster cluster, String name) {
     try {
-      keepLogs(cluster, cell, name);
+      keepLogs(cluster, name);
     } catch (IOException e) {
       failure.addSuppressed(e);
     }
   }
 
-  private void keepLogs(Cluster cluster, Cell cell, String name) throws IOException {
+  private void keepLogs(Cluster cluster, String name) throws IOException {
     for (NodeId node : cluster.nodes()) {
       Optional<String> log = cluster.logTail(node);
       if (log.isPresent()) {
-        Files.writeString(file(cell, name + "." + node + ".log"), Fleet.redact(log.get()));
+        Files.writeString(file(name + "." + node + ".log"), Fleet.redact(log.get()));
       }
     }
   }
 
-  private Path file(Cell cell, String name) throws IOException {
+  private Path file(String name) throws IOException {
     return context.raw().file(new Step.CellStep(cell, fork), name);
   }
 
   /** When replicas were killed, in nanoseconds since the start of the load. */
   private static List<Long> killsNs(CrashFinding found) {
-    Stream<Long> alone =
-        Stream.concat(Stream.ofNullable(found.follower()), found.kills().stream())
-            .map(CrashFinding.Kill::atMs);
+    Stream<Long> alone = found.allKills().stream().map(CrashFinding.Kill::atMs);
     Stream<Long> together =
         Stream.ofNullable(found.crowds()).flatMap(List::stream).map(CrashFinding.Crowd::atMs);
     return Stream.concat(alone, together).map(atMs -> atMs * 1_000_000).toList();

@@ -10,17 +10,14 @@ import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.experiments.tolerance.CrashedTopic.Crash;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.StartException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -32,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  * Kills every replica, one after the other, and sees after each whether writes resume. Once they
  * have stopped they cannot resume by further kills, nor after the last replica's: these kills are
  * made, but nothing is asked after them.
- *
- * <p>The replicas of the narrowest topic die first. They are replicas of all wider topics too, so
- * one sequence gives the count of every topic.
  */
 final class KillSequence {
   /** For the answer that a client gets where writes have stopped. */
@@ -49,75 +43,42 @@ final class KillSequence {
   private static final int READ_BYTES = 1 << 16;
 
   private final CrashedCluster scene;
-  private final List<CrashedTopic> topics;
   private final boolean leaderFirst;
   private final List<PendingKill> kills = new ArrayList<>();
-  private final Map<CrashedTopic, CrashFinding.@Nullable Refusal> refusals = new HashMap<>();
+  private CrashFinding.@Nullable Refusal refusal;
 
-  /** The topics whose writes have resumed after every kill so far. */
-  private final List<CrashedTopic> writing;
-
-  /** {@code topics} are those of the scene that still need a count, the narrowest first. */
-  KillSequence(CrashedCluster scene, List<CrashedTopic> topics, boolean leaderFirst) {
+  KillSequence(CrashedCluster scene, boolean leaderFirst) {
     this.scene = scene;
-    this.topics = List.copyOf(topics);
     this.leaderFirst = leaderFirst;
-    this.writing = new ArrayList<>(topics);
   }
 
   void run() throws TrialException, InterruptedException, StartException {
-    for (CrashedTopic narrowest : topics) {
-      while (scene.undecided(narrowest) == null && !scene.alive(narrowest).isEmpty()) {
-        killOneOf(narrowest);
+    boolean isWriting = true;
+    while (scene.undecided() == null && !scene.alive().isEmpty()) {
+      boolean isWatched = isWriting && scene.alive().size() > 1;
+      // A single replica needs acknowledged records at risk too.
+      NodeId leader = isWatched || kills.isEmpty() ? scene.awaitReady().orElse(null) : null;
+      if (scene.undecided() != null) {
+        return;
       }
-    }
-  }
-
-  private void killOneOf(CrashedTopic narrowest)
-      throws TrialException, InterruptedException, StartException {
-    if (scene.undecided() != null) {
-      // Only topics that have their count go on, so that their records are put at risk.
-      writing.clear();
-    }
-    List<CrashedTopic> watched =
-        writing.stream().filter(topic -> scene.alive(topic).size() > 1).toList();
-    // A single replica needs acknowledged records at risk too.
-    Optional<Map<CrashedTopic, NodeId>> ready =
-        scene.awaitReady(kills.isEmpty() ? writing : watched);
-    if (ready.isEmpty()) {
-      return;
-    }
-    Map<CrashedTopic, NodeId> leaders = ready.get();
-    NodeId victim = victim(narrowest, leaders.get(narrowest));
-    Map<CrashedTopic, Crash> crashes = scene.kill(List.of(victim), watched);
-    crashes.keySet().retainAll(topics);
-    for (Map.Entry<CrashedTopic, Crash> hit : crashes.entrySet()) {
-      CrashedTopic topic = hit.getKey();
-      Crash crash = hit.getValue();
+      NodeId victim = victim(leader);
+      Crash crash = scene.kill(List.of(victim), isWatched);
       // The last replica of a topic that still writes is its leader.
-      boolean ofLeader =
-          watched.contains(topic) ? victim.equals(leaders.get(topic)) : writing.contains(topic);
-      kills.add(new PendingKill(topic, crash, ofLeader));
+      kills.add(new PendingKill(crash, isWatched ? victim.equals(leader) : isWriting));
       if (crash.recovery() == Recovery.STOPPED && !leaderFirst) {
-        refusals.put(topic, askWhatIsRefused(topic, crash.down()));
+        refusal = askWhatIsRefused(crash.down());
       }
-      boolean wasLast = writing.contains(topic) && scene.alive(topic).isEmpty();
-      if (wasLast || crash.recovery() == Recovery.STOPPED) {
-        scene.count(topic);
-      }
-      if (!crash.resumed()) {
-        writing.remove(topic);
-      }
+      isWriting = crash.resumed();
     }
   }
 
-  /** The leader is null if the topic has stopped or has only one replica left. */
-  private NodeId victim(CrashedTopic topic, @Nullable NodeId leader) {
+  /** The leader is null if writes have stopped or only one replica is left. */
+  private NodeId victim(@Nullable NodeId leader) {
     if (leader != null && leaderFirst && kills.isEmpty()) {
       return leader;
     }
-    boolean sparesLeader = !leaderFirst && scene.alive(topic).size() > 1;
-    return scene.pick(sparesLeader ? scene.followers(topic, leader) : scene.alive(topic));
+    boolean sparesLeader = !leaderFirst && scene.alive().size() > 1;
+    return scene.pick(sparesLeader ? scene.followers(leader) : scene.alive());
   }
 
   /**
@@ -125,7 +86,7 @@ final class KillSequence {
    * min.insync.replicas the leader is expected to respond, so a timeout shows nothing, and the
    * result is null if there is no other.
    */
-  private CrashFinding.@Nullable Refusal askWhatIsRefused(CrashedTopic topic, int down)
+  private CrashFinding.@Nullable Refusal askWhatIsRefused(int down)
       throws InterruptedException, StartException {
     try (LogClient client =
         scene
@@ -133,13 +94,13 @@ final class KillSequence {
             .connect(
                 "refused",
                 Map.of(CommonSettings.REQUEST_DEADLINE.key(), REFUSAL_MAX.toMillis() + "ms"))) {
-      ReplicatedLog log = client.open(topic.name, 0);
+      ReplicatedLog log = client.open(CrashedCluster.TOPIC, 0);
       // An append that times out may still commit later, so the history has to know it.
-      try (RecordedProducer probe = topic.loaded.probe(log, topic.cell.recordBytes())) {
+      try (RecordedProducer probe = scene.loaded.probe(log, scene.cell.recordBytes())) {
         for (int attempt = 0; attempt < REFUSAL_ATTEMPTS; attempt++) {
           Answer append = answer(probe.append(HistoryClock.nowNs()));
           Answer read = answer(log.read(0, READ_BYTES, Consistency.COMMITTED));
-          if (topic.cell.minInSync() == 1 || !(append.isTimeout() || read.isTimeout())) {
+          if (scene.cell.minInSync() == 1 || !(append.isTimeout() || read.isTimeout())) {
             return new CrashFinding.Refusal(down, append.code(), read.code());
           }
         }
@@ -164,20 +125,19 @@ final class KillSequence {
     }
   }
 
-  CrashFinding.@Nullable Refusal refusal(CrashedTopic topic) {
-    return refusals.get(topic);
+  CrashFinding.@Nullable Refusal refusal() {
+    return refusal;
   }
 
-  List<CrashFinding.Kill> findings(CrashedTopic topic, OperationLog operations, long restartNs) {
-    List<PendingKill> own = kills.stream().filter(kill -> kill.topic().equals(topic)).toList();
+  List<CrashFinding.Kill> findings(OperationLog operations, long restartNs) {
     List<CrashFinding.Kill> findings = new ArrayList<>();
-    for (int i = 0; i < own.size(); i++) {
-      PendingKill kill = own.get(i);
-      long untilNs = i + 1 < own.size() ? own.get(i + 1).crash().atNs() : restartNs;
+    for (int i = 0; i < kills.size(); i++) {
+      PendingKill kill = kills.get(i);
+      long untilNs = i + 1 < kills.size() ? kills.get(i + 1).crash().atNs() : restartNs;
       findings.add(kill.crash().asKill(kill.leader(), operations, untilNs));
     }
     return findings;
   }
 
-  private record PendingKill(CrashedTopic topic, Crash crash, boolean leader) {}
+  private record PendingKill(Crash crash, boolean leader) {}
 }

@@ -69,7 +69,8 @@ final class RepeatedCrashes {
         last.follower(),
         last.ratePerSecond(),
         undecided(last),
-        trials.size() == 1 ? null : trials.subList(0, trials.size() - 1));
+        trials.size() == 1 ? null : trials.subList(0, trials.size() - 1),
+        last.leaders());
   }
 
   private @Nullable String undecided(CrashFinding last) {

@@ -8,7 +8,6 @@ import io.rvi.spi.StartException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -18,20 +17,17 @@ import java.util.Optional;
  */
 final class SimultaneousKills {
   private final CrashedCluster scene;
-  private final CrashedTopic topic;
   private final boolean withLeader;
   private final List<PendingCrowd> crowds = new ArrayList<>();
 
-  /** The scene has only one topic. */
   SimultaneousKills(CrashedCluster scene, boolean withLeader) {
     this.scene = scene;
-    this.topic = scene.topics.get(0);
     this.withLeader = withLeader;
   }
 
   void run() throws TrialException, InterruptedException, StartException {
-    int most = topic.cell.replicas() - 1;
-    int theory = scene.machines.theory(topic.cell);
+    int most = scene.cell.replicas() - 1;
+    int theory = scene.machines.theory(scene.cell);
     int size = Math.min(Math.max(theory, 1), most);
     boolean resumed = kill(size);
     int step = resumed ? 1 : -1;
@@ -42,23 +38,23 @@ final class SimultaneousKills {
     }
     if (scene.undecided() == null) {
       // Every record that is read back must have survived a restart.
-      var unused = scene.kill(scene.alive(topic), List.of());
+      var unused = scene.kill(scene.alive(), false);
     }
   }
 
   /** Returns whether writes resumed. */
   private boolean kill(int size) throws TrialException, InterruptedException, StartException {
-    Optional<NodeId> leader = scene.awaitReady(scene.topics).map(leaders -> leaders.get(topic));
+    Optional<NodeId> leader = scene.awaitReady();
     if (leader.isEmpty()) {
       return false;
     }
-    List<NodeId> followers = new ArrayList<>(scene.followers(topic, leader.get()));
+    List<NodeId> followers = new ArrayList<>(scene.followers(leader.get()));
     Collections.shuffle(followers, scene.random);
     List<NodeId> victims = new ArrayList<>(withLeader ? List.of(leader.get()) : List.of());
     victims.addAll(followers.subList(0, size - victims.size()));
-    CrashedTopic.Crash crash = Objects.requireNonNull(scene.kill(victims, scene.topics).get(topic));
+    Crash crash = scene.kill(victims, true);
     if (scene.undecided() == null) {
-      crowds.add(new PendingCrowd(crash, topic.nowNs()));
+      crowds.add(new PendingCrowd(crash, scene.nowNs()));
       var unused = scene.heal();
     }
     return crash.resumed();
@@ -78,5 +74,5 @@ final class SimultaneousKills {
         .toList();
   }
 
-  private record PendingCrowd(CrashedTopic.Crash crash, long untilNs) {}
+  private record PendingCrowd(Crash crash, long untilNs) {}
 }

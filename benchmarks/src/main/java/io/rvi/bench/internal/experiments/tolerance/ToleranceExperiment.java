@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
+import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.Predictions;
@@ -23,7 +24,6 @@ import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import io.rvi.bench.internal.experiments.tolerance.analysis.ToleranceAnalysis;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
@@ -77,7 +77,7 @@ public final class ToleranceExperiment implements Experiment {
               + " machines. Give numbers, every or none.",
           ToleranceExperiment::validateColocated);
 
-  private static final double COLD_RATE_PER_SECOND_MAX = 150;
+  private static final double PREVIEW_RATE_PER_SECOND_MAX = 50;
 
   /** A kill after which writes resume, with the load around it. */
   private static final double KILL_S = 1.2;
@@ -240,45 +240,34 @@ public final class ToleranceExperiment implements Experiment {
         Loads.withRate(
             Repetitions.of(plan).shape(planned),
             crashRate(plan.shape().ratePerSecond(), Pairing.isInOneJvm(plan)));
-    List<Cell> cells = SharedCrashes.of(plan, own);
-    Cell widest = cells.get(cells.size() - 1);
-    // The plan lists a step for each cell, but those of narrower cells are part of the widest's.
-    if (!widest.equals(own.cell())) {
-      return Optional.empty();
+    Cell cell = own.cell();
+    if (Pairing.haltsNodes(plan)) {
+      // The plan lists a step for each cell, but the first cell's step does the work of all.
+      List<Cell> cells = CellFilter.cells(plan, step);
+      return Optional.of(new HaltedCrashes(shape, cells, own.fork()).task())
+          .filter(task -> cells.indexOf(cell) == 0);
     }
-    String counts = Sentence.names(cells.stream().map(cell -> Integer.toString(cell.replicas())));
     LossSteps steps = LossSteps.of(plan, own.fork());
     return Optional.of(
         new Task(
-            cells.size() == 1 ? "" : "with topics of " + counts + " replicas",
-            widest.crashes() ? seconds(shape, cells, own.fork(), steps) : 0,
-            trial -> TrialLines.of(new CellTrial(trial, shape, cells, own.fork(), steps).run())));
+            "",
+            cell.crashes() ? seconds(shape, cell, own.fork(), steps) : 0,
+            trial -> TrialLines.of(new CellTrial(trial, shape, cell, own.fork(), steps).run())));
   }
 
-  private static double seconds(Shape shape, List<Cell> cells, int fork, LossSteps steps) {
-    Cell widest = cells.get(cells.size() - 1);
-    double seconds =
-        Estimates.start(widest, 1)
-            + 2 * Estimates.READ_BACK_S
-            + crash(shape, widest, Predictions.tolerance(widest).writesResume())
-            + (FollowerCrash.precedes(Variants.crash(fork, widest), widest)
-                ? 2 * KILL_S + Estimates.restart(widest)
-                : 0)
-            + (CellTrial.triesLosses(shape, widest) ? loss(shape, widest, steps) : 0);
-    for (Cell cell : cells.subList(0, cells.size() - 1)) {
-      seconds +=
-          Estimates.READ_BACK_S
-              + stop(shape, cell, Predictions.tolerance(cell).writesResume())
-              + (CellTrial.triesLosses(shape, cell)
-                  ? Estimates.start(cell, 1) + loss(shape, cell, steps)
-                  : 0);
-    }
-    return seconds;
+  private static double seconds(Shape shape, Cell cell, int fork, LossSteps steps) {
+    return Estimates.start(cell, 1)
+        + 2 * Estimates.READ_BACK_S
+        + crash(shape, cell, Predictions.tolerance(cell).writesResume())
+        + (RestoredCrash.precedes(Variants.crash(fork, cell), cell)
+            ? 2 * KILL_S + Estimates.restart(cell)
+            : 0)
+        + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, steps) : 0);
   }
 
-  /** A rate that suits warm nodes in one JVM would overload cold processes. */
+  /** A rate that suits warm nodes in one JVM would overload cold processes, or many clusters. */
   private static double crashRate(double ratePerSecond, boolean isForOneJvm) {
-    return isForOneJvm ? Math.min(ratePerSecond, COLD_RATE_PER_SECOND_MAX) : ratePerSecond;
+    return isForOneJvm ? Math.min(ratePerSecond, PREVIEW_RATE_PER_SECOND_MAX) : ratePerSecond;
   }
 
   private static double crash(Shape shape, Cell cell, int writesResume) {

@@ -19,11 +19,12 @@ final class TrialLines {
     return "co-located, " + join(found.crash(), null, found.failure());
   }
 
+  static String of(CellFinding found) {
+    return join(found.crash(), found.loss(), found.failure());
+  }
+
   /** Of several cells it gives only the sum, because a table of their counts follows. */
   static String of(List<CellFinding> found) {
-    if (found.size() == 1) {
-      return join(found.get(0).crash(), found.get(0).loss(), found.get(0).failure());
-    }
     List<CrashFinding> trials =
         CrashCounts.allTrials(
             found.stream().flatMap(one -> Stream.ofNullable(one.crash())).toList());
@@ -31,7 +32,7 @@ final class TrialLines {
         .flatMap(one -> Stream.ofNullable(one.failure()))
         .findFirst()
         .map(failure -> "FAILED: " + failure)
-        .orElse(found.size() + " replica counts; " + losses(trials));
+        .orElse(losses(trials));
   }
 
   private static String losses(List<CrashFinding> trials) {

@@ -6,7 +6,6 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.CommonSettings;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,20 +25,13 @@ public final class RecoveryWatch {
 
   private final Cluster cluster;
   private final String topic;
-  private final List<NodeId> replicas;
 
   /** How long a healthy cluster may take to recover. Never decreases. */
   private Duration window;
 
   /** The window starts at {@code resumeMax}, unless failure detection alone needs more. */
   public RecoveryWatch(Cluster cluster, String topic, Duration resumeMax) {
-    this(cluster, topic, cluster.nodes(), resumeMax);
-  }
-
-  /** The same for a topic that has its replicas on only some of the nodes. */
-  public RecoveryWatch(Cluster cluster, String topic, List<NodeId> replicas, Duration resumeMax) {
     this.cluster = cluster;
-    this.replicas = List.copyOf(replicas);
     this.topic = topic;
     var setting = CommonSettings.FAILURE_DETECTION;
     Duration detection =
@@ -59,10 +51,8 @@ public final class RecoveryWatch {
     long faultNs = System.nanoTime();
     boolean isStopPredicted = theory == StopTheory.PREDICTED;
     StopEvidence evidence = new StopEvidence(window, isStopPredicted);
-    Set<NodeId> unasked = new HashSet<>(victims);
-    cluster.nodes().stream().filter(node -> !replicas.contains(node)).forEach(unasked::add);
     SurvivorProbe survivors =
-        new SurvivorProbe(cluster, topic, unasked, theory != StopTheory.EXCLUDED);
+        new SurvivorProbe(cluster, topic, victims, theory != StopTheory.EXCLUDED);
     // Probes take CPU time, so a recovery that is expected, and timed, runs without them at first.
     Duration pause = isStopPredicted ? Duration.ZERO : window;
     while (!BoundedWait.until(serves, pause)) {
@@ -78,7 +68,7 @@ public final class RecoveryWatch {
   }
 
   /** A cluster that needed this long once may need it again, also where theory predicts a stop. */
-  public void allowFor(Duration recovery) {
+  private void allowFor(Duration recovery) {
     Duration twice = Collections.min(List.of(recovery.multipliedBy(2), LEARNT_WINDOW_MAX));
     window = Collections.max(List.of(window, twice));
   }

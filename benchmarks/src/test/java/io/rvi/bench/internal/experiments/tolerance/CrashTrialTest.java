@@ -13,8 +13,6 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -44,15 +42,10 @@ class CrashTrialTest {
             true);
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
-      List<CrashTrial.Result> results = new ArrayList<>();
-      new CrashTrial(
-              new Machines(cluster, false),
-              List.of(new CrashTrial.Subject(cell, directory.resolve("history"))),
-              SHAPE,
-              variant,
-              3)
-          .run(results::add);
-      return results.get(0).finding();
+      CrashTrial.Result result =
+          new CrashTrial(new Machines(cluster, false), cell, SHAPE, variant, 3, 0)
+              .run(directory.resolve("history"));
+      return result.finding();
     }
   }
 

@@ -34,7 +34,10 @@ public final class RunConditions {
                         ? links
                         : links + ", delayed by " + delay + " each way under load"));
     if (!inOneJvm && Pairing.isInOneJvm(plan)) {
-      phrases.add("latency and burst throughput with all nodes in one JVM");
+      phrases.add(
+          "latency and "
+              + (Pairing.haltsNodes(plan) ? "crashes" : "burst throughput")
+              + " with all nodes in one JVM");
     }
     if (!Layouts.isSingle(shape)
         && (Loads.hasLoad(shape) || plan.rate() != null || hasWorkloadExtras(plan))) {

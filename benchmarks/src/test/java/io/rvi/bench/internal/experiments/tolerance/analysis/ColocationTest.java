@@ -17,8 +17,6 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.ZooKeeperEnsemble;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,15 +65,10 @@ class ColocationTest {
             lab.start(
                 spec.withServices(spec.services().withServers(Colocation.servers(machines))))) {
       ZooKeeperEnsemble ensemble = cluster.zooKeeper().orElseThrow();
-      List<CrashTrial.Result> results = new ArrayList<>();
-      new CrashTrial(
-              new Machines(cluster, true),
-              List.of(new CrashTrial.Subject(cell, directory.resolve("history"))),
-              shape,
-              variant,
-              1)
-          .run(results::add);
-      CrashFinding found = results.get(0).finding();
+      CrashTrial.Result result =
+          new CrashTrial(new Machines(cluster, true), cell, shape, variant, 1, 0)
+              .run(directory.resolve("history"));
+      CrashFinding found = result.finding();
 
       assertThat(found.writesResume()).as("%s", found).isEqualTo(tolerated);
       assertThat(found.audit().clean()).as("%s", found).isTrue();

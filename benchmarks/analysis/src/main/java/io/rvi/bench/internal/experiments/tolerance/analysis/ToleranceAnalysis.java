@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance.analysis;
 
+import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.analysis.internal.Repetitions;
 import io.rvi.bench.analysis.internal.RunData;
@@ -58,8 +59,10 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
 
   @Override
   public boolean isEarly(Plan plan, Step step) {
-    // Otherwise the step has a load too.
-    return step instanceof Step.CellStep && Repetitions.of(plan).sharesClusters();
+    // Without shared clusters, the step has a load too.
+    return step instanceof Step.CellStep
+        && Repetitions.of(plan).sharesClusters()
+        && !Pairing.haltsNodes(plan);
   }
 
   @Override

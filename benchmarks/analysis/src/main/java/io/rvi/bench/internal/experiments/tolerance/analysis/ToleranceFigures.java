@@ -77,10 +77,13 @@ public final class ToleranceFigures {
         how.total(
             Figures.cite(prefix + "trials", Figure.of(faults.trials(), "trials", 1)),
             "Crash trials that were run."));
+    boolean isRepeated =
+        faults.outage().value() != null && faults.outage().forks() > faults.trials();
     figures.add(
-        how.statistic(
-            Figures.cite("outage/" + row.cell() + "/leader-kill", faults.outage()),
-            "Median of the longest gap in writes after a crash trial's first leader kill."));
+        (isRepeated ? crashes.get().onClusters(faults.trials()) : how)
+            .statistic(
+                Figures.cite("outage/" + row.cell() + "/leader-kill", faults.outage()),
+                "Median of the longest gap in writes after a leader kill with all replicas running."));
     return figures;
   }
 
@@ -89,7 +92,7 @@ public final class ToleranceFigures {
     return Measurement.ofTrials(NAME, cell, trials)
         .part(CRASHES)
         .load(run -> rate(run, cell))
-        .under(Measurement.Condition.FAILURE_DETECTION);
+        .under(Measurement.Condition.GRID_CRASH, Measurement.Condition.FAILURE_DETECTION);
   }
 
   /** A crash trial that was repeated may have run at less than the planned rate. */

@@ -1,0 +1,46 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.SideBySide;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * One repetition's crash trials in the client's JVM. They mostly wait, so they run side by side.
+ */
+record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
+  /** With the first kill of the count, the median has five stalls, of which two may be outliers. */
+  private static final int RESTORED_LEADERS = 4;
+
+  private static final double SECONDS = 22;
+
+  /** Each of seven kills is detected, and a stop is watched for five detection times. */
+  private static final int DETECTIONS = 12;
+
+  Task task() {
+    double extra = cells.stream().mapToDouble(Estimates::extraDetection).max().orElse(0);
+    double waves = Math.ceil((double) cells.size() / SideBySide.CLUSTERS_MAX);
+    return new Task("halting nodes in one JVM", waves * (SECONDS + DETECTIONS * extra), this::run);
+  }
+
+  private String run(TrialContext context) throws InterruptedException {
+    List<CellFinding> found =
+        SideBySide.run(
+            cells.stream().<Callable<CellFinding>>map(cell -> () -> crash(context, cell)).toList());
+    found.forEach(context.found()::add);
+    return TrialLines.of(found);
+  }
+
+  private CellFinding crash(TrialContext context, Cell cell) throws InterruptedException {
+    CrashSeries series = new CrashSeries(context, shape, cell, fork, false, RESTORED_LEADERS);
+    String failure = StepWork.failure(() -> series.run(ClusterSpec::embedded, cluster -> {}));
+    return new CellFinding(cell.name(), fork, null, series.finding(), null, failure);
+  }
+}
