@@ -1,7 +1,6 @@
 package io.rvi.isr.node;
 
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.ScheduledFuture;
 import io.rvi.isr.coordination.CoordinationSpec;
 import io.rvi.isr.log.Disk;
 import io.rvi.isr.log.LogFailure;
@@ -60,7 +59,6 @@ final class NodeRuntime {
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private volatile @Nullable NodeStorage storage;
   private volatile @Nullable Membership membership;
-  private @Nullable ScheduledFuture<?> ticks;
   private volatile NodeStatus status = new NodeStatus(NodeStatus.State.RUNNING, "");
 
   /**
@@ -125,7 +123,8 @@ final class NodeRuntime {
             opened.bind(clusterId);
             return clusterId;
           });
-      ticks =
+      // The ticks end with the loop. Cancelling them could throw once the loop has ended.
+      var unusedTicks =
           loop.scheduleAtFixedRate(
               () -> tick(joining),
               settings.replica().tickMs(),
@@ -360,9 +359,6 @@ final class NodeRuntime {
 
   /** Releases the threads, sockets, files and directory lock. */
   private void release() {
-    if (ticks != null) {
-      ticks.cancel(false);
-    }
     transport.beginClose();
     // Do not interrupt the disk threads. An interrupt closes the file that the thread is using,
     // and closing the file blocks until the pending I/O completes.
