@@ -1,16 +1,13 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Context;
-import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
-import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.lab.internal.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -116,19 +113,6 @@ final class ConfigOptions {
     } catch (IOException | InvalidPathException e) {
       return false;
     }
-  }
-
-  /** The command that runs a configuration which these options have read. Secrets are hidden. */
-  String command(RunConfig config) {
-    List<String> words = new ArrayList<>(List.of("run", "--preset", config.preset().label()));
-    words.addAll(file == null ? List.of() : List.of("-c", file.toString()));
-    for (Assignment one : config.assignments()) {
-      if (one.origin().kind().compareTo(Origin.Kind.FILE) > 0 && !one.key().equals("preset")) {
-        String text = Secrets.isKey(one.key()) ? Secrets.HIDDEN : Secrets.inMessage(one.text());
-        words.addAll(List.of("-P", one.key() + "=" + text));
-      }
-    }
-    return ShellCommand.of(words);
   }
 
   /** The file as the first {@link #read} found it, for the bundle. */

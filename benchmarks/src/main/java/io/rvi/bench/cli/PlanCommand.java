@@ -107,7 +107,8 @@ final class PlanCommand implements Callable<Integer> {
       PlannedRun longer = PlanDraft.plan(options.read(context, Citability.remedy(run), note -> {}));
       if (Citability.obstacle(longer).isEmpty()) {
         terminal.print("Citable times take " + duration(longer) + ":");
-        terminal.print("  " + options.command(longer.config()));
+        terminal.print(
+            "  " + ShellCommand.run(longer.config().preset(), longer.config(), options.file()));
       }
     } catch (ConfigException e) {
       terminal.print("A run with citable times needs other settings: " + e.problems().get(0));

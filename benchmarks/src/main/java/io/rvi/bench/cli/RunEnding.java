@@ -3,13 +3,10 @@ package io.rvi.bench.cli;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.Terminal;
-import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigFile;
-import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Validity;
@@ -69,26 +66,12 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
   private Optional<String> next() {
     return Optional.ofNullable(
         switch (config.preset()) {
-          case SMOKE -> "Next, for a first answer: " + run(Preset.BRIEF);
-          case BRIEF -> "Next, for fsync, disk losses, p99 and throughput: " + run(Preset.QUICK);
+          case SMOKE -> "Next, for a first answer: " + ShellCommand.run(Preset.BRIEF, config, file);
+          case BRIEF ->
+              "Next, for fsync, disk losses, p99 and throughput: "
+                  + ShellCommand.run(Preset.QUICK, config, file);
           default -> null;
         });
-  }
-
-  /** Names even the default preset, because the user's file or environment may name another. */
-  private String run(Preset preset) {
-    List<String> words = new ArrayList<>(List.of("run", "--preset", preset.label()));
-    if (file != null) {
-      words.addAll(List.of("-c", file.path().toString()));
-    }
-    for (Assignment given : config.assignments()) {
-      boolean isOption = given.origin().isUsers() && given.origin().kind() != Origin.Kind.FILE;
-      if (isOption && !given.key().equals("preset")) {
-        String text = Secrets.isKey(given.key()) ? Secrets.HIDDEN : given.text();
-        words.addAll(List.of("-P", given.key() + "=" + text));
-      }
-    }
-    return ShellCommand.of(words);
   }
 
   private void say(String text) {

@@ -1,10 +1,18 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.ShellWords;
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.config.Preset;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes commands of rvi that work when they are pasted into a POSIX shell. */
 final class ShellCommand {
@@ -13,6 +21,25 @@ final class ShellCommand {
   /** The line that runs rvi with these arguments in this process's working directory. */
   static String of(List<String> arguments) {
     return line(program(), arguments);
+  }
+
+  /**
+   * A run with the user's settings. It names even the default preset, because the user's file or
+   * environment may name another.
+   */
+  static String run(Preset preset, RunConfig config, @Nullable ConfigFile file) {
+    List<String> words = new ArrayList<>(List.of("run", "--preset", preset.label()));
+    if (file != null) {
+      words.addAll(List.of("-c", file.path().toString()));
+    }
+    for (Assignment given : config.assignments()) {
+      boolean isOption = given.origin().isUsers() && given.origin().kind() != Origin.Kind.FILE;
+      if (isOption && !given.key().equals("preset")) {
+        String text = Secrets.isKey(given.key()) ? Secrets.HIDDEN : Secrets.inMessage(given.text());
+        words.addAll(List.of("-P", given.key() + "=" + text));
+      }
+    }
+    return of(words);
   }
 
   /** The line for readers on other machines, which does not say where rvi is installed. */
