@@ -27,7 +27,8 @@ public record Setting<T>(
     Function<T, String> check) {
   private static final int QUOTED_MAX = 80;
   private static final String ANY_KEY = "*";
-  private static final Pattern NATIVE_KEY = Pattern.compile("[a-z][a-z0-9]*+(\\.[a-z0-9]++)*+");
+  private static final Pattern NATIVE_KEY =
+      Pattern.compile("[a-z][a-z0-9]*+(\\.[a-z0-9][a-z0-9_-]*+)*+");
 
   private static final Pattern STANDARD =
       Pattern.compile(" *\\d+ *(us|ms|s|min|h|B|KiB|MiB|GiB) *");

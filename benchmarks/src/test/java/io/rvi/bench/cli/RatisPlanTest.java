@@ -70,6 +70,20 @@ final class RatisPlanTest {
   }
 
   @Test
+  void shouldKeepTheKeysOfTheTwoBackendsApart() {
+    String key = "raft.server.log.read.lock.enabled";
+    RunConfig config =
+        config(
+            "backend=raft,ratis",
+            "flush=group",
+            "raft." + key + "=true",
+            "ratis." + key + "=false");
+
+    assertThat(config.settingsOf("raft").given()).containsEntry(key, "true");
+    assertThat(config.settingsOf("ratis").given()).containsEntry(key, "false");
+  }
+
+  @Test
   void shouldStayOutOfTheReferencePreset() {
     assertThat(config("preset=reference").grid().backends())
         .contains("raft")

@@ -32,7 +32,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Backend {@code ratis}: unmodified Apache Ratis, which shows what {@code raft}'s changes did. */
 public final class RatisBackend implements ServerBackend {
@@ -96,7 +95,15 @@ public final class RatisBackend implements ServerBackend {
 
   @Override
   public List<Setting<?>> settings() {
-    return CommonSettings.all();
+    List<Setting<?>> all = new ArrayList<>(CommonSettings.all());
+    all.add(Setting.passThrough("Any other key of Ratis's servers."));
+    return all;
+  }
+
+  @Override
+  public Map<String, String> derivedSettings(Settings settings, int nodes) {
+    var unused = RatisKeys.given(settings);
+    return Map.of();
   }
 
   @Override
@@ -118,6 +125,13 @@ public final class RatisBackend implements ServerBackend {
         "Apache Ratis, unmodified: its own RaftClient, gRPC transport and metrics, and its default"
             + " settings except for the election timeouts, flush and replicationWindow; rvi adds a"
             + " state machine that assigns offsets, and batches records before RaftClient");
+    RatisKeys.given(settings)
+        .forEach(
+            (key, value) ->
+                stated.merge(
+                    ParityItem.IMPLEMENTATION,
+                    "; overridden by " + key + "=" + value,
+                    String::concat));
     return stated;
   }
 
@@ -189,14 +203,14 @@ public final class RatisBackend implements ServerBackend {
         DETECTION_FACTORS[Math.min(Math.max(nodes - 2, 0), DETECTION_FACTORS.length - 1)];
     long minMs =
         Math.round(settings.get(CommonSettings.FAILURE_DETECTION).toNanos() / 1e6 / factor);
-    Map<String, String> keys = new TreeMap<>();
+    Map<String, String> keys = RatisKeys.given(settings);
     keys.put("raft.grpc.server.host", own.host());
     keys.put("raft.grpc.server.port", Integer.toString(own.port()));
     keys.put("raft.server.storage.dir", dataDir.toString());
     keys.put("raft.server.rpc.timeout.min", minMs + "ms");
     keys.put("raft.server.rpc.timeout.max", 2 * minMs + "ms");
     if (flush == Flush.EACH) {
-      keys.put("raft.server.log.force.sync.num", "1");
+      keys.put(RatisKeys.FORCE_SYNC_NUM, "1");
     }
     int window = settings.get(CommonSettings.REPLICATION_WINDOW);
     if (window > 0) {

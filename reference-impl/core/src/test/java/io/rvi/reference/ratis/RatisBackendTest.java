@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.spi.Endpoint;
+import io.rvi.spi.ParityItem;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Ratis keys that the backend sets, and the settings that it refuses. */
@@ -47,6 +49,39 @@ final class RatisBackendTest {
         .containsEntry("raft.grpc.server.leader.outstanding.appends.max", "2");
     assertThat(Files.readString(Path.of("../../docs/internals/reference-backends.md")))
         .contains(keys.keySet().stream().map(key -> "`" + key + "`").toList());
+  }
+
+  @Test
+  void shouldPassOnRatisKeysAndStateThem() throws Exception {
+    Map<String, String> given =
+        Map.of(
+            "raft.server.log.log-metadata.enabled",
+            "false",
+            "raft.grpc.flow.control.window",
+            "2MB");
+
+    assertThat(keys(given)).containsAllEntriesOf(given);
+    assertThat(new RatisBackend().effective(settings(given)).get(ParityItem.IMPLEMENTATION))
+        .contains("overridden by raft.server.log.log-metadata.enabled=false");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "raft.server.log.log-metadata.enable, false, is not a key",
+    "raft.server.log.log-metadata.enabled, no, true or false",
+    "raft.server.log.segment.size.max, 4MiB, cannot read",
+    "raft.server.log.appender.wait-time.min, soon, cannot read",
+    "raft.server.log.unsafe-flush.enabled, true, guarantees",
+    "raft.server.rpc.timeout.min, 1s, failureDetection",
+    "raft.server.log.force.sync.num, 8, flush=each",
+    "raft.grpc.server.port, 1, rvi assigns"
+  })
+  void shouldRefuseAKeyThatWouldBeIgnoredOrMislead(String key, String value, String reason) {
+    Settings settings = settings(Map.of(key, value, "flush", "each"));
+
+    assertThatThrownBy(() -> new RatisBackend().derivedSettings(settings, 3))
+        .isInstanceOf(SettingException.class)
+        .hasMessageContainingAll(key, reason);
   }
 
   @Test

@@ -1,0 +1,100 @@
+package io.rvi.reference.ratis;
+
+import io.rvi.api.Flush;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
+import java.lang.reflect.Field;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+
+/** Checks the keys that pass through to Ratis's servers, which would ignore a misspelt one. */
+final class RatisKeys {
+  /** The keys that rvi decides, with the reason. No key matches two patterns. */
+  private static final Map<String, String> RESERVED =
+      Map.of(
+          ".*\\.(host|port|storage\\.dir)|raft\\.grpc\\.tls\\..*",
+              "rvi assigns directories and plaintext addresses; remove the key",
+          "raft\\.grpc\\.(client|admin)\\..*", "only the servers take Ratis's keys; remove the key",
+          ".*\\.((unsafe|async)-flush\\.enabled|use\\.memory|corruption\\.policy)",
+              "it would change what an acknowledgement guarantees; remove the key",
+          "raft\\.server\\.rpc\\.timeout\\.(min|max)", "set failureDetection instead",
+          ".*\\.leader\\.outstanding\\.appends\\.max", "set replicationWindow instead");
+
+  static final String FORCE_SYNC_NUM = "raft.server.log.force.sync.num";
+
+  private RatisKeys() {}
+
+  /** The keys that the user gave, or a {@link SettingException}. */
+  static Map<String, String> given(Settings settings) {
+    Map<String, String> given = settings.given();
+    CommonSettings.all().forEach(common -> given.remove(common.key()));
+    given.forEach(RatisKeys::check);
+    if (settings.get(CommonSettings.FLUSH) == Flush.EACH
+        && !given.getOrDefault(FORCE_SYNC_NUM, "1").equals("1")) {
+      throw new SettingException(
+          FORCE_SYNC_NUM, "must be 1 with flush=each; set flush=group or remove the key");
+    }
+    return given;
+  }
+
+  private static void check(String key, String value) {
+    Map<String, Class<?>> types = new TreeMap<>();
+    collect(RaftServerConfigKeys.class, types);
+    collect(GrpcConfigKeys.class, types);
+    Class<?> type = types.get(key);
+    if (type == null) {
+      throw new SettingException(
+          key, "is not a key of Ratis's servers; see RaftServerConfigKeys and GrpcConfigKeys");
+    }
+    RESERVED.forEach(
+        (pattern, reason) -> {
+          if (key.matches(pattern)) {
+            throw new SettingException(key, reason);
+          }
+        });
+    if (type == boolean.class && !value.matches("(?i)true|false")) {
+      throw new SettingException(key, "must be true or false");
+    }
+    try {
+      if (type == SizeInBytes.class) {
+        var unused = SizeInBytes.valueOf(value);
+      } else if (type == TimeDuration.class) {
+        var unused = TimeDuration.valueOf(value, TimeUnit.MILLISECONDS);
+      } else if (type == int.class || type == long.class) {
+        var unused = Long.parseLong(value);
+      }
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new SettingException(
+          key,
+          "Ratis cannot read \""
+              + value
+              + "\"; write a count as 8, a size as 4MB and a time as 1ms");
+    }
+  }
+
+  /** Ratis declares each key as a constant {@code X_KEY}, usually beside {@code X_DEFAULT}. */
+  private static void collect(Class<?> group, Map<String, Class<?>> types) {
+    Map<String, Field> fields =
+        Stream.of(group.getFields()).collect(Collectors.toMap(Field::getName, field -> field));
+    for (Field field : group.getFields()) {
+      if (field.getName().endsWith("_KEY")) {
+        Field standard =
+            fields.getOrDefault(field.getName().replaceFirst("KEY$", "DEFAULT"), field);
+        try {
+          types.put(String.valueOf(field.get(null)), standard.getType());
+        } catch (IllegalAccessException e) {
+          throw new LinkageError("cannot read " + field, e);
+        }
+      }
+    }
+    Stream.of(group.getClasses()).forEach(inner -> collect(inner, types));
+  }
+}
