@@ -55,6 +55,14 @@ final class ReviewCommandTest {
   }
 
   @Test
+  void shouldCiteKafkaWithItsVersionAndProducer() {
+    String id = "rvi:831fa4dd2a93#latency/kafka-n3-m2-none-1024/append.response.p50";
+
+    assertThat(rvi.run(0, "cite", id, "-o", "../results"))
+        .contains("Kafka 4.4.0", "producer linger 0ms, requests in flight 5");
+  }
+
+  @Test
   void shouldPrintOnlyJson() {
     JsonNode answer =
         Json.parse(rvi.run(0, "review", KAFKA, "--json", "--fsync", "5ms", "--p99", "3ms"));

@@ -20,15 +20,13 @@ public final class FigureBasis {
 
   private final Bundle bundle;
   private final Meanings meanings;
-  private final JsonNode implementations;
+  private final JsonNode parity;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
     this.bundle = bundle;
     meanings = MeaningFiles.of(bundle);
-    implementations =
-        (bundle.has(PARITY) ? Json.parse(bundle.read(PARITY)) : Json.object())
-            .path(ParityItem.IMPLEMENTATION.key());
+    parity = bundle.has(PARITY) ? Json.parse(bundle.read(PARITY)) : Json.object();
   }
 
   /** Its citation as text. Unlike {@link Citation}, this does not read the bases again. */
@@ -68,11 +66,25 @@ public final class FigureBasis {
   String cell(CitedFigure figure) {
     Basis basis = meanings.basis(figure);
     String backend = basis.cell().split(",", 2)[0];
-    String name = Implementations.name(backend, implementations.path(backend).asString(""));
+    String name = Implementations.name(backend, stated(ParityItem.IMPLEMENTATION, backend));
+    if (backend.equals("kafka")
+        && !name.isEmpty()
+        && basis.subject().traits().contains(Basis.Trait.SPEED)) {
+      // A broker serves a connection's requests in turn, so the producer can decide the latency.
+      name +=
+          "; producer linger "
+              + stated(ParityItem.LINGER, backend)
+              + ", requests in flight "
+              + stated(ParityItem.IN_FLIGHT, backend);
+    }
     // A baseline runs none of the backend's code.
     return name.isEmpty() || basis.subject().cells().isEmpty()
         ? basis.cell()
         : backend + " (" + name + ")" + basis.cell().substring(backend.length());
+  }
+
+  private String stated(ParityItem item, String backend) {
+    return parity.path(item.key()).path(backend).asString("");
   }
 
   /** The load, topology and settings that the figure depends on, the most important first. */
