@@ -10,12 +10,15 @@ import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.ReportFiles;
+import io.rvi.bench.report.RunJson;
 import io.rvi.bench.report.SideTable;
+import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +57,24 @@ final class BaselineTableTest {
     assertThat(BaselineTable.of(DELAYED, findings).rows()).isEmpty();
     assertThat(load.floorP50().value()).isEqualTo(1);
     assertThat(load.floorRatio().value()).isNull();
+  }
+
+  @Test
+  void shouldCiteTheMedianOfTheBaselinesP99s() throws Exception {
+    Path directory = Path.of("../results/20261230T113431Z-e9a96d9b");
+    Bundle bundle = Bundle.open(directory);
+    Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
+    List<Double> each =
+        findings.floors().stream()
+            .filter(one -> one.floor().equals("floor-n3-a1-group-1024"))
+            .map(one -> Objects.requireNonNull(one.pacedP99Ns()) / 1e6)
+            .sorted()
+            .toList();
+
+    assertThat(Derived.of(directory, RunJson.plan(bundle.read("plan.json")), findings).curves())
+        .filteredOn(one -> one.id().metric().equals("floor.response.p99"))
+        .map(CitedFigure::value)
+        .containsExactly(each.get(2), each.get(2));
   }
 
   @Test

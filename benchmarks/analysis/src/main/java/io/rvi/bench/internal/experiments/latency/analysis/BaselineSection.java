@@ -2,7 +2,13 @@ package io.rvi.bench.internal.experiments.latency.analysis;
 
 import io.rvi.bench.analysis.internal.BaselineTable;
 import io.rvi.bench.analysis.internal.BaselineTable.Row;
+import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.Repetitions;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.report.internal.Columns;
@@ -12,8 +18,11 @@ import io.rvi.bench.report.internal.Measurement;
 import io.rvi.bench.report.internal.document.Section;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.internal.meaning.Basis;
+import io.rvi.bench.stats.SampleSize;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Shows each latency as baseline plus overhead, and gives both parts their ids. */
 final class BaselineSection {
@@ -64,7 +73,30 @@ final class BaselineSection {
               .statistic(
                   overhead(row), "Append latency minus the baseline's (" + row.statistic() + ")."));
     }
+    run.plan().cells().stream()
+        .filter(Repetitions.of(run.plan())::loads)
+        .forEach(cell -> tail(run, cell).ifPresent(figures::add));
     return figures;
+  }
+
+  /** A baseline stores no single times, so its repetitions cannot be pooled. */
+  private static Optional<DescribedFigure> tail(RunData run, Cell cell) {
+    List<FloorFinding> runs = Floors.measured(cell, run.plan().shape(), run.findings());
+    long appends =
+        runs.stream().mapToLong(one -> Objects.requireNonNullElse(one.pacedOperations(), 0L)).sum();
+    if (!SampleSize.carries(0.99, appends)) {
+      return Optional.empty();
+    }
+    Figure p99 =
+        new LoadFigures(run.plan())
+            .median(runs, one -> Objects.requireNonNull(one.pacedP99Ns()) / 1e6, "ms")
+            .withRemark("median of p99s of " + appends / runs.size() + " appends each");
+    return Optional.of(
+        LatencyReporter.loads(cell.name(), runs.size())
+            .asBaseline()
+            .statistic(
+                Figures.cite("floor/" + cell.name() + "/floor.response.p99", p99),
+                baselineMeaning("p99")));
   }
 
   static String baselineMeaning(String statistic) {
