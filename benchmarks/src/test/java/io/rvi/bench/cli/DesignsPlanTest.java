@@ -43,7 +43,7 @@ final class DesignsPlanTest {
   private static PlannedRun designs(String... properties) {
     List<String> all =
         Stream.concat(
-                Stream.of("preset=designs", "durabilityEvents=acker-with-laggards"),
+                Stream.of("preset=designs", "durabilityEvents=acker-with-laggards,acker-last"),
                 Stream.of(properties))
             .toList();
     return PlanDraft.plan(
@@ -102,7 +102,8 @@ final class DesignsPlanTest {
 
     assertThat(run.plan().cells()).map(Cell::name).containsExactlyInAnyOrderElementsOf(OWN);
     assertThat(power.cells()).map(Cell::name).containsExactlyInAnyOrderElementsOf(OWN);
-    assertThat(power.events()).containsExactly(DurabilityEvent.ACKER_WITH_LAGGARDS);
+    assertThat(power.events())
+        .containsExactly(DurabilityEvent.ACKER_WITH_LAGGARDS, DurabilityEvent.ACKER_LAST);
     assertThat(power.trials()).isEqualTo(5);
     assertThat(run.deviations().settings()).isEmpty();
     assertThat(run.notes()).noneMatch(note -> note.contains("kafka"));

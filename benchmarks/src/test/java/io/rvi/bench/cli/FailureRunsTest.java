@@ -139,7 +139,7 @@ final class FailureRunsTest {
 
   @Test
   @Tag("clusters")
-  void shouldEraseRecordsFromAKafkaBrokerThatLosesPower() throws IOException {
+  void shouldLoseKafkasRecordsOnlyIfTheLastBrokerToFailLosesPower() throws IOException {
     Waits.assume(LoopVolume.unavailable(temp));
     SmallRun.of(
             "run",
@@ -148,18 +148,20 @@ final class FailureRunsTest {
             "replicas=3",
             "kafka.min.insync.replicas=2",
             "experiment=durability",
-            "durabilityEvents=acker-with-laggards",
+            "durabilityEvents=acker-with-laggards,acker-last",
             "durabilityTrials=1",
             "durabilityFlush=none",
             "resumeMax=3s",
             "writeBack=2s")
         .expect(
-            ExitCode.FINE, "one follower is down, the other loses power, and the leader crashes");
+            ExitCode.FINE,
+            "one follower is down, the other loses power, and then the leader crashes");
 
-    // Whether records are lost depends on which of two sessions expires first.
     Bundle bundle = verified();
     String event = "durability/kafka-n3-m2-none-1024/acker-with-laggards.";
     assertThat(value(bundle, event + "erased")).isPositive();
+    assertThat(value(bundle, event + "lost")).isZero();
+    assertThat(value(bundle, "durability/kafka-n3-m2-none-1024/acker-last.lost")).isPositive();
     assertThat(value(bundle, event + "resumed.with-intact")).isOne();
   }
 

@@ -17,8 +17,8 @@ public enum DurabilityEvent {
   /** All replicas are caught up, and lose power at once. */
   ALL(1),
   /**
-   * Like {@link #ACK_SET}, but one follower of the majority loses power and the others crash. That
-   * follower restarts together with the replicas that were down, and the rest restart later.
+   * Like {@link #ACK_SET}, but one follower of the majority loses power, and then the others crash.
+   * That follower restarts together with the replicas that were down, and the rest restart later.
    */
   ACKER_WITH_LAGGARDS(3),
   /** All others are down while the leader alone acknowledges; then it loses power. */
@@ -29,7 +29,9 @@ public enum DurabilityEvent {
    */
   UNCLEAN_ELECTION(2),
   /** All replicas crash at once, and each truncates its log to its high watermark on restart. */
-  TRUNCATION(2);
+  TRUNCATION(2),
+  /** Like {@link #ACKER_WITH_LAGGARDS}, but the others crash before the follower loses power. */
+  ACKER_LAST(3);
 
   /** The guarantee for acknowledged records. */
   public enum Promise {
@@ -66,7 +68,7 @@ public enum DurabilityEvent {
     boolean inSync = Replication.of(cell) == Replication.IN_SYNC_SET;
     boolean isMet =
         switch (this) {
-          case FOLLOWER, LEADER, ACK_SET, ALL, ACKER_WITH_LAGGARDS -> true;
+          case FOLLOWER, LEADER, ACK_SET, ALL, ACKER_WITH_LAGGARDS, ACKER_LAST -> true;
           case LAST_STANDING -> inSync && cell.minInSync() == 1;
           case UNCLEAN_ELECTION, TRUNCATION ->
               inSync
@@ -93,7 +95,8 @@ public enum DurabilityEvent {
     boolean othersKeep =
         this == FOLLOWER
             || this == LEADER
-            || (this == ACKER_WITH_LAGGARDS
+            // At min ISR 1, the last replica to fail is the only one that may lead.
+            || ((this == ACKER_WITH_LAGGARDS || (this == ACKER_LAST && cell.minInSync() > 1))
                 && Replication.of(cell) == Replication.IN_SYNC_SET
                 && !cell.has(Cell.Trait.ELECTS_LAST_LEADER));
     return cell.flush() != Flush.NONE || othersKeep ? Promise.KEPT : Promise.MAY_BE_LOST;

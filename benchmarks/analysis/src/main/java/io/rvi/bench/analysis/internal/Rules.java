@@ -151,6 +151,11 @@ public record Rules(int version) {
     return version >= 13;
   }
 
+  /** Whether a follower's power loss and the leader's crash have a fixed order, and do not race. */
+  public boolean ordersFailures() {
+    return version >= 14;
+  }
+
   /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */
   public boolean observesRecovery() {
     return version >= 11;

@@ -20,21 +20,25 @@ public final class Scenarios {
     return switch (event) {
       case FOLLOWER, LEADER, ALL, TRUNCATION -> replicas;
       // Fewer than min.insync.replicas would acknowledge nothing.
-      case ACK_SET, ACKER_WITH_LAGGARDS ->
+      case ACK_SET, ACKER_WITH_LAGGARDS, ACKER_LAST ->
           Math.max(replicas / 2 + 1, Math.min(replicas, minInSync));
       case LAST_STANDING, UNCLEAN_ELECTION -> 1;
     };
   }
 
+  /** Whether one acknowledging follower loses power while the other replicas only crash. */
+  public static boolean mixesFailures(DurabilityEvent event) {
+    return event == DurabilityEvent.ACKER_WITH_LAGGARDS || event == DurabilityEvent.ACKER_LAST;
+  }
+
   /** The whole scenario in words, which start in lower case. */
-  public static String describe(DurabilityEvent event, int replicas, int minInSync) {
+  public static String describe(DurabilityEvent event, int replicas, int minInSync, Rules rules) {
     return switch (event) {
       case FOLLOWER -> "a follower loses power";
       case LEADER -> "the leader loses power";
       case ACK_SET -> "all that acknowledged lose power";
       case ALL -> "all replicas lose power";
-      case ACKER_WITH_LAGGARDS ->
-          onePowerLoss(replicas, replicas - acknowledging(event, replicas, minInSync));
+      case ACKER_WITH_LAGGARDS, ACKER_LAST -> onePowerLoss(event, replicas, minInSync, rules);
       case LAST_STANDING -> "the last in-sync replica loses power";
       case UNCLEAN_ELECTION -> "unclean election (unsafe setting)";
       case TRUNCATION -> "truncation to the high watermark (unsafe)";
@@ -59,14 +63,26 @@ public final class Scenarios {
     };
   }
 
-  private static String onePowerLoss(int replicas, int lagging) {
-    if (lagging == 0) {
-      return "one follower loses power, and the other replicas crash";
+  private static String onePowerLoss(
+      DurabilityEvent event, int replicas, int minInSync, Rules rules) {
+    int down = replicas - acknowledging(event, replicas, minInSync);
+    String before =
+        switch (down) {
+          case 0 -> "";
+          case 1 -> "one follower is down, ";
+          default -> down + " followers are down, ";
+        };
+    boolean isPair = replicas - down == 2;
+    if (event == DurabilityEvent.ACKER_LAST) {
+      return before
+          + (isPair ? "the leader crashes" : "all but one follower crash")
+          + ", and then the last follower loses power";
     }
-    if (replicas == 3) {
-      return "one follower is down, the other loses power, and the leader crashes";
-    }
-    return (lagging == 1 ? "one follower is down" : lagging + " followers are down")
-        + ", another loses power, and the other replicas crash";
+    String victim = down == 0 ? "one follower" : isPair ? "the other" : "another";
+    String crash = isPair ? "the leader crashes" : "the other replicas crash";
+    return before
+        + victim
+        + " loses power, and "
+        + (rules.ordersFailures() ? "then " + crash : crash + " at the same time");
   }
 }

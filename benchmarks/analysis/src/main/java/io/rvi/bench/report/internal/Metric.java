@@ -1,10 +1,12 @@
 package io.rvi.bench.report.internal;
 
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DurabilityEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -35,7 +37,7 @@ final class Metric {
   String conjunction = "";
   Predicate<Reading> filter = reading -> true;
   Function<Row, String> absence = row -> "";
-  Function<Design, String> scenario = design -> "";
+  BiFunction<Design, Rules, String> scenario = (design, rules) -> "";
 
   /**
    * A metric that is shown nowhere yet.
@@ -139,9 +141,9 @@ final class Metric {
   /** Ends its name with the event's scenario, which depends on the design. */
   Metric when(DurabilityEvent event) {
     scenario =
-        design ->
+        (design, rules) ->
             (event.takesPower() ? " when " : " after ")
-                + Scenarios.describe(event, design.replicas(), design.minInSync());
+                + Scenarios.describe(event, design.replicas(), design.minInSync(), rules);
     return this;
   }
 }

@@ -50,7 +50,7 @@ record Reading(
         ConditionsText.join(
             metric.namesLoad ? run.load(figure) : "", variant.replace('.', ' ').strip());
     return metric.name.replace("#", shownLevel)
-        + metric.scenario.apply(design)
+        + metric.scenario.apply(design, run.rules())
         + (details.isEmpty() ? "" : " (" + details + ")");
   }
 

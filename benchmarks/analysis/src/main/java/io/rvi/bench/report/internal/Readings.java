@@ -1,5 +1,7 @@
 package io.rvi.bench.report.internal;
 
+import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Sample;
@@ -75,6 +77,10 @@ final class Readings {
 
   List<Design> designs() {
     return designs;
+  }
+
+  Rules rules() {
+    return data == null ? new Rules(Plan.RULES) : data.rules();
   }
 
   FigureIndex book() {

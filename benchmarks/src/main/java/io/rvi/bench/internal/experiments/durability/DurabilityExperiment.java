@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.RunConfig;
@@ -66,7 +67,7 @@ public final class DurabilityExperiment implements Experiment {
           KeyChecks.listOf(SettingType.NAME),
           ExperimentChoice.EVERY_EVENT,
           "The durability events to run: every, or any of follower, leader, ack-set, all,"
-              + " acker-with-laggards, last-standing, unclean-election and truncation.",
+              + " acker-with-laggards, acker-last, last-standing, unclean-election and truncation.",
           KeyChecks::validateList);
 
   private static final String KERNEL = "kernel";
@@ -239,8 +240,9 @@ public final class DurabilityExperiment implements Experiment {
     WriteBack writeBack = durability.writeBack();
     // The other events' labels say what happens.
     String scenario =
-        own.event() == DurabilityEvent.ACKER_WITH_LAGGARDS
-            ? Scenarios.describe(own.event(), own.cell().replicas(), own.cell().minInSync())
+        Scenarios.mixesFailures(own.event())
+            ? Scenarios.describe(
+                own.event(), own.cell().replicas(), own.cell().minInSync(), Rules.of(plan))
             : "";
     if (writeBack == null || !WriteBacks.matter(own.cell(), own.event(), own.fork())) {
       return Optional.of(new Task(scenario, seconds, work));
@@ -259,9 +261,8 @@ public final class DurabilityExperiment implements Experiment {
         event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
             && Replication.of(cell) == Replication.IN_SYNC_SET
             && !cell.has(Cell.Trait.ELECTS_LAST_LEADER);
-    // In these two events, some replicas restart while an electable one is still down.
-    boolean isPartial =
-        event == DurabilityEvent.UNCLEAN_ELECTION || event == DurabilityEvent.ACKER_WITH_LAGGARDS;
+    // In these events, some replicas restart while an electable one is still down.
+    boolean isPartial = event == DurabilityEvent.UNCLEAN_ELECTION || Scenarios.mixesFailures(event);
     int recoveryWaits = mayEnd && event.takesPower() ? 2 : isPartial ? 1 : 0;
     return Estimates.start(cell, 1)
         + recoveryWaits * Estimates.seconds(CellSettings.recoveryWait(cell))

@@ -3,7 +3,6 @@ package io.rvi.bench.internal.experiments.durability;
 import io.rvi.api.Appended;
 import io.rvi.api.Consistency;
 import io.rvi.api.ErrorCode;
-import io.rvi.api.Flush;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
@@ -21,6 +20,7 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.audit.Audits;
@@ -34,7 +34,6 @@ import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.internal.trial.recovery.RetriedRequest;
 import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.Harm;
 import io.rvi.bench.lab.fault.Health;
 import io.rvi.bench.lab.fault.Injected;
@@ -47,12 +46,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -244,16 +245,24 @@ final class DurabilityTrial {
       // No flush is at stake, and nodes cannot tell an append whose answer arrived from one whose
       // answer did not: without any under way, their count can be compared.
       long faultNs = System.nanoTime();
-      takeDown(acknowledging, victims);
+      prove(Harm.kill(cluster, victims));
       return faultNs;
     }
+    List<NodeId> intact = comesLast(acknowledging, victims);
+    boolean crashesFirst = event == DurabilityEvent.ACKER_LAST;
+    List<NodeId> first = crashesFirst ? intact : victims;
+    long faultNs;
     // A backend may flush soon after it has acknowledged: what is under way is what is at stake.
     try (AppendStream underWay = new AppendStream(() -> appendOne(producer))) {
       underWay.goOn(UNDER_WAY_BEFORE_MS);
-      long faultNs = System.nanoTime();
-      takeDown(acknowledging, victims);
-      return faultNs;
+      faultNs = System.nanoTime();
+      takeDown(first, victims);
     }
+    if (Scenarios.mixesFailures(event)) {
+      awaitRemoval(first);
+      takeDown(crashesFirst ? victims : intact, victims);
+    }
+    return faultNs;
   }
 
   private void append(RecordedProducer producer, int appends)
@@ -280,7 +289,7 @@ final class DurabilityTrial {
 
   private List<NodeId> victims(List<NodeId> acknowledging) {
     return switch (event) {
-      case FOLLOWER, ACKER_WITH_LAGGARDS -> List.of(acknowledging.get(1));
+      case FOLLOWER, ACKER_WITH_LAGGARDS, ACKER_LAST -> List.of(acknowledging.get(1));
       case LEADER, LAST_STANDING, UNCLEAN_ELECTION -> List.of(acknowledging.get(0));
       case ACK_SET, ALL, TRUNCATION -> acknowledging;
     };
@@ -289,29 +298,37 @@ final class DurabilityTrial {
   /** Who stays away until it is seen what the others do without them. */
   private List<NodeId> comesLast(List<NodeId> acknowledging, List<NodeId> victims) {
     return switch (event) {
-      case ACKER_WITH_LAGGARDS ->
+      case ACKER_WITH_LAGGARDS, ACKER_LAST ->
           acknowledging.stream().filter(node -> !victims.contains(node)).toList();
       case UNCLEAN_ELECTION -> victims;
       default -> List.of();
     };
   }
 
-  private void takeDown(List<NodeId> acknowledging, List<NodeId> victims) throws TrialException {
-    if (event == DurabilityEvent.ACKER_WITH_LAGGARDS) {
-      if (cell.topology() == Topology.PROCESSES) {
-        // A machine without power is silent at once. If the victim's heartbeats outlasted the
-        // leader's, the harness would decide which of them the cluster takes for the last alive.
-        victims.forEach(cluster::pause);
+  private void takeDown(List<NodeId> nodes, List<NodeId> victims) throws TrialException {
+    boolean losesPower = event.takesPower() && nodes.equals(victims);
+    prove(losesPower ? Harm.powerLoss(cluster, nodes) : Harm.kill(cluster, nodes));
+  }
+
+  /**
+   * The order that counts is the one in which the in-sync set shrinks. A majority keeps no such
+   * record.
+   */
+  private void awaitRemoval(List<NodeId> failed) throws TrialException, InterruptedException {
+    BooleanSupplier isRemoved =
+        () ->
+            partition()
+                .filter(
+                    one -> one.leader().isPresent() && Collections.disjoint(one.inSync(), failed))
+                .isPresent();
+    Duration max = ACK_MAX.plus(CellSettings.failureDetection(cell).multipliedBy(2));
+    if (Replication.of(cell) == Replication.IN_SYNC_SET) {
+      if (!BoundedWait.until(isRemoved, max)) {
+        throw new TrialException(
+            failed + " did not leave the in-sync set within " + max.toSeconds() + " s", null);
       }
-      if (cell.flush() == Flush.NONE) {
-        // Killing the others takes long enough for write-back on the victim to finish.
-        victims.forEach(node -> cluster.volume(node).orElseThrow().fail());
-      }
-      prove(
-          Harm.kill(
-              cluster, acknowledging.stream().filter(node -> !victims.contains(node)).toList()));
+      proofs.add(failed + " left the in-sync set before the next failure");
     }
-    prove(event.takesPower() ? Harm.powerLoss(cluster, victims) : Harm.kill(cluster, victims));
   }
 
   private void prove(Injected injected) throws TrialException {

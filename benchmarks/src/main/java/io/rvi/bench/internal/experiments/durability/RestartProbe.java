@@ -32,20 +32,24 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
 
   /** The same after the first restart, while replicas that acknowledged may still be down. */
   static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
-    return event == DurabilityEvent.ACKER_WITH_LAGGARDS && needsIntactReplica(cell)
+    return Scenarios.mixesFailures(event) && needsIntactReplica(event, cell)
         ? StopTheory.PREDICTED
         : withAllBack(event, cell);
   }
 
-  private static boolean needsIntactReplica(Cell cell) {
-    int acknowledging = Scenarios.acknowledging(DurabilityEvent.ACKER_WITH_LAGGARDS, cell);
+  private static boolean needsIntactReplica(DurabilityEvent event, Cell cell) {
+    int acknowledging = Scenarios.acknowledging(event, cell);
     int back = cell.replicas() - (acknowledging - 1);
     if (Replication.of(cell) == Replication.MAJORITY) {
       return back <= cell.replicas() / 2;
     }
+    if (event == DurabilityEvent.ACKER_WITH_LAGGARDS && acknowledging > cell.minInSync()) {
+      // The others could commit without the follower, so it did not stay eligible.
+      return true;
+    }
     if (cell.has(Cell.Trait.ELECTS_LAST_LEADER)) {
       // It waits for the replicas that stayed eligible, and min ISR of them do.
-      return acknowledging <= cell.minInSync() || back < cell.minInSync();
+      return cell.minInSync() > 1;
     }
     // With fsync, the follower that lost power has kept its records and may lead.
     return cell.flush() == Flush.NONE || back < cell.minInSync();

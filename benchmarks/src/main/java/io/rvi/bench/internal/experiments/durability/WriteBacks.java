@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
@@ -35,11 +36,11 @@ public final class WriteBacks {
 
   /**
    * Whether the outcome depends on write-back. Where nothing may be lost, an early power loss is
-   * the harder test, because it destroys everything that was not synced. One event tells the
-   * protocols apart, so without fsync all of them must meet it at the same moments.
+   * the harder test, because it destroys everything that was not synced. Two events tell the
+   * protocols apart, so without fsync every design must meet them at the same moments.
    */
   public static boolean matter(Cell cell, DurabilityEvent event) {
-    return event == DurabilityEvent.ACKER_WITH_LAGGARDS
+    return Scenarios.mixesFailures(event)
         ? cell.flush() == Flush.NONE
         : event.takesPower() && event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
+import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
@@ -119,7 +120,7 @@ class DurabilityTest {
         .noneMatch(step -> step.name().equals("durability-raft-n3-none-64-last-standing"))
         .noneMatch(step -> step.name().equals("durability-isr-n3-group-64-unclean-election"))
         .anyMatch(step -> step.name().equals("durability-isr-n3-none-64-unclean-election"))
-        .hasSize(8 + 6 + 5 + 5);
+        .hasSize(9 + 7 + 6 + 6);
   }
 
   @Test
@@ -173,14 +174,39 @@ class DurabilityTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "3 | 2 | one follower is down, the other loses power, and the leader crashes",
-        "3 | 3 | one follower loses power, and the other replicas crash",
-        "5 | 1 | 2 followers are down, another loses power, and the other replicas crash",
-        "5 | 4 | one follower is down, another loses power, and the other replicas crash"
+        "3 | 2 | one follower is down, the other loses power, and then the leader crashes",
+        "3 | 3 | one follower loses power, and then the other replicas crash",
+        "5 | 1 | 2 followers are down, another loses power, and then the other replicas crash",
+        "5 | 4 | one follower is down, another loses power, and then the other replicas crash"
       })
   void shouldNameTheScenarioThatACellGets(int replicas, int minInSync, String scenario) {
-    assertThat(Scenarios.describe(DurabilityEvent.ACKER_WITH_LAGGARDS, replicas, minInSync))
+    assertThat(
+            Scenarios.describe(
+                DurabilityEvent.ACKER_WITH_LAGGARDS, replicas, minInSync, new Rules(Plan.RULES)))
         .isEqualTo(scenario);
+  }
+
+  @Test
+  void shouldNameNoOrderWhereTheFailuresRaced() {
+    assertThat(Scenarios.describe(DurabilityEvent.ACKER_WITH_LAGGARDS, 3, 2, new Rules(12)))
+        .endsWith("loses power, and the leader crashes at the same time");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"isr, 1, MAY_BE_LOST", "isr, 2, KEPT", "kafka, 2, MAY_BE_LOST"})
+  void shouldPromiseALastPowerLossOnlyIfAnIntactReplicaStaysEligible(
+      String backend, String minInSync, Promise promise) {
+    Cell cell =
+        new Cell(
+            backend,
+            3,
+            Flush.NONE,
+            64,
+            Topology.PROCESSES,
+            Map.of(Cell.MIN_IN_SYNC, minInSync),
+            false);
+
+    assertThat(DurabilityEvent.ACKER_LAST.promise(cell)).isEqualTo(promise);
   }
 
   @Test

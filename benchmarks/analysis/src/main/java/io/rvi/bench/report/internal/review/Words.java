@@ -68,6 +68,7 @@ final class Words {
       case ACK_SET -> "all acknowledging replicas lost power";
       case ALL -> "all replicas lost power";
       case ACKER_WITH_LAGGARDS -> "all replicas were down and one lost power";
+      case ACKER_LAST -> "all replicas were down and the last to fail lost power";
       case LAST_STANDING -> "the last in-sync replica lost power";
       case UNCLEAN_ELECTION -> "unclean leader election was enabled";
       case TRUNCATION -> "replicas were set to truncate to the high watermark";

@@ -180,7 +180,10 @@ final class DurabilityClaims {
             + " an election",
         "records lost in class none, none with an fsync; one node loses power, and elects with a"
             + " laggard",
-        rows(row -> !isInSync(row), DurabilityEvent.ACKER_WITH_LAGGARDS));
+        rows(
+            row -> !isInSync(row),
+            DurabilityEvent.ACKER_WITH_LAGGARDS,
+            DurabilityEvent.ACKER_LAST));
   }
 
   private Claim oneOfTheSet() {

@@ -181,7 +181,7 @@ final class DurabilityColumns {
   /** A row's event in words. */
   static String scenario(RunData run, Row row) {
     Cell cell = DurabilityTables.cell(run.plan(), row);
-    return Scenarios.describe(row.event(), cell.replicas(), cell.minInSync());
+    return Scenarios.describe(row.event(), cell.replicas(), cell.minInSync(), Rules.of(run.plan()));
   }
 
   private static Stream<Trial> trials(RunData run, Row row) {

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.durability.analysis;
 
 import io.rvi.bench.analysis.internal.Rules;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.Scenarios;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
@@ -71,7 +72,7 @@ public final class DurabilityReporter implements ExperimentReport {
     List<DurabilityTable.Row> rows = rows(run);
     DurabilityPlan plan = run.plan().durability();
     rows.stream()
-        .filter(row -> row.event() == DurabilityEvent.ACKER_WITH_LAGGARDS)
+        .filter(row -> Scenarios.mixesFailures(row.event()))
         .map(
             row ->
                 row.event().label()
