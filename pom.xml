@@ -48,6 +48,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <selenium.version>4.52.0</selenium.version>
     <jna.version>5.19.1</jna.version>
+    <asm.version>9.10.1</asm.version>
     <metrics.version>4.2.40</metrics.version>
     <snappy.version>1.1.10.12</snappy.version>
     <spotbugs-annotations.version>4.0.2</spotbugs-annotations.version>
@@ -137,6 +138,7 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><version>${commons-math.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
+      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-api</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>

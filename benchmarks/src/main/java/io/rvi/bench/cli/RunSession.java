@@ -28,6 +28,8 @@ import io.rvi.bench.internal.engine.resume.RunIdentity;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;
@@ -46,7 +48,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -87,12 +88,14 @@ final class RunSession {
     planned.notes().forEach(note -> context.terminal().say("note: " + note));
     workPlace.open();
     try {
+      SimulatedDisk.use(config.value(FsyncDelay.KEY));
       Calibration calibration = calibrate();
       return run(
           planned.plan().withDifferences(parity.differences()).withCalibration(calibration),
           calibration,
           json);
     } finally {
+      SimulatedDisk.reset();
       workPlace.close();
     }
   }
@@ -102,6 +105,7 @@ final class RunSession {
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
     workPlace.open();
     try {
+      SimulatedDisk.use(config.value(FsyncDelay.KEY));
       Plan plan =
           journal.requireSame(
               planned, planned.plan().withDifferences(parity.differences()), home());
@@ -124,6 +128,7 @@ final class RunSession {
         throw e;
       }
     } finally {
+      SimulatedDisk.reset();
       workPlace.close();
     }
   }
@@ -284,7 +289,7 @@ final class RunSession {
     Optional.ofNullable(lost)
         .flatMap(RemoteHost::loss)
         .ifPresent(why -> verdict.add(Severity.INVALID, why));
-    List<String> circumstances = new ArrayList<>(planned.deviations().labels(cell -> true));
+    List<String> circumstances = planned.circumstances();
     circumstances.addAll(plan.circumstances());
     if (journal.interruptions() > 0) {
       circumstances.add(Figures.count(journal.interruptions(), "interruption", "interruptions"));

@@ -19,6 +19,7 @@ import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -196,6 +197,7 @@ final class ConfigLayers implements HostKeys.Values {
   private boolean fitsOneJvm(Collection<LogBackend> all, int nodes) {
     return Runtime.getRuntime().maxMemory() >= nodes * MemoryBudget.EMBEDDED_NODE_BYTES
         && !value(RunKeys.TOPOLOGY).isRemote()
+        && !FsyncDelay.delays(value(FsyncDelay.KEY))
         && all.stream()
             .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
             .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());

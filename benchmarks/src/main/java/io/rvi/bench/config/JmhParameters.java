@@ -6,6 +6,7 @@ import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
@@ -132,6 +133,12 @@ public final class JmhParameters {
   public Path output() {
     used.add(RunKeys.OUTPUT.key());
     return Path.of(layers.expand(layers.value(RunKeys.OUTPUT)));
+  }
+
+  /** The value of {@code fsyncDelay}. A caller that asks for it gets no warning about the key. */
+  public String fsyncDelay() {
+    used.add(FsyncDelay.KEY.key());
+    return layers.value(FsyncDelay.KEY);
   }
 
   /** One warning for each key that the user set and that does not take full effect. */

@@ -3,6 +3,7 @@ package io.rvi.bench.config;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.Experiments;
@@ -13,6 +14,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
@@ -226,6 +228,7 @@ public final class RunConfigReader {
     Duration load = config.load().warmup().plus(config.load().duration());
     problems.check(() -> KeyChecks.limitAppends(config, RunKeys.DURATION, load));
     problems.check(() -> WorkloadKeys.layout(config));
+    problems.check(() -> checkFsyncDelay(config));
     Experiments.all().forEach(experiment -> problems.check(() -> experiment.check(config)));
     for (LogBackend backend : selected(config.grid())) {
       String name = backend.name();
@@ -247,6 +250,21 @@ public final class RunConfigReader {
       }
     }
     problems.throwIfAny();
+  }
+
+  private void checkFsyncDelay(RunConfig config) {
+    if (!FsyncDelay.delays(config.value(FsyncDelay.KEY))) {
+      return;
+    }
+    if (config.value(OneJvm.KEY)) {
+      throw config.refusal(FsyncDelay.KEY, "needs a JVM for each node; set latencyInOneJvm=false");
+    }
+    for (LogBackend backend : selected(config.grid())) {
+      Optional<String> why = new BackendSupport(backend).lacksFsyncDelay(config.topology());
+      if (why.isPresent()) {
+        throw config.refusal(FsyncDelay.KEY, why.get());
+      }
+    }
   }
 
   /** A default has no line to show, so a complaint about one starts at the key that it names. */

@@ -7,6 +7,7 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.ParityItem;
@@ -221,7 +222,7 @@ public final class RunKeys {
     all.add(TOPOLOGY);
     all.addAll(HostKeys.ALL);
     all.addAll(List.of(ZOOKEEPER, NODE_HEAP, OPTIMIZING_COMPILER, COMPILE_THRESHOLD_PERCENT));
-    all.addAll(List.of(SEED, OUTPUT, WORK, Experiments.KEY));
+    all.addAll(List.of(SEED, OUTPUT, WORK, FsyncDelay.KEY, Experiments.KEY));
     Experiments.all().forEach(experiment -> all.addAll(experiment.keys()));
     return List.copyOf(all);
   }

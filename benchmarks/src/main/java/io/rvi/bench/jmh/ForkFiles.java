@@ -5,9 +5,12 @@ import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
 import io.rvi.bench.internal.experiments.jmh.analysis.Losses;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.Serializable;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -43,36 +46,42 @@ public final class ForkFiles implements InternalProfiler {
    *
    * @param raw the bundle's directory for raw files
    * @param losses see {@link #noteLoss}
+   * @param fsyncDelay the delay of the disk that the fork simulates
    */
-  record Places(String hosts, String raw, String classes, String losses) implements Serializable {
-    static final Places NONE = new Places("", "", "", "");
+  record Places(String hosts, String raw, String classes, String losses, String fsyncDelay)
+      implements Serializable {
+    static final Places NONE = new Places("", "", "", "", FsyncDelay.KEY.defaultText());
 
     Places withHosts(String file) {
-      return new Places(file, raw, classes, losses);
+      return new Places(file, raw, classes, losses, fsyncDelay);
     }
 
     Places withRaw(Path directory) {
-      return new Places(hosts, directory.toString(), classes, losses);
+      return new Places(hosts, directory.toString(), classes, losses, fsyncDelay);
     }
 
     Places withClasses(Path archive) {
-      return new Places(hosts, raw, archive.toString(), losses);
+      return new Places(hosts, raw, archive.toString(), losses, fsyncDelay);
     }
 
     Places withLosses(Path file) {
-      return new Places(hosts, raw, classes, file.toString());
+      return new Places(hosts, raw, classes, file.toString(), fsyncDelay);
+    }
+
+    Places withFsyncDelay(String delay) {
+      return new Places(hosts, raw, classes, losses, delay);
     }
 
     /** The profiler's options. */
     String text() {
-      return String.join(SEPARATOR, hosts, raw, classes, losses);
+      return String.join(SEPARATOR, hosts, raw, classes, losses, fsyncDelay);
     }
   }
 
   /** Called reflectively by JMH, with {@link Places#text}. */
   public ForkFiles(String options) {
-    String[] paths = options.split(SEPARATOR, -1);
-    places = new Places(paths[0], paths[1], paths[2], paths[3]);
+    String[] paths = options.split(SEPARATOR, 5);
+    places = new Places(paths[0], paths[1], paths[2], paths[3], paths[4]);
   }
 
   static String hostsFile() {
@@ -139,6 +148,11 @@ public final class ForkFiles implements InternalProfiler {
   /** JMH calls this before the first iteration's setup methods, including those of the trial. */
   @Override
   public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
+    try {
+      SimulatedDisk.use(places.fsyncDelay());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     Map<String, String> params =
         benchmark.getParamsKeys().stream()
             .collect(Collectors.toMap(key -> key, benchmark::getParam));

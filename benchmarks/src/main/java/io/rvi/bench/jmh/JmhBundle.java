@@ -30,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -150,7 +149,7 @@ final class JmhBundle {
             planned.plan(), new Findings(List.of(), List.of(), List.of(), true), directory());
     String digest = BundleCloser.seal(writer, run);
     RunVerdict verdict = BundleCloser.judge(run, planned.config(), hosts);
-    List<String> circumstances = new ArrayList<>(planned.deviations().labels(cell -> true));
+    List<String> circumstances = planned.circumstances();
     circumstances.addAll(JmhPlan.of(run).conditions());
     circumstances.addAll(planned.plan().circumstances());
     BundleCloser.close(writer, digest, run, verdict, circumstances);

@@ -3,6 +3,7 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.stats.Mark;
@@ -98,12 +99,12 @@ public final class JmhCell {
             .resultFormat(ResultFormatType.JSON)
             .result(json.toString())
             .output(log.toString());
+    ForkFiles.Places places = ForkFiles.Places.NONE.withFsyncDelay(SimulatedDisk.current());
     if (cell.topology().isRemote()) {
       List<HostSpec> hosts = Fleet.current().hosts().stream().map(RemoteHost::spec).toList();
-      options.addProfiler(
-          ForkFiles.class,
-          ForkFiles.Places.NONE.withHosts(HostSpec.write(hosts).toString()).text());
+      places = places.withHosts(HostSpec.write(hosts).toString());
     }
+    options.addProfiler(ForkFiles.class, places.text());
     if (!cell.settings().isEmpty()) {
       options.param("settings", settings(cell));
     }

@@ -9,6 +9,7 @@ import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ final class JmhOptions extends CommandLineOptions {
 
   /** The configuration keys that {@code -p} accepts although they are no parameters. */
   private static Stream<String> runKeys() {
-    return Stream.concat(Stream.of(WORKLOAD, OUTPUT), HOST_KEYS.stream());
+    return Stream.concat(Stream.of(WORKLOAD, OUTPUT, FsyncDelay.KEY.key()), HOST_KEYS.stream());
   }
 
   private static String[] withDefaults(List<String> arguments) throws CommandLineOptionException {
@@ -144,6 +145,7 @@ final class JmhOptions extends CommandLineOptions {
     home = UserPaths.home(environment);
     hasFile = file != null;
     output = writesBundle ? parameters.output().toString() : "";
+    places = places.withFsyncDelay(parameters.fsyncDelay());
     deviations = parameters.deviations();
     configured.putAll(parameters.values());
     // Its name is random, so it must not become a parameter.
@@ -181,6 +183,10 @@ final class JmhOptions extends CommandLineOptions {
 
   Path output() {
     return Path.of(output);
+  }
+
+  String fsyncDelay() {
+    return places.fsyncDelay();
   }
 
   boolean hasFile() {

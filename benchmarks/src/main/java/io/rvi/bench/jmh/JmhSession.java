@@ -3,8 +3,10 @@ package io.rvi.bench.jmh;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
 import io.rvi.bench.internal.experiments.jmh.analysis.JmhAnalysis;
 import io.rvi.bench.internal.experiments.jmh.analysis.JmhResults;
@@ -13,7 +15,10 @@ import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
@@ -67,6 +72,20 @@ final class JmhSession {
     this.selection = selection;
     this.warnings = new ArrayList<>(warnings);
     this.combinations = Combinations.of(options, selection);
+    if (FsyncDelay.delays(options.fsyncDelay())) {
+      combinations.stream()
+          .flatMap(one -> one.cells().stream())
+          .flatMap(
+              cell -> BackendSupport.of(cell.backend()).lacksFsyncDelay(cell.topology()).stream())
+          .findFirst()
+          .ifPresent(
+              why -> {
+                throw new ConfigException("fsyncDelay: " + why);
+              });
+      this.warnings.add(
+          "JMH's own results do not mention the "
+              + ConditionsText.simulatedDisk(options.fsyncDelay()));
+    }
   }
 
   /** Plain JMH and a summary. */
@@ -96,7 +115,10 @@ final class JmhSession {
     }
     JmhBundle opened;
     try (Fleet unused = Preflight.connect(options)) {
+      SimulatedDisk.use(options.fsyncDelay());
       opened = new JmhBundle(settings.planned(parity.differences(), work()), parity, file, version);
+    } finally {
+      SimulatedDisk.reset();
     }
     if (jvm != null) {
       opened.measureWith(jvm);
@@ -170,6 +192,9 @@ final class JmhSession {
           "a benchmark failed",
           new BenchmarkException(
               new IllegalStateException("an iteration failed; see JMH's log", e)));
+    } finally {
+      // With -f 0, the benchmarks have set the delay in this JVM.
+      SimulatedDisk.reset();
     }
   }
 

@@ -20,6 +20,7 @@ import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
@@ -192,6 +193,12 @@ final class JmhSettings {
         (name, texts) ->
             assignments.add(
                 assignment(name, String.join(", ", texts), options.getParameter(name).hasValue())));
+    if (FsyncDelay.delays(options.fsyncDelay())) {
+      Origin origin = new Origin(Origin.Kind.COMMAND_LINE, "");
+      assignments.add(
+          new Assignment(
+              FsyncDelay.KEY.key(), options.fsyncDelay(), origin, FsyncDelay.KEY.meaning()));
+    }
     given.compared().forEach((option, text) -> assignments.add(assignment(option, text, true)));
     first.assignments().stream()
         .filter(
@@ -252,6 +259,9 @@ final class JmhSettings {
       if (!texts.isEmpty() && texts.stream().noneMatch(text -> text.contains(","))) {
         words.add("-p " + ShellWords.quoted(name + "=" + String.join(",", texts)));
       }
+    }
+    if (FsyncDelay.delays(options.fsyncDelay())) {
+      words.add("-p " + ShellWords.quoted("fsyncDelay=" + options.fsyncDelay()));
     }
     given.arguments().forEach(argument -> words.add(ShellWords.quoted(argument)));
     return String.join(" ", words) + (options.hasFile() ? " -c input.yaml" : "");

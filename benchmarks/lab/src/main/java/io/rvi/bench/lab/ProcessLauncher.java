@@ -1,6 +1,7 @@
 package io.rvi.bench.lab;
 
 import io.rvi.bench.lab.internal.Cleanup;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.host.ChildJvm;
 import io.rvi.bench.lab.internal.host.Watchdog;
 import io.rvi.bench.lab.internal.server.ExternalServer;
@@ -255,6 +256,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
 
   private List<String> options(String name, JvmSpec flags) {
     List<String> line = new ArrayList<>(flags(flags));
+    line.addAll(SimulatedDisk.jvmFlags());
     // The statistics file would stay in the host's temporary directory after a kill, and is mapped
     // memory whose writes can stall the JVM on a busy disk.
     line.add("-XX:-UsePerfData");

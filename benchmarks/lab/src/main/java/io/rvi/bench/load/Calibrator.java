@@ -1,5 +1,6 @@
 package io.rvi.bench.load;
 
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -64,6 +65,10 @@ public final class Calibrator {
     Path file = Files.createTempFile(directory, "calibration", ".tmp");
     Histogram histogram = Histograms.empty();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      if (!SimulatedDisk.jvmFlags().isEmpty()) {
+        SimulatedDisk.measure(file, recordBytes).forEach(histogram::recordValue);
+        return histogram;
+      }
       ByteBuffer record = ByteBuffer.allocate(recordBytes);
       long endNs = System.nanoTime() + each.toNanos();
       do {

@@ -9,7 +9,9 @@ import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.secret.Secrets;
+import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;
@@ -19,6 +21,7 @@ import io.rvi.spi.server.Installation;
 import io.rvi.spi.server.ServerBackend;
 import java.io.File;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -83,6 +86,15 @@ public record PlannedRun(
       }
     }
     return found;
+  }
+
+  /** The conditions of all figures that the plan does not hold, in a list that may be extended. */
+  public List<String> circumstances() {
+    List<String> all = new ArrayList<>(deviations().labels(cell -> true));
+    config.assignments().stream()
+        .filter(one -> one.key().equals(FsyncDelay.KEY.key()) && FsyncDelay.delays(one.text()))
+        .forEach(one -> all.add(ConditionsText.simulatedDisk(one.text())));
+    return all;
   }
 
   /** What the run does not honour, and the guarantees that its cells' names do not show. */

@@ -40,6 +40,7 @@ public final class BasisBuilder {
   private final JsonNode parity;
   private final Deviations deviations;
   private final boolean isCold;
+  private final String simulatedDisk;
   private final boolean sharesKernel;
   private final HostZones zones;
   private final List<String> javaReleases;
@@ -49,6 +50,9 @@ public final class BasisBuilder {
     this.run = run;
     CellFilter.cells(run.plan()).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
     parity = read(Conditions.PARITY_PATH);
+    simulatedDisk =
+        ConditionsText.simulatedDisk(
+            read(Conditions.CONFIG_PATH).at("/fsyncDelay/value").asString(""));
     deviations = run.read(Deviations.PATH, Deviations.class).orElse(Deviations.NONE);
     isCold =
         read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
@@ -100,13 +104,16 @@ public final class BasisBuilder {
     caveats.addAll(how.caveats);
     Cell cell = how.cell != null ? how.cell : cells.get(how.cellName);
     String load = isMeasured ? how.load.apply(run) : "";
+    List<String> conditions =
+        cell == null ? withoutCell(how, load) : conditions(how, cell, isMeasured, load);
     return new Basis(
         described.meaning(),
         Objects.requireNonNullElse(how.counted, described.figure().unit()),
         hasValue && isMeasured ? sample(how, described.size()) : null,
         cell == null ? how.existing : words(cell),
         load,
-        cell == null ? withoutCell(how, load) : conditions(how, cell, isMeasured, load),
+        Stream.concat(Stream.of(simulatedDisk).filter(disk -> !disk.isEmpty()), conditions.stream())
+            .toList(),
         caveats,
         new Basis.Subject(
             how.experiment,

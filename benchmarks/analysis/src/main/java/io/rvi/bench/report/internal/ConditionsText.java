@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.internal.document.Chart;
 import io.rvi.bench.report.internal.document.Plot;
@@ -52,6 +53,18 @@ public record ConditionsText(ReportData data) {
         .filter(delay -> !delay.matches("0[a-z]*"))
         .map(delay -> "links delayed by " + delay + " each way")
         .orElse("");
+  }
+
+  /** The run's simulated disk; empty if it measured the real one. */
+  public String simulatedDisk() {
+    return simulatedDisk(data.conditions().value(FsyncDelay.KEY.key()).orElse(""));
+  }
+
+  /** The same for a value of {@code fsyncDelay}, which older bundles lack. */
+  public static String simulatedDisk(String delay) {
+    return !delay.isEmpty() && FsyncDelay.delays(delay)
+        ? "simulated disk (fsync delayed by " + delay + ")"
+        : "";
   }
 
   /** Such as {@code failure detection 600ms}, as in effect on each backend; may be empty. */
@@ -114,7 +127,7 @@ public record ConditionsText(ReportData data) {
     int processors = data.conditions().processors();
     String cpus = processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs");
     String disk = data.conditions().value("disk").orElse("");
-    return join("one host" + cpus, "loopback", disk);
+    return join("one host" + cpus, "loopback", simulatedDisk().isEmpty() ? disk : simulatedDisk());
   }
 
   private static String records(List<Row> rows) {

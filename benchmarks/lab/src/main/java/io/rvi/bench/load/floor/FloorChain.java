@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.check.internal.Payloads;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,6 +110,7 @@ final class FloorChain implements AutoCloseable {
                 place.address()));
     arguments.addAll(more);
     List<String> flags = new ArrayList<>(JVM_FLAGS);
+    flags.addAll(SimulatedDisk.jvmFlags());
     flags.add("-XX:ErrorFile=" + place.directory().resolve("floor-%p.crash"));
     processes.add(place.host().startJvm(flags, FloorMain.class.getName(), arguments));
   }

@@ -11,6 +11,7 @@ import io.rvi.spi.LogBackend;
 import io.rvi.spi.server.ServerBackend;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,5 +91,21 @@ public record BackendSupport(LogBackend backend) {
   /** The given flush classes that it supports. */
   public List<Flush> among(Collection<Flush> flushes) {
     return flushes.stream().filter(flush -> lacks(flush).isEmpty()).toList();
+  }
+
+  /** Why the fsyncs of its nodes cannot be delayed in a topology, with the remedy. */
+  public Optional<String> lacksFsyncDelay(Topology topology) {
+    if (topology != Topology.PROCESSES) {
+      return Optional.of(
+          "needs a local JVM for each node; set topology=processes or remove the key");
+    }
+    // Another author's backend may sync in a way that the agent does not see.
+    boolean isBuiltIn =
+        Objects.equals(backend.getClass().getClassLoader(), LogBackend.class.getClassLoader());
+    return isBuiltIn && !has(Trait.NATIVE)
+        ? Optional.empty()
+        : Optional.of(
+            "works only for built-in backends on the JVM; remove the key or backend "
+                + backend.name());
   }
 }

@@ -140,7 +140,8 @@ public final class Answer {
     String reason =
         source.decides()
             ? "no reliable time fits these designs and conditions"
-            : source.validity() + " times decide nothing";
+            : (source.hasSimulatedDisk() ? "a simulated disk's" : source.validity())
+                + " times decide nothing";
     return hasFailures
         ? "used for failures only, as " + reason
         : "not used, as no failure trial fits and " + reason;

@@ -223,7 +223,11 @@ final class FigureTable {
             first ->
                 row(
                     title,
-                    ConditionsText.join(conditions, first.load(), "run " + first.source().name()),
+                    ConditionsText.join(
+                        conditions,
+                        first.load(),
+                        new ConditionsText(first.source().data()).simulatedDisk(),
+                        "run " + first.source().name()),
                     readings,
                     FigureTable::time));
   }

@@ -83,16 +83,20 @@ final class Library {
 
   /**
    * The networks, with those most like the reader's first. Published runs without fsync come last,
-   * because they lack the Raft that is recommended, and both protocols should come from one run.
+   * because they lack the Raft that is recommended, and both protocols should come from one run. A
+   * simulation of the reader's disk precedes other people's real disks.
    */
   List<Network> nearest(Requirements wanted) {
     return byDistance.computeIfAbsent(
-        List.of(wanted.roundTripMs(), wanted.isZoned()),
+        List.of(wanted.roundTripMs(), wanted.fsyncMs(), wanted.isZoned()),
         absent ->
             networks.stream()
+                .filter(one -> one.suitsDisk(wanted))
                 .sorted(
                     Comparator.comparing(Library::isOneSided)
-                        .thenComparingDouble(one -> one.distance(wanted)))
+                        .thenComparingDouble(one -> one.distance(wanted))
+                        .thenComparing(one -> !one.source().decides())
+                        .thenComparing(one -> !one.source().hasSimulatedDisk()))
                 .toList());
   }
 

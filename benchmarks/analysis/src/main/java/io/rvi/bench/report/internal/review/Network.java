@@ -90,6 +90,12 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return isReal || isSimulated ? 0 : Math.max(ZONES_MS, roundTripMs);
   }
 
+  /** Whether its disk is real, or simulates the reader's to within a factor of two. */
+  boolean suitsDisk(Requirements wanted) {
+    return !source.hasSimulatedDisk()
+        || Math.abs(Math.log(wanted.fsyncMs() / source.millis(Conditions.FSYNC))) <= Math.log(2);
+  }
+
   /** Whether the reader's hardware is no slower, so that a limit met here is met there. */
   boolean canAdmit(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> given <= measured * TOLERANCE);

@@ -17,6 +17,7 @@ record ReplicaTable(Library library) {
   /** From the preferred run that timed several counts. */
   private List<Reading> medians() {
     return library.networks.stream()
+        .filter(one -> !one.source().hasSimulatedDisk())
         .map(
             network ->
                 network.read("p50").stream().filter(one -> !Family.syncs(one.cell())).toList())

@@ -41,6 +41,7 @@ public final class Source {
   private final ReportData data;
   private final Map<Subject, String> experiments;
   private final boolean isPublished;
+  private final boolean hasSimulatedDisk;
   private final Details details;
   private final Map<List<String>, List<Reading>> readings = new HashMap<>();
 
@@ -62,6 +63,7 @@ public final class Source {
     this.experiments = Map.copyOf(experiments);
     this.isPublished = isPublished;
     this.details = details;
+    hasSimulatedDisk = !new ConditionsText(data).simulatedDisk().isEmpty();
     Map<String, Cell> cells =
         data.cells().stream().collect(Collectors.toMap(Cell::name, cell -> cell));
     for (CitedFigure figure : data.book().all()) {
@@ -88,6 +90,10 @@ public final class Source {
     return details;
   }
 
+  boolean hasSimulatedDisk() {
+    return hasSimulatedDisk;
+  }
+
   boolean isPublished() {
     return isPublished;
   }
@@ -99,7 +105,9 @@ public final class Source {
 
   /** Whether its times can decide a limit. */
   boolean decides() {
-    return !isPublished && data.conditions().standing().validity() == Validity.VALID;
+    return !isPublished
+        && !hasSimulatedDisk
+        && data.conditions().standing().validity() == Validity.VALID;
   }
 
   String validity() {
@@ -109,8 +117,14 @@ public final class Source {
         : validity.toString();
   }
 
-  /** The reader's valid runs come first, then the published ones, then the reader's others. */
+  /**
+   * The reader's valid runs come first, then the published ones, then the reader's others, and
+   * simulated disks last.
+   */
   int rank() {
+    if (hasSimulatedDisk) {
+      return 3;
+    }
     if (isPublished) {
       return 1;
     }
@@ -181,7 +195,7 @@ public final class Source {
             .orElse(
                 "one host"
                     + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs"))),
-        fsyncMs == 0 ? "" : "fsync " + Words.ms(fsyncMs));
+        fsyncMs == 0 ? "" : (hasSimulatedDisk ? "simulated fsync " : "fsync ") + Words.ms(fsyncMs));
   }
 
   /** The failure detection time that was in effect for a backend, such as {@code 600ms}. */

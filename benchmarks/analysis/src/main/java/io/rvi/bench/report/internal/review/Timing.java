@@ -43,7 +43,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         Verdict.open("The p99 limit is unconfirmed" + (writeMs == 0 ? "." : "; " + bound + ".")));
     Sentence nearest =
         library.nearestLatencies.computeIfAbsent(
-            List.of(sizing, wanted.roundTripMs(), wanted.isZoned()), absent -> nearest());
+            List.of(sizing, wanted.roundTripMs(), wanted.fsyncMs(), wanted.isZoned()),
+            absent -> nearest());
     return new Times(
         new Sentence().strong(Family.of(sizing).title + ":").say(" ").append(nearest),
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),

@@ -1,0 +1,5 @@
+/** Simulates a slower disk by delaying the fsyncs of the JVMs that the lab starts. */
+@NullMarked
+package io.rvi.bench.lab.internal.disk;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.rvi.bench.lab.internal.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.bench.load.Calibration;
+import io.rvi.bench.load.Calibrator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A busy machine can only lengthen a delay, so lower bounds on times always hold. */
+final class SimulatedDiskTest {
+  @TempDir private Path temp;
+
+  @AfterEach
+  void reset() {
+    SimulatedDisk.reset();
+  }
+
+  @Test
+  void shouldStallExactlyTheGivenShare() {
+    long[] table = FsyncDelay.parse("uniform(1ms, 2ms) + 30ms at 0.5%").table();
+
+    assertThat(LongStream.of(table).filter(ns -> ns >= 31_000_000).count())
+        .isEqualTo(table.length / 200);
+    assertThat(LongStream.of(table).min().orElseThrow()).isBetween(1_000_000L, 1_010_000L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2", "", "-1ms", "2ms + 30ms", "2ms + 30ms at 101%", "5s", "recorded(a)"})
+  void shouldRefuseAnInvalidDelay(String text) {
+    assertThatThrownBy(() -> FsyncDelay.KEY.parse(text)).hasMessageContaining("fsyncDelay");
+  }
+
+  @Test
+  void shouldCalibrateTheDelayedDisk() throws Exception {
+    SimulatedDisk.use("50ms");
+
+    Calibration found = new Calibrator(temp, 64, Duration.ofMillis(10)).measure();
+
+    assertThat(found.fsync().quantileUs(0)).isGreaterThan(49_000);
+    assertThat(temp).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldNoticeAJvmWhoseFsyncsAreNotDelayed() throws IOException {
+    Path file = Files.createFile(temp.resolve("data"));
+
+    assertThatThrownBy(() -> SimulatedDisk.measure(file, 64))
+        .hasMessageContaining("fsyncDelay has no effect");
+  }
+}

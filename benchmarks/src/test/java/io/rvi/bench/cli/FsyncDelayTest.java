@@ -1,0 +1,81 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
+import io.rvi.bench.report.Rederivation;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A simulated disk, from its key to citations. Load can only raise the times that are checked. */
+final class FsyncDelayTest {
+  private static final String WORDS = "simulated disk (fsync delayed by 40ms)";
+
+  @TempDir private Path temp;
+
+  @ParameterizedTest
+  @CsvSource({
+    "topology=embedded, topology=processes",
+    "latencyInOneJvm=true, latencyInOneJvm=false",
+    "backend=etcd, backend etcd"
+  })
+  void shouldRefuseWhatItCannotDelay(String property, String remedy) {
+    SmallRun plan = SmallRun.of("plan", temp, "fsyncDelay=2ms", "flush=group", property);
+
+    plan.expect(ExitCode.CONFIGURATION, "fsyncDelay", remedy);
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldDelayIsrAndItsBaselineAndSaySo() throws IOException {
+    check("isr");
+  }
+
+  @ParameterizedTest
+  @Tag("clusters")
+  @ValueSource(strings = {"raft", "ratis", "kafka"})
+  void shouldDelayTheOtherBackends(String backend) throws IOException {
+    check(backend);
+  }
+
+  private void check(String backend) throws IOException {
+    SmallRun.of(
+            "run",
+            temp,
+            "backend=" + backend,
+            "fsyncDelay=40ms",
+            "flush=each",
+            "ratePerSecond=10",
+            "duration=7s")
+        .expect(ExitCode.FINE, "simulated disk");
+
+    Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
+    CitedFigure median =
+        bundle.figures().stream()
+            .filter(one -> one.id().metric().equals("append.response.p50"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(median.value()).isGreaterThan(40);
+    assertThat(RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).floors())
+        .isNotEmpty()
+        .allMatch(floor -> floor.closedP50Ns() > 40_000_000);
+    assertThat(new FigureBasis(bundle).citation(median)).contains(WORDS);
+    assertThat(bundle.conditions()).contains(WORDS);
+    assertThat(new Rederivation(bundle).verify()).isEmpty();
+    assertThat(SimulatedDisk.jvmFlags()).isEmpty();
+    assertThat(new Shell().run(ExitCode.FINE, "review", "-o", temp.resolve("results").toString()))
+        .containsIgnoringWhitespaces("a simulated disk's times decide nothing");
+  }
+}
