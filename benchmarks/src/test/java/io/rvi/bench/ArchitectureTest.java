@@ -191,8 +191,6 @@ final class ArchitectureTest {
             "DerivedTables: slow",
             "FaultFiles: faults",
             "FaultSchedule: faults",
-            "SummaryTable: rate",
-            "SummaryTable: outage",
             "SaturationAgainstFloor: rate",
             "Failover: outage");
   }

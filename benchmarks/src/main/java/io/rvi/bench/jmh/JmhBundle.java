@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
@@ -142,8 +143,8 @@ final class JmhBundle {
     return Json.text(entries);
   }
 
-  /** Judges the stored results and closes the bundle. */
-  RunVerdict close(Consumer<String> notes) throws IOException {
+  /** Judges the stored results, closes the bundle, and passes on its report. */
+  RunVerdict close(Consumer<RunReport> report, Consumer<String> notes) throws IOException {
     RunData run =
         new RunData(
             planned.plan(), new Findings(List.of(), List.of(), List.of(), true), directory());
@@ -152,7 +153,7 @@ final class JmhBundle {
     List<String> circumstances = planned.circumstances();
     circumstances.addAll(JmhPlan.of(run).conditions());
     circumstances.addAll(planned.plan().circumstances());
-    BundleCloser.close(writer, digest, run, verdict, circumstances);
+    report.accept(BundleCloser.close(writer, digest, run, verdict, circumstances));
     BundleCloser.updateIndex(planned.config().output(), notes);
     return verdict;
   }

@@ -211,7 +211,7 @@ public final class JmhCommand {
     ForkJvm jvm = options.getJvm().hasValue() ? ForkJvm.of(options.getJvm().get()) : null;
     JmhPaths.checkLock();
     Preflight.install(options);
-    JmhSession session = new JmhSession(terminal, options, selection, warnings);
+    JmhSession session = new JmhSession(terminal, launcher, options, selection, warnings);
     Habits.warnings(options, selection).forEach(session::warn);
     if (!options.isSilent()) {
       announce(options, ExpectedTime.of(options, selection), request);

@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
@@ -20,6 +21,7 @@ import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
@@ -54,6 +56,7 @@ final class JmhSession {
   private static final int FORK_END_MAX_S = 20;
 
   private final Terminal terminal;
+  private final String launcher;
   private final PrintStream out;
   private final PrintStream err;
   private final JmhOptions options;
@@ -64,8 +67,14 @@ final class JmhSession {
   /** Null if the command writes none. */
   private @Nullable JmhBundle bundle;
 
-  JmhSession(Terminal terminal, JmhOptions options, Selection selection, List<String> warnings) {
+  JmhSession(
+      Terminal terminal,
+      String launcher,
+      JmhOptions options,
+      Selection selection,
+      List<String> warnings) {
     this.terminal = terminal;
+    this.launcher = launcher;
     this.out = terminal.out();
     this.err = terminal.err();
     this.options = options;
@@ -95,7 +104,7 @@ final class JmhSession {
   }
 
   /**
-   * The same with a bundle, whose path is the last line printed.
+   * The same with a bundle.
    *
    * @param jvm null if the forks use this JVM
    */
@@ -134,13 +143,13 @@ final class JmhSession {
     losses.toFile().deleteOnExit();
     options.noteLossesIn(losses);
     boolean hidesLog = bundle != null && terminal.isInteractive() && !options.needsOwnOutput();
+    PrintStream log = openLog(hidesLog);
     try (FinishedForks forks =
-            new FinishedForks(
-                options, openLog(hidesLog), new JmhProgress(err, options, selection, hidesLog));
+            new FinishedForks(options, log, new JmhProgress(err, options, selection, hidesLog));
         JmhInterruption interruption = new JmhInterruption(() -> interrupted(forks, losses))) {
       Collection<RunResult> results;
       try {
-        results = measure(forks);
+        results = hidesLog ? measureInto(log, forks) : measure(forks);
       } catch (RunnerException | StartException | InterruptedException | RuntimeException e) {
         if (!interruption.claim()) {
           return ExitCode.INTERRUPTED;
@@ -176,6 +185,21 @@ final class JmhSession {
     return new UnCloseablePrintStream(System.out, Utils.guessConsoleEncoding());
   }
 
+  /** JMH copies what forks print to this process's standard streams, and not to its log. */
+  private Collection<RunResult> measureInto(PrintStream log, FinishedForks forks)
+      throws RunnerException, StartException, InterruptedException {
+    PrintStream ownOut = System.out;
+    PrintStream ownErr = System.err;
+    System.setOut(log);
+    System.setErr(log);
+    try {
+      return measure(forks);
+    } finally {
+      System.setOut(ownOut);
+      System.setErr(ownErr);
+    }
+  }
+
   private Collection<RunResult> measure(FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
     try (Lab lab = ExpectedTime.sharesClasses(options, selection) ? Lab.open(work()) : null) {
@@ -200,22 +224,30 @@ final class JmhSession {
 
   private int conclude(Collection<RunResult> results, Losses losses)
       throws IOException, StartException {
-    summarize(results);
     RunVerdict verdict;
     if (bundle == null) {
       verdict = new RunVerdict();
       JmhAnalysis.judge(parse(results), losses, verdict);
+      show(summary(results, verdict.failure().isEmpty()));
     } else {
       var unused = bundle.store(results, losses);
-      verdict = bundle.close(err::println);
+      verdict = bundle.close(report -> show(report.summary(terminal.columns())), err::println);
     }
-    if (verdict.failure().isPresent()) {
-      verdict.lines().forEach(err::println);
-    } else if (bundle != null) {
-      verdict.lines().forEach(this::say);
+    if (bundle != null || !verdict.problems().isEmpty()) {
+      verdict.lines().forEach(verdict.failure().isPresent() ? err::println : this::say);
     }
     if (bundle != null) {
-      out.println(bundle.directory());
+      if (!terminal.isInteractive() || options.isSilent()) {
+        // Scripts take the bundle from the last line of standard output.
+        out.println(bundle.directory());
+      }
+      if (!results.isEmpty()) {
+        say(
+            "To quote this table: "
+                + launcher
+                + " cite "
+                + ShellWords.quoted(bundle.directory().toString()));
+      }
     }
     requireResultFile(results);
     return ExitCode.of(verdict);
@@ -255,7 +287,7 @@ final class JmhSession {
     if (!finished.isEmpty()) {
       writeResultFile(finished).ifPresent(places::add);
       if (places.isEmpty() || !options.isSilent()) {
-        printSummary(finished);
+        print(summary(finished, false));
         places.add("the summary above");
       }
       int count = finished.stream().mapToInt(run -> run.getBenchmarkResults().size()).sum();
@@ -311,20 +343,21 @@ final class JmhSession {
     }
   }
 
-  private void summarize(Collection<RunResult> results) {
+  private List<String> summary(Collection<RunResult> results, boolean isSound) {
+    List<String> changed = Combinations.changedParameters(options, selection);
+    return TextRenderer.render(parse(results).summary(changed, isSound), terminal.columns());
+  }
+
+  private void show(List<String> summary) {
     if (!options.isSilent()) {
-      printSummary(results);
+      print(summary);
     }
   }
 
-  private void printSummary(Collection<RunResult> results) {
-    SummaryTable.lines(
-            results.stream()
-                .filter(run -> run.getParams().getParam(Combination.BACKENDS) == null)
-                .toList())
-        .forEach(out::println);
-    parse(results).byReplicas().forEach(out::println);
-    // Repeat the warnings, because JMH's output has scrolled them off the screen.
+  private void print(List<String> summary) {
+    out.println();
+    summary.forEach(out::println);
+    // The warnings belong beside the results, and may have scrolled off the screen.
     warnings.forEach(warning -> out.println("warning: " + warning));
   }
 

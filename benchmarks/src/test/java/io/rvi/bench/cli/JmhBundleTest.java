@@ -37,8 +37,10 @@ final class JmhBundleTest {
     String id =
         BundleText.key(bundle) + "#jmh/memory-n2-none-1024/LatencyByReplicas.p50.against-isr";
 
-    assertThat(run.err()).contains("Expected duration: about");
-    assertThat(run.out()).contains("memory/isr p50", "all nodes in one JVM (not citable)");
+    assertThat(run.err())
+        .contains("Expected duration: about", "To quote this table: ")
+        .endsWith(" cite " + bundle.directory() + "\n");
+    assertThat(run.out()).contains("Median latency relative to isr", "all nodes in one JVM");
     JsonNode own = Json.parse(bundle.read("raw/jmh.json"));
     assertThat(own).hasSize(1);
     JsonNode figure = Typed.rvi("show", id, "--json", "-o", output()).json();
@@ -53,10 +55,11 @@ final class JmhBundleTest {
     assertThat(succeed("cite", id))
         .contains(id, "1 trial on 1 cluster", "ONE JVM", "relative to isr (averaged over forks)")
         .doesNotContain("Seconds=");
-    assertThat(succeed("show", bundle.id(), "--all")).contains("Append latency by replica count");
+    assertThat(succeed("show", bundle.id(), "--all")).contains("Median latency (150 appends/s)");
     assertThat(bundle.read("report/report.md"))
-        .contains("memory/isr p50", "./rvi jmh LatencyByReplicas -p backend=isr,memory")
-        .contains("Median latency |")
+        .contains(
+            "Median latency relative to isr", "./rvi jmh LatencyByReplicas -p backend=isr,memory")
+        .contains("Median latency (150 appends/s) |")
         .doesNotContain("Not answered by this run");
   }
 

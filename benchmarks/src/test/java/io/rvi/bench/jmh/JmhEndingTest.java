@@ -129,7 +129,8 @@ final class JmhEndingTest {
     String all =
         finish(
             start(
-                APPENDS + " -p backend=memory -p recordBytes=100,200 -f 1 -i 1",
+                APPENDS
+                    + " -p backend=memory -p recordBytes=100,200 -f 1 -i 1 -p warmUpMaxSeconds=1",
                 true,
                 "-Drvi.columns=100",
                 "-Drvi.launcher=/home/some one/rvi"),
@@ -137,11 +138,16 @@ final class JmhEndingTest {
 
     assertThat(all)
         .containsSubsequence(
-            "cold JVMs", "Fork 1 of 2: AppendLatency recordBytes=100", "Fork 2 of 2", "cold JVMs")
-        .doesNotContain("# JMH version", "Iteration");
+            "cold JVMs",
+            "Fork 1 of 2: AppendLatency recordBytes=100",
+            "Fork 2 of 2",
+            "mean latency",
+            "cold JVMs",
+            "To quote this table: ")
+        .doesNotContain("# JMH version", "Iteration", "# Warming up");
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));
     assertThat(bundle.read("raw/jmh.log"))
-        .contains("# VM options", "# Run complete")
+        .contains("# VM options", "# Warming up", "# Run complete")
         .doesNotContain("one/rvi");
     assertThat(bundle.verify()).isEmpty();
   }

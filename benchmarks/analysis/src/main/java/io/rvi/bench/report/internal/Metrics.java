@@ -422,6 +422,15 @@ public final class Metrics {
     row("#: median latency", "jmh/*.p50").underLoad().summary().everySize().onlyIf(isOther);
     row("#: p99 latency", "jmh/*.p99").underLoad().summary().everySize().onlyIf(isOther);
     row("#: mean latency", "jmh/*.mean").underLoad().summary().everySize();
+    row("OpenLoopLatency: p# time to a consumer", "jmh/OpenLoopLatency.end-to-end.p#")
+        .summary()
+        .everySize();
+    row("#: baseline's median", "jmh/*.floor.p50")
+        .summary()
+        .everySize()
+        .onlyIf(isOther)
+        .caveat(BASELINES);
+    row("#: baseline's throughput", "jmh/*.floor.rate").unit("records/s").summary().everySize();
     row("#: throughput", "jmh/*.records", "jmh/*.rate", "jmh/*.throughput")
         .unit("records/s")
         .summary()

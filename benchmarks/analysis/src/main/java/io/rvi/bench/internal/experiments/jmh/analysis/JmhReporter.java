@@ -5,19 +5,18 @@ import io.rvi.bench.analysis.internal.raw.RawCheck;
 import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.report.internal.ExperimentReport;
 import io.rvi.bench.report.internal.Measurement;
+import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.report.internal.document.Section;
-import io.rvi.bench.report.internal.document.Table;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.internal.meaning.Basis;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The figures, tables and score files of a JMH bundle. */
 final class JmhReporter implements ExperimentReport {
+  private static final String TITLE = "JMH benchmarks";
 
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
@@ -79,20 +78,15 @@ final class JmhReporter implements ExperimentReport {
 
   @Override
   public List<Section> tables(RunData run) {
-    JmhResults results = JmhResults.of(run);
-    List<Block> blocks = new ArrayList<>();
-    ByReplicas.of(results).forEach(table -> blocks.addAll(table.blocks()));
-    List<CitedFigure> figures = results.scores().stream().map(Score::cited).toList();
-    if (figures.isEmpty()) {
-      return List.of();
-    }
-    // The report's list of all figures owns the anchors.
-    Table all = Table.ofFigures("Main figures of each benchmark", figures);
-    blocks.add(
-        new Table(
-            all.caption(),
-            all.headings(),
-            all.rows().stream().map(row -> new Table.Row("", "", row.cells())).toList()));
-    return List.of(new Section("jmh", "JMH benchmarks", blocks));
+    List<Block> notes = JmhResults.of(run).notes(JmhPlan.of(run).changedParameters());
+    return notes.isEmpty() ? List.of() : List.of(new Section(Score.JMH, TITLE, notes));
+  }
+
+  @Override
+  public List<Block> summary(ReportData data) {
+    return data.tables().stream()
+        .filter(section -> section.title().equals(TITLE))
+        .flatMap(section -> section.blocks().stream())
+        .toList();
   }
 }

@@ -1,19 +1,22 @@
 package io.rvi.bench.internal.experiments.jmh.analysis;
 
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.internal.Summary;
+import io.rvi.bench.report.internal.document.Block;
 import io.rvi.bench.result.Json;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** JMH's JSON results, matched with the combinations that were asked for. */
 public final class JmhResults {
 
   /** Parameters that a cell's name or a table's rows and columns show. */
-  static final Set<String> OF_CELLS =
+  private static final Set<String> OF_CELLS =
       Set.of(
           "backend",
           "replicas",
@@ -27,8 +30,6 @@ public final class JmhResults {
 
   /** Leaves room for the benchmark and the figure within the 100 characters of a metric. */
   private static final int VARIANT_LENGTH_MAX = 50;
-
-  private static final int WIDTH = 160;
 
   private final List<Combination> planned;
   private final List<JmhEntry> entries = new ArrayList<>();
@@ -105,10 +106,52 @@ public final class JmhResults {
     return entries.stream().flatMap(entry -> entry.scores().stream()).toList();
   }
 
-  /** The tables of latency and of failures tolerated by replica count, each after an empty line. */
-  public List<String> byReplicas() {
-    return ByReplicas.of(this).stream()
-        .flatMap(table -> Stream.concat(Stream.of(""), table.lines(WIDTH).stream()))
-        .toList();
+  /**
+   * The table, its notes and any lost records, for a command without a complete bundle.
+   *
+   * @param changed see {@link JmhPlan#changedParameters}
+   * @param isSound see {@link Summary#warnings}
+   */
+  public List<Block> summary(List<String> changed, boolean isSound) {
+    Summary summary =
+        Summary.of(
+                planned.stream().flatMap(one -> one.cells().stream()).toList(),
+                scores().stream().map(Score::cited).toList())
+            .ofEverySize();
+    List<Block> blocks = new ArrayList<>(summary.table());
+    blocks.addAll(notes(changed));
+    blocks.add(new Block.Items(summary.warnings(isSound)));
+    return blocks;
+  }
+
+  /** What the table cannot show: the parameters behind its rows, and why a value is missing. */
+  List<Block> notes(List<String> changed) {
+    Set<String> notes = new LinkedHashSet<>();
+    for (Combination one : planned) {
+      List<String> words = new ArrayList<>(List.of(ParameterWords.load(one)));
+      words.addAll(ParameterWords.conditions(one, changed));
+      words.add(one.params().getOrDefault("settings", ""));
+      words.add(
+          one.cells().get(0).topology() == Topology.EMBEDDED
+              ? "all nodes in one JVM (do not cite its times)"
+              : "");
+      words.removeIf(String::isEmpty);
+      notes.add(
+          one.name() + variant(one).replace('.', ' ') + ": " + String.join(", ", words) + ".");
+    }
+    for (JmhEntry entry : entries) {
+      if (entry.isUndecided()) {
+        notes.add(
+            "The crashes survived by "
+                + entry.combination().cells().get(0).name()
+                + " are undecided.");
+      }
+      if (entry.combination().params().containsKey("seconds")
+          && entry.combination().params().containsKey("ratePerSecond")
+          && entry.scores().stream().noneMatch(score -> score.main().equals(MainFigure.P99))) {
+        notes.add("There were too few operations for a p99; raise -p seconds.");
+      }
+    }
+    return notes.stream().<Block>map(Block.Paragraph::new).toList();
   }
 }

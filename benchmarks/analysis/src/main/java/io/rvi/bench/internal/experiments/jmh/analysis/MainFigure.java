@@ -7,11 +7,9 @@ import java.util.List;
 /**
  * A figure that a benchmark exists to measure.
  *
- * @param heading its column in a table by replica count, with {@code %s} for the backend; empty if
- *     it has none
  * @param meaning the start of a sentence
  */
-record MainFigure(String name, Kind kind, String heading, String meaning) {
+record MainFigure(String name, Kind kind, String meaning) {
 
   /** How values combine, and which direction is better. */
   enum Kind {
@@ -33,20 +31,18 @@ record MainFigure(String name, Kind kind, String heading, String meaning) {
     }
   }
 
-  static final MainFigure P50 = new MainFigure("p50", Kind.LATENCY, "%s p50", "Median latency");
-  static final MainFigure P99 = new MainFigure("p99", Kind.TAIL, "%s p99", "p99 latency");
+  static final MainFigure P50 = of("p50", Kind.LATENCY, "Median latency");
+  static final MainFigure P99 = of("p99", Kind.TAIL, "p99 latency");
   static final MainFigure MEAN = of("mean", Kind.LATENCY, "Mean time of an operation");
   static final MainFigure THROUGHPUT = of("throughput", Kind.RATE, "Throughput");
   static final MainFigure RECORDS = of("records", Kind.RATE, "Records read");
   static final MainFigure LOST = of("lost", Kind.TOTAL, "Acknowledged records lost");
-  static final MainFigure CRASHES =
-      new MainFigure("writesResumeAfter", Kind.TOLERANCE, "%s crashes", "Crashes survived");
+  static final MainFigure CRASHES = of("writesResumeAfter", Kind.TOLERANCE, "Crashes survived");
 
   static final MainFigure DISK_LOSSES =
-      new MainFigure(
+      of(
           "permanentLoss",
           Kind.TOLERANCE,
-          "%s disk losses",
           "Disk losses survived by a record on the fewest replicas that acknowledge it");
   static final MainFigure DISK_LOSSES_IN_SYNC =
       of("permanentLossFull", Kind.TOLERANCE, "Disk losses survived by a record on all replicas");
@@ -77,14 +73,11 @@ record MainFigure(String name, Kind kind, String heading, String meaning) {
           of("followerOutage", Kind.OUTAGE, "Write stall after a follower crash"));
 
   private static MainFigure of(String name, Kind kind, String meaning) {
-    return new MainFigure(name, kind, "", meaning);
+    return new MainFigure(name, kind, meaning);
   }
 
   static MainFigure against(Cell other) {
     return new MainFigure(
-        Labels.against(other),
-        Kind.LATENCY,
-        "%s/" + other.backend() + " p50",
-        "Median latency relative to " + other.backend());
+        Labels.against(other), Kind.LATENCY, "Median latency relative to " + other.backend());
   }
 }

@@ -12,6 +12,8 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.internal.Figures;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.internal.meaning.Problem;
 import io.rvi.bench.result.internal.meaning.Severity;
@@ -61,12 +63,43 @@ final class JmhResultsTest {
             "raft.n3.p50.against-isr", List.of(2.0, 2.0, 2.0));
 
     // Student's 4.303 for two degrees of freedom, times 0.1 / sqrt(3), is 0.248.
-    assertThat(table(PAIRED, three))
+    assertThat(results(PAIRED, three).scores().get(0).cited().shortInterval())
+        .isEqualTo("0.752 to 1.25");
+    assertThat(results(PAIRED, Map.of("isr.n3.p50", List.of(0.9, 1.1))).scores())
+        .singleElement()
+        .matches(score -> !Figures.hasInterval(score.cited()));
+  }
+
+  @Test
+  void shouldSummarizeAWorkloadAndMarkOnlyTheAffectedFigures() {
+    Combination load =
+        new Combination(
+            "io.rvi.OpenLoopLatency.trial",
+            Map.of(
+                "ratePerSecond", "250", "seconds", "1", "consumers", "2", "settings", "linger=1ms"),
+            List.of(ISR),
+            1);
+    Map<String, List<Double>> figures =
+        Map.of(
+            "p50",
+            List.of(1.0),
+            "end-to-end.p50",
+            List.of(3.0),
+            "mark.end-to-end.p50.cpu-starved",
+            List.of(1.0));
+
+    assertThat(table(load, figures))
         .contains(
-            "replicas|isr p50|raft p50|raft/isr p50",
-            "3|1.00 ms (0.752 to 1.25)|2.00 ms [n] (2 to 2)|2.00x (2 to 2)",
-            "[n] NOT STEADY");
-    assertThat(table(PAIRED, Map.of("isr.n3.p50", List.of(0.9, 1.1)))).contains("3|1.00 ms");
+            "OpenLoopLatency: median latency|1 ms",
+            "OpenLoopLatency: p50 time to a consumer|3 ms*",
+            "OpenLoopLatency: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
+            "There were too few operations for a p99; raise -p seconds.");
+  }
+
+  @Test
+  void shouldSummarizeTheLossesOfAllTrials() {
+    assertThat(table(FAILURES, Map.of("lost", List.of(3.0, 4.0))))
+        .anyMatch(line -> line.contains("lost in FailuresTolerated: 7 on isr"));
   }
 
   @Test
@@ -94,12 +127,13 @@ final class JmhResultsTest {
             table(
                 FAILURES,
                 Map.of("writesResumeAfter", List.of(2.0, 1.0), "permanentLoss", List.of(0.0, 0.0))))
-        .contains("replicas|isr crashes|isr disk losses", "3|1|0");
+        .contains("Crashes survived|1", "Disk losses survived, worst case|0");
     assertThat(
             table(
                 FAILURES,
                 Map.of("writesResumeAfter", List.of(2.0), "undecided", List.of(0.0, 1.0))))
-        .contains("3|undecided");
+        .contains("The crashes survived by isr-n3-none-1024 are undecided.")
+        .noneMatch(line -> line.startsWith("Crashes survived"));
   }
 
   @Test
@@ -275,7 +309,9 @@ final class JmhResultsTest {
   }
 
   private static List<String> table(Combination combination, Map<String, List<Double>> secondary) {
-    return results(combination, secondary).byReplicas().stream()
+    return TextRenderer.render(
+            results(combination, secondary).summary(List.of("consumers"), true), 200)
+        .stream()
         .map(line -> line.strip().replaceAll(" {2,}", "|"))
         .toList();
   }
@@ -294,7 +330,10 @@ final class JmhResultsTest {
     ObjectNode metrics = entry.putObject("secondaryMetrics");
     secondary.forEach(
         (label, values) ->
-            metric(metrics.putObject(label), label.contains("against") ? "x" : "ms", values));
+            metric(
+                metrics.putObject(label),
+                label.contains("against") ? "x" : combination.equals(FAILURES) ? "records" : "ms",
+                values));
     return entry;
   }
 
