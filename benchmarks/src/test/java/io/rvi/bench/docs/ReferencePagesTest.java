@@ -28,6 +28,8 @@ final class ReferencePagesTest {
   /** The line that precedes the generated text of a page. */
   static final String MARKER = "<!-- Generated from here on by: " + UPDATE + " -->\n";
 
+  private static final String NEVER_JUDGED = "C(17|2[2-7]|29|3[0-2])";
+
   @Test
   void shouldListTheSettingsOfTheDefaultRun() throws IOException {
     check(
@@ -45,7 +47,7 @@ final class ReferencePagesTest {
   }
 
   @Test
-  void shouldListEveryClaim() throws Exception {
+  void shouldListEveryClaimThatAnExperimentJudges() throws Exception {
     // Any plan will do: every run states all claims.
     BundleShelf shelf = new BundleShelf(Page.ROOT.resolve("results"));
     Plan plan = RunJson.plan(shelf.find("rvi:560f7540229d").read(RunJson.PLAN_PATH));
@@ -54,7 +56,9 @@ final class ReferencePagesTest {
     check(
         "docs/reference/claims.md",
         "| Id | Claim |\n|---|---|\n",
-        claims.claims().stream().map(claim -> row(claim.id(), claim.claim())));
+        claims.claims().stream()
+            .filter(claim -> !claim.id().matches(NEVER_JUDGED))
+            .map(claim -> row(claim.id(), claim.claim())));
   }
 
   private static String row(String... cells) {
