@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.bench.docs.DocumentedCommand;
 import io.rvi.bench.docs.Page;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,6 +52,22 @@ final class GuideCommandsTest {
     String printed = quickCommands(page).map(this::run).collect(Collectors.joining());
 
     assertThat(SAMPLE_OUTPUT.matcher(page.text()).results().map(block -> block.group(1)))
+        .isNotEmpty()
+        .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
+  }
+
+  @Test
+  void shouldPrintWhatTheReadmeShows() throws IOException {
+    String readme = Files.readString(Page.ROOT.resolve("README.md"));
+    Path question = temp.resolve("mine.yaml");
+    Files.writeString(question, readme.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1"));
+
+    String printed =
+        new Shell(Map.of()).run(0, "show", "rvi:f0c7fde4ae63")
+            + new Shell(Map.of()).run(0, "plan", "--preset", "brief", "-c", question)
+            + new Shell(Map.of()).run(0, "cite", "rvi:4fcbba6911e9");
+
+    assertThat(SAMPLE_OUTPUT.matcher(readme).results().map(block -> block.group(1)))
         .isNotEmpty()
         .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
   }

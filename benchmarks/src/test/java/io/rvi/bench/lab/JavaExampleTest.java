@@ -22,43 +22,58 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
 
-/** Runs the example in {@code docs/reference/java-api.md}, on ports reserved by the lab. */
+/** Compiles and runs the Java examples of the README and the manual. */
 final class JavaExampleTest {
+  private static final String MANUAL = "docs/reference/java-api.md";
+
+  @TempDir Path directory;
+
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
-  void shouldAppendReadAndExit(String backend, @TempDir Path directory) throws Exception {
-    Path source = Files.writeString(directory.resolve("Example.java"), block("java"));
+  void shouldRunTheExampleOfTheReadme(String backend) throws Exception {
+    assertAppendsReadsAndExits("README.md", List.of(backend));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"isr", "raft"})
+  void shouldRunTheExampleOfTheManual(String backend) throws Exception {
+    List<String> arguments = new ArrayList<>(List.of(backend, "data"));
+    try (PortPool ports = new PortPool(new Random(1))) {
+      for (int node = 0; node < 3; node++) {
+        arguments.add(Integer.toString(ports.take().port()));
+      }
+      assertAppendsReadsAndExits(MANUAL, arguments);
+    }
+  }
+
+  private void assertAppendsReadsAndExits(String page, List<String> arguments) throws Exception {
+    Path source = Files.writeString(directory.resolve("Example.java"), block(page, "java"));
     Path output = directory.resolve("output.txt");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:TieredStopAtLevel=1"); // A short run: C2 would only compete for the CPU.
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), source.toString()));
-    command.addAll(List.of(backend, directory.resolve("data").toString()));
-
-    try (PortPool ports = new PortPool(new Random(1))) {
-      for (int node = 0; node < 3; node++) {
-        command.add(Integer.toString(ports.take().port()));
-      }
-      Process example =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(output.toFile())
-              .start();
-      try {
-        boolean exited = example.waitFor(100, TimeUnit.SECONDS);
-        String printed = Files.readString(output);
-        assertThat(exited).as("exited after printing: %s", printed).isTrue();
-        assertThat(example.exitValue()).as("exit code after printing: %s", printed).isZero();
-        assertThat(printed.lines()).contains("offset 0: hello");
-      } finally {
-        example.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
-      }
+    command.addAll(arguments);
+    Process example =
+        new ProcessBuilder(command)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      boolean exited = example.waitFor(100, TimeUnit.SECONDS);
+      String printed = Files.readString(output);
+      assertThat(exited).as("exited after printing: %s", printed).isTrue();
+      assertThat(example.exitValue()).as("exit code after printing: %s", printed).isZero();
+      assertThat(printed.lines()).contains("offset 0: hello");
+    } finally {
+      example.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
     }
   }
 
   @Test
   void shouldUseTheCoordinatesOfThisBuild() throws Exception {
-    String example = block("xml");
+    String example = block(MANUAL, "xml");
     for (String module : List.of("isr-impl", "raft-impl", "common-api")) {
       String pom = Files.readString(Path.of("..", module, "pom.xml"));
       String dependency = "//dependency[artifactId='" + value(pom, "/project/artifactId") + "']/";
@@ -72,7 +87,7 @@ final class JavaExampleTest {
   /** Maven 3.8's default Surefire finds no JUnit Jupiter test, and reports success. */
   @Test
   void shouldRunTheContractSuiteWithTheToolsOfThisBuild() throws Exception {
-    String example = block("xml");
+    String example = block(MANUAL, "xml");
     String parent = Files.readString(Path.of("../pom.xml"));
     String surefire = "//plugin[artifactId='maven-surefire-plugin']/version";
 
@@ -93,11 +108,11 @@ final class JavaExampleTest {
     return value;
   }
 
-  private static String block(String language) throws IOException {
+  private static String block(String page, String language) throws IOException {
     Matcher block =
         Pattern.compile("(?s)```" + language + "\n(.*?)```")
-            .matcher(Files.readString(Path.of("../docs/reference/java-api.md")));
-    assertThat(block.find()).as("a %s block in docs/reference/java-api.md", language).isTrue();
+            .matcher(Files.readString(Path.of("..", page)));
+    assertThat(block.find()).as("a %s block in %s", language, page).isTrue();
     return block.group(1);
   }
 }

@@ -25,10 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The README and the results page show the values and marks that their bundles hold. Each figure is
- * a link with its full id as the title.
+ * an inline or reference link with its full id as the title.
  */
 final class PublishedFiguresTest {
   private static final Pattern TITLED_LINK = Pattern.compile("\\[([^]]+)]\\(\\S+ \"([^\"]+)\"\\)");
+  private static final Pattern DEFINITION = Pattern.compile("(?m)^(\\[[^]]+]): (.+)$");
   private static final Pattern DIGEST = Pattern.compile("rvi:\\p{XDigit}+");
   private static final Pattern NUMBER = Pattern.compile("(-?\\d+(?:\\.\\d+)?)(k?)");
   private static final Pattern LOAD = Pattern.compile("[\\d,]+ appends/s");
@@ -44,7 +45,7 @@ final class PublishedFiguresTest {
   private final Map<String, List<CitedFigure>> figures = new HashMap<>();
   private final Map<String, FigureBasis> bases = new HashMap<>();
   private final String findings =
-      Files.readString(ROOT.resolve("README.md"))
+      inlined(Files.readString(ROOT.resolve("README.md")))
           .replaceFirst("(?s).*FINDINGS: begin.*?-->(.*)<!-- FINDINGS.*", "$1");
 
   PublishedFiguresTest() throws IOException {}
@@ -69,7 +70,7 @@ final class PublishedFiguresTest {
 
   @Test
   void shouldTieEveryTableOfTheResultsPageToItsIds() throws Exception {
-    String page = Files.readString(ROOT.resolve("docs/results.md"));
+    String page = inlined(Files.readString(ROOT.resolve("docs/results.md")));
 
     assertThat(check(page.substring(page.indexOf("\n## "), page.indexOf("\n## The runs"))))
         .isGreaterThan(100);
@@ -108,6 +109,8 @@ final class PublishedFiguresTest {
   @ValueSource(
       strings = {
         "[3](x \"" + STANDARD + "tolerance/isr-n3-none-1024/writes-resume.measured\")",
+        "[3][a]\n\n[a]: x \"" + STANDARD + "tolerance/isr-n3-none-1024/writes-resume.measured\"",
+        "[kept all records][undefined]",
         "[n/a](x \"" + STANDARD + "tolerance/isr-n3-none-1024/writes-resume.measured\")",
         "[0.6 s](x \"" + STANDARD + "outage/isr-n3-none-1024/follower-kill.p50\")",
         "[none](x \"" + STANDARD + "outage/isr-n3-none-1024/follower-kill.p50\")",
@@ -119,7 +122,17 @@ final class PublishedFiguresTest {
             + "latency/isr-n3-none-1024/append.response.p50\") |"
       })
   void shouldRejectAWrongValueOrLoadAndAMissingValueMarkOrId(String markdown) {
-    assertThatThrownBy(() -> check(markdown)).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> check(inlined(markdown))).isInstanceOf(AssertionError.class);
+  }
+
+  /** Rewrites reference links as inline links, and fails if one has no definition. */
+  private static String inlined(String markdown) {
+    String text = markdown;
+    for (MatchResult definition : DEFINITION.matcher(markdown).results().toList()) {
+      text = text.replace("]" + definition.group(1), "](" + definition.group(2) + ")");
+    }
+    assertThat(text).as("references without a definition").doesNotContain("][");
+    return text;
   }
 
   /** Checks all tables and titled links, and returns the number of figures in them. */
