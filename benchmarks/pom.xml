@@ -134,6 +134,34 @@
         <artifactId>license-maven-plugin</artifactId>
       </plugin>
       <plugin>
+        <!-- Adapts the manual's links to the archive, which has no sources and keeps the bundles in published/. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>manual</id>
+            <phase>${archive.phase}</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/manual"/>
+                <copy todir="${project.build.directory}/manual" encoding="UTF-8">
+                  <fileset dir="${project.basedir}/.." includes="README.md CONTRIBUTING.md docs/**/*.md"/>
+                  <filterchain>
+                    <tokenfilter>
+                      <replaceregex flags="g" pattern="(\[|\]\((?:\.\./)*)results/(?:README\.md[^)\]]*)?" replace="\1published/"/>
+                      <replaceregex flags="g" replace="\1 (`\2` in the source tree)"
+                          pattern="\[([^\]]+)\]\(\.\./\.\./(?!published/|benchmarks/src/main/resources/examples)([^/)]+/[^)]+)\)"/>
+                      <replacestring from="benchmarks/target/benchmarks.jar" to="lib/benchmarks.jar"/>
+                    </tokenfilter>
+                  </filterchain>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <version>3.7.1</version>
         <executions>

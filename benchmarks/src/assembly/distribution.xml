@@ -13,15 +13,14 @@
     <file><source>../reference-impl/etcd/target/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory><destName>THIRD-PARTY-etcd.txt</destName></file>
     <file><source>../LICENSE</source></file>
     <file><source>../CITATION.cff</source></file>
-    <file><source>../README.md</source></file>
-    <file><source>../CONTRIBUTING.md</source></file>
   </files>
   <fileSets>
     <fileSet><directory>src/main/resources/examples</directory><outputDirectory>examples</outputDirectory></fileSet>
     <!-- Where the commands in the help and the manual look for them. -->
     <fileSet><directory>src/main/resources/examples</directory><outputDirectory>benchmarks/src/main/resources/examples</outputDirectory></fileSet>
     <fileSet><directory>kubernetes</directory><outputDirectory>kubernetes</outputDirectory></fileSet>
-    <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory></fileSet>
+    <fileSet><directory>../docs</directory><outputDirectory>docs</outputDirectory><excludes><exclude>**/*.md</exclude></excludes></fileSet>
+    <fileSet><directory>${project.build.directory}/manual</directory><outputDirectory/></fileSet>
     <!-- The current published bundles, whole, because cite and review check every file. Naming them keeps out superseded ones and a developer's own.
          They are not in results/, where a user's runs from this directory would pass for published ones. -->
     <fileSet>
