@@ -43,7 +43,7 @@ public final class ToleranceExperiment implements Experiment {
           "crashes",
           SettingType.BOOLEAN,
           "true",
-          "Whether to kill replicas to count the crashes tolerated.");
+          "Whether to kill replicas to count the crashes survived.");
 
   public static final Setting<List<String>> MIN_IN_SYNC =
       new Setting<>(
