@@ -185,9 +185,16 @@ final class DisturbedLoad implements AutoCloseable {
    * After a watch. A broker that has only just died is still listed, but leaves appends pending.
    */
   void awaitEndOfMaintenance() throws InterruptedException {
-    boolean isDrained =
-        await(() -> isThrottled || topic.pending() == 0, config.shape().resumeMax());
-    if (awaitWhole(isDrained ? config.shape().resumeMax() : Duration.ZERO) && !isDrained) {
+    BooleanSupplier isDrained = () -> isThrottled || topic.pending() == 0;
+    Duration max = config.shape().resumeMax();
+    boolean isWhole;
+    try {
+      isWhole = awaitWhole(await(isDrained, max) ? max : Duration.ZERO);
+    } catch (InterruptedException ctrlC) {
+      // An operator who stops waiting for a broken cluster still needs the report.
+      isWhole = awaitWhole(Duration.ZERO);
+    }
+    if (isWhole && !isDrained.getAsBoolean()) {
       damage = "writes have not resumed";
     }
   }

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.ElectionType;
@@ -239,9 +240,10 @@ final class AttachFaultsTest {
     rvi.startSmoke("--watch 12s -P partitions=1 -P replicas=2 -P resumeMax=4s");
     rvi.awaitOutput("start your maintenance now");
     int outsider = 3 - state(loaded()).replicas().stream().mapToInt(Node::id).sum();
+    cluster.admin().createTopics(List.of(new NewTopic("orders", 2, (short) 3))).all().get();
     cluster.stop(outsider, "KILL");
 
-    String down = "broker " + outsider + " is down";
+    String down = "broker " + outsider + " is down, 2 partitions are under-replicated";
     assertThat(rvi.awaitExit(ExitCode.MACHINE))
         .contains(
             "the watch has no partition led by brokers",
@@ -253,6 +255,22 @@ final class AttachFaultsTest {
         .doesNotContain("peak rate");
     assertThat(List.of("injected", "healed"))
         .noneMatch(name -> Files.exists(rvi.inputs.resolve(name)));
+    cluster.admin().deleteTopics(List.of("orders")).all().get();
+    assertThat(rvi.smoke(ExitCode.MACHINE, "")).contains("broker " + outsider + " is down;");
+  }
+
+  @Test
+  void shouldReportABrokerAsDownIfTheWaitForItIsInterrupted() throws Exception {
+    target("true", "true");
+    rvi.startSmoke("--watch 10s");
+    rvi.awaitOutput("start your maintenance now");
+    cluster.stop(1, "KILL");
+    rvi.awaitOutput("broker 1 left");
+    rvi.awaitOutput("waiting for all brokers");
+    rvi.process().destroy();
+
+    assertThat(rvi.awaitExit(TERMINATED)).contains("did not recover: broker 1 is down");
+    assertThat(rvi.value("mine/watch.unrecovered")).isOne();
   }
 
   @Test
