@@ -233,9 +233,12 @@ final class JmhSession {
       var unused = bundle.store(results, losses);
       verdict = bundle.close(report -> show(report.summary(terminal.columns())), err::println);
     }
-    if (bundle != null || !verdict.problems().isEmpty()) {
-      verdict.lines().forEach(verdict.failure().isPresent() ? err::println : this::say);
-    }
+    // Without a bundle, there is no report that lists the other problems.
+    List<String> problems =
+        bundle == null
+            ? verdict.problems().stream().map(problem -> "! " + problem.text()).distinct().toList()
+            : verdict.lines();
+    problems.forEach(verdict.failure().isPresent() ? err::println : this::say);
     if (bundle != null) {
       if (!terminal.isInteractive() || options.isSilent()) {
         // Scripts take the bundle from the last line of standard output.
