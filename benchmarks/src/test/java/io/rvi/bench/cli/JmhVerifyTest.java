@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code verify} on JMH bundles that were changed and sealed again, so that all hashes hold. */
 @Tag("slow")
@@ -69,6 +70,23 @@ final class JmhVerifyTest {
     copy.add(Section.RAW, samples, Files.readAllBytes(copy.raw(samples.replace("isr", "raft"))));
 
     assertThat(sealAndVerify(copy)).singleElement().asString().contains(samples + ": quantile 0.5");
+  }
+
+  @Test
+  void shouldRefuseASampledMedianThatContradictsItsHistogram() throws IOException {
+    String command =
+        "jmh AppendLatency -f 0 -wi 0 -i 1 -r 200ms -p backend=memory -p replicas=1 -p topology=embedded -p dataDir=DIR/data -p output=DIR/own";
+    Typed run = Typed.rvi(command.replace("DIR", temp.toString()).split(" ", -1));
+    assertThat(run.code()).as(run.err()).isZero();
+    Path own = new BundleShelf(temp.resolve("own")).directories().get(0);
+    assertThat(new Rederivation(Bundle.open(own)).verify()).isEmpty();
+
+    BundleWriter copy = copy(own);
+    JsonNode results = Json.parse(Files.readString(copy.raw("jmh.json")));
+    ((ObjectNode) results.at("/0/primaryMetric/scorePercentiles")).put("50.0", 1e-9);
+    copy.add(Section.RAW, "jmh.json", Json.text(results));
+
+    assertThat(sealAndVerify(copy)).singleElement().asString().contains("histogram");
   }
 
   /** Raises the first value of some results, and expects complaints about exactly those. */

@@ -69,6 +69,36 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     return !reported("kills").isEmpty();
   }
 
+  /** Whether its benchmark runs trials that store their samples. */
+  boolean hasSamples() {
+    return combination.isPaired() || hasCrashes() || !reported("committed").isEmpty();
+  }
+
+  String unitOf(String label) {
+    return unit(secondary(label));
+  }
+
+  /**
+   * Whether a sampling mode's percentile has the right rank among the samples, give or take one.
+   */
+  boolean ranksRightly(double percent) {
+    JsonNode primary = json.path("primaryMetric");
+    double stated = primary.path("scorePercentiles").path(Double.toString(percent)).asDouble(0);
+    long all = 0;
+    long below = 0;
+    long notAbove = 0;
+    for (JsonNode fork : primary.path("rawDataHistogram")) {
+      for (JsonNode pair : fork.valueStream().flatMap(JsonNode::valueStream).toList()) {
+        long count = pair.path(1).asLong(0);
+        all += count;
+        below += round(pair.path(0).asDouble()) < round(stated) ? count : 0;
+        notAbove += round(pair.path(0).asDouble()) <= round(stated) ? count : 0;
+      }
+    }
+    double rank = percent / 100 * (all + 1);
+    return below <= rank + 1 && notAbove >= rank - 1;
+  }
+
   boolean isUndecided() {
     return isSet("undecided");
   }
@@ -78,7 +108,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
   }
 
   boolean isSet(String label) {
-    return secondary(label).path("score").asDouble(0) > 0;
+    return secondary(label).path("score").asDouble(0) > 0
+        || reported(label).stream().anyMatch(value -> value > 0);
   }
 
   List<Score> scores() {

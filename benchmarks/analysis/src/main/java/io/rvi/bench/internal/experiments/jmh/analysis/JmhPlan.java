@@ -16,7 +16,7 @@ public record JmhPlan(
     List<String> conditions,
     List<String> changedParameters) {
 
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   /** The name of this record's file in {@code config/}, and of JMH's results in {@code raw/}. */
   public static final String FILE = "jmh.json";
@@ -44,5 +44,10 @@ public record JmhPlan(
   /** In version 1, figures have the units in which JMH printed them. */
   boolean fixesUnits() {
     return version > 1;
+  }
+
+  /** From version 3 on, each trial stores its findings, and JMH has every result that they give. */
+  boolean storesFindings() {
+    return version > 2;
   }
 }

@@ -37,7 +37,10 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
         return;
       }
     }
-    if ((combination.isPaired() || entry.hasCrashes()) && trials.size() < entry.trials()) {
+    if (!entry.ranksRightly(50) || !entry.ranksRightly(99)) {
+      check.complain(RESULTS, "a percentile of " + entry.name() + " contradicts its histogram");
+    }
+    if (entry.hasSamples() && trials.size() < entry.trials()) {
       check.complain("raw/" + parent, "lacks the samples of a trial in " + RESULTS);
     }
     trials.stream()
@@ -52,6 +55,11 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
     boolean isPaired = entry.combination().isPaired();
     String own = isPaired ? directory : directory + entry.combination().cells().get(0).name() + "/";
     if (!isPaired && !run.has(own + TrialScores.FINDINGS)) {
+      if (JmhPlan.of(run).storesFindings()
+          && entry.hasSamples()
+          && entry.completeForks() == entry.combination().forks()) {
+        throw new IOException(TrialScores.FINDINGS + " is missing");
+      }
       // Earlier releases stored no findings for a trial of one cell.
       return entry.hasCrashes() ? recount(own) : Map.of();
     }
@@ -88,7 +96,14 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
    */
   private boolean follows(String label, List<Map<String, TrialScores.Value>> trials) {
     Deque<Double> reported = new ArrayDeque<>(entry.reported(label));
-    boolean mayOmit = trials.size() > entry.trials() || reported.isEmpty();
+    boolean mayOmit =
+        trials.size() > entry.trials() || (reported.isEmpty() && !JmhPlan.of(run).storesFindings());
+    if (!reported.isEmpty()
+        && trials.stream()
+            .flatMap(trial -> Stream.ofNullable(trial.get(label)))
+            .noneMatch(value -> value.unit().equals(entry.unitOf(label)))) {
+      return false;
+    }
     for (int i = 0; i + entry.batch() <= trials.size(); i += mayOmit ? 1 : entry.batch()) {
       OptionalDouble derived =
           trials.subList(i, i + entry.batch()).stream()
