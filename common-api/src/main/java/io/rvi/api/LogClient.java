@@ -14,7 +14,7 @@ public interface LogClient extends AutoCloseable {
    * partition and replica counts succeeds and changes nothing. The counts are compared with those
    * that the topic was created with, regardless of later reassignments.
    *
-   * @param name 1 to 100 letters, digits, dots, underscores or hyphens
+   * @param name 1 to 100 letters, digits, dots, underscores or hyphens (except . and ..)
    * @param partitions 1 or more
    * @param replicas replicas per partition, from 1 to the number of nodes
    * @return a future that completes when the topic exists and every partition has a leader, or

@@ -113,7 +113,7 @@ final class MemoryClient implements LogClient {
     if (!TOPIC_NAME.matcher(name).matches()) {
       return "topic name \""
           + name
-          + "\" must be 1 to 100 letters, digits, dots, underscores or hyphens";
+          + "\" must be 1 to 100 letters, digits, dots, underscores or hyphens (except . and ..)";
     }
     if (partitions < 1 || partitions > PARTITIONS_MAX) {
       return "partitions=" + partitions + " must be 1 to " + PARTITIONS_MAX;

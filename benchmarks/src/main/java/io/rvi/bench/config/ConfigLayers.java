@@ -123,9 +123,7 @@ final class ConfigLayers implements HostKeys.Values {
     Preset preset = value(RunKeys.PRESET);
     Map<String, String> presets =
         presetTexts(preset, overridden.isEmpty(), BackendPath.addTo(builtIn));
-    if (usersMinInSync(selected(inputs)) > 0) {
-      presets.remove("minInSync");
-    }
+
     Origin origin = new Origin(Kind.PRESET, preset.label());
     presets.forEach((key, text) -> given.putIfAbsent(key, new Sourced(text, origin)));
     loadWorkload(overridden, problems);

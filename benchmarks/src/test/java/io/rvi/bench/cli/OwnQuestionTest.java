@@ -2,11 +2,20 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.api.Flush;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.lab.Lab;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The user's settings win over a preset, and the plan says what the run will be good for. */
@@ -47,6 +56,33 @@ final class OwnQuestionTest {
   void shouldPlanTheSameRunIfAKeyRepeatsItsDefault(String property) {
     assertThat(plan("-P " + property).out().lines().findFirst())
         .isEqualTo(plan("").out().lines().findFirst());
+  }
+
+  @Test
+  void shouldOverrideThePresetsMinIsrOnlyForTheBackendThatWasNamed() {
+    Plan plan =
+        planned(
+            "preset=standard",
+            "experiment=tolerance",
+            "backend=isr,kafka",
+            "flush=none",
+            "kafka.min.insync.replicas=2");
+
+    assertThat(plan.cells())
+        .extracting(Cell::name)
+        .contains("isr-n3-m2-none-1024", "isr-n3-none-1024", "kafka-n5-m2-none-1024")
+        .doesNotContain("kafka-n3-none-1024");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"recordBytes=4KiB, true", "linger=1ms, true", "recordBytes=1KiB, false"})
+  void shouldStillCrashTheFsyncCellsOfAChangedDesign(String property, boolean crashes) {
+    Plan plan = planned(property);
+
+    assertThat(plan.cells())
+        .filteredOn(cell -> cell.flush() == Flush.GROUP)
+        .extracting(Cell::crashes)
+        .containsOnly(crashes);
   }
 
   @Test
@@ -99,6 +135,13 @@ final class OwnQuestionTest {
         .isEqualTo(Typed.rvi("config").out())
         .containsOnlyOnce("\nflush: ")
         .contains("\nnodeHeap: ");
+  }
+
+  private static Plan planned(String... properties) {
+    return PlanDraft.plan(
+            new RunConfigReader(Lab.backends())
+                .read(new ConfigSources(null, Map.of(), List.of(properties))))
+        .plan();
   }
 
   private static Typed plan(String options) {

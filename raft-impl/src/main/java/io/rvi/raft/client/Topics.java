@@ -229,7 +229,7 @@ final class Topics {
   private Optional<String> validate(CreateTopic command) {
     if (!NAME.matcher(command.name()).matches()) {
       return Optional.of(
-          "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens,"
+          "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens (except . and ..),"
               + " not \""
               + command.name()
               + "\"");

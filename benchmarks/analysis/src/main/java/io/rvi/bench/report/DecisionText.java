@@ -20,6 +20,9 @@ public final class DecisionText {
 
   /** The stamp, the measured figures, and the marks and notes. */
   public List<String> lines(int width) {
+    if (table.rows().stream().noneMatch(DecisionTable.Row::tried)) {
+      return List.of();
+    }
     Summary summary = Summary.of(table, DecisionFigures.of(table));
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph(table.stamp())));
     blocks.addAll(summary.table());

@@ -158,9 +158,17 @@ public final class PlanDraft {
     boolean hasKey =
         Lab.backend(point.backend()).settings().stream()
             .anyMatch(setting -> setting.key().equals(Cell.MIN_IN_SYNC));
-    return hasKey && !values.isEmpty()
+    // The user's value for this backend wins over a preset's list.
+    boolean isOverridden =
+        isUsers(point.backend() + "." + Cell.MIN_IN_SYNC) && !isUsers("minInSync");
+    return hasKey && !isOverridden && !values.isEmpty()
         ? values.stream().map(one -> cell(point, Map.of(Cell.MIN_IN_SYNC, one.toString()))).toList()
         : List.of(cell(point, Map.of()));
+  }
+
+  private boolean isUsers(String key) {
+    return config.assignments().stream()
+        .anyMatch(one -> one.key().equals(key) && one.origin().isUsers());
   }
 
   /** The cell of a point, with some of its backend's settings overridden. */

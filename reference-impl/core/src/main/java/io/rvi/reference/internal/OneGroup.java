@@ -16,7 +16,7 @@ public record OneGroup(List<NodeId> nodes) {
   /** A description reads the ends of all partitions of a topic in one request. */
   public static final int PARTITIONS_MAX = 1000;
 
-  private static final Pattern TOPIC = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
+  private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,100}");
 
   /** Whether a topic may have this name. */
   public static boolean isTopic(String name) {
@@ -25,10 +25,13 @@ public record OneGroup(List<NodeId> nodes) {
 
   /** Why such a topic cannot be created; empty if it can. */
   public Optional<RequestFailedException> refusal(String name, int partitions, int replicas) {
-    if (!isTopic(name)) {
+    // Earlier releases created these two, so they can still be opened.
+    if (!isTopic(name) || name.equals(".") || name.equals("..")) {
       return refused(
           ErrorCode.INVALID_ARGUMENT,
-          "topic \"" + name + "\" must be 1 to 100 letters, digits, dots, underscores or hyphens");
+          "topic \""
+              + name
+              + "\" must be 1 to 100 letters, digits, dots, underscores or hyphens (except . and ..)");
     }
     if (partitions < 1 || partitions > PARTITIONS_MAX) {
       return refused(

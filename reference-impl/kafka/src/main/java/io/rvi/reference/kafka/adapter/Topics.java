@@ -80,7 +80,7 @@ final class Topics implements AutoCloseable {
     List<NodeId> nodes = List.copyOf(brokers.keySet());
     require(
         name.matches("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}"),
-        "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens, not \""
+        "a topic name must be 1 to 100 letters, digits, dots, underscores or hyphens (except . and ..), not \""
             + name
             + "\"");
     require(
