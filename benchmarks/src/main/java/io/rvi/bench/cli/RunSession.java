@@ -169,7 +169,8 @@ final class RunSession {
     if (Pairing.haltsNodes(plan)) {
       context
           .terminal()
-          .say("This preview halts nodes in one JVM; other presets kill real processes.");
+          .say(
+              "This preview halts nodes in one JVM; by default, other presets kill real processes.");
     }
     try {
       RunInputs.write(writer, planned, file, parity, calibration, hosts, VersionProvider.version());

@@ -66,7 +66,7 @@ final class FailedCellTest {
     assertThat(verdict.reasons()).contains("memory-n3-none-1024: FAILED: node 1: port in use");
     assertThat(table.rows()).hasSize(2);
     assertThat(new DecisionText(table).lines(200))
-        .anySatisfy(line -> assertThat(line).contains("memory", "n/a", "FAILED"))
+        .noneMatch(line -> line.startsWith("Median latency"))
         .contains("! memory-n3-none-1024: FAILED: node 1: port in use");
   }
 

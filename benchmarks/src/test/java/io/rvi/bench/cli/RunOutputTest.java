@@ -165,8 +165,7 @@ final class RunOutputTest {
     verdict.cell("any", "cell", "cell").addMarks(List.of(Mark.NOT_STEADY));
     verdict.cell("any", "other", "other").addMarks(List.of(Mark.NOT_STEADY));
     assertThat(verdict.lines())
-        .containsExactly(
-            "DEGRADED: PREVIEW, preset quick; and 2 more [NOT STEADY], explained in the report");
+        .containsExactly("DEGRADED:", "! PREVIEW, preset quick", "! cell, other: NOT STEADY");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.rvi.bench.report.internal;
 
-import io.rvi.bench.analysis.internal.Groups;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.report.Conditions;
@@ -155,30 +154,12 @@ record Caveats(ReportData data) {
             .link("Details", "limits"));
   }
 
-  /** Every problem that the status does not state. Each mark of loads gets one line. */
+  /** Every problem that the status does not state. */
   List<String> problems() {
     List<Problem> all =
         data.meanings().problems().stream()
             .filter(one -> !(data.qualifiers().preview() && Problem.onlyPreview(List.of(one))))
             .toList();
-    return Groups.by(
-            all,
-            one ->
-                one.marksLoad() && one.severity() == Severity.DEGRADED
-                    ? List.of(String.valueOf(one.mark()))
-                    : one.text())
-        .stream()
-        .map(Caveats::line)
-        .toList();
-  }
-
-  private static String line(List<Problem> alike) {
-    Mark mark = alike.get(0).mark();
-    String cells =
-        Sentence.names(
-            alike.stream().map(one -> one.scope().cell()).filter(cell -> !cell.isEmpty()));
-    return mark == null || alike.size() == 1 || cells.isEmpty()
-        ? alike.get(0).text()
-        : "In some loads of " + cells + ": " + explained(mark) + ".";
+    return Problem.lines(all, Caveats::explained);
   }
 }

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -135,23 +134,14 @@ public final class RunVerdict {
     return validity() + (reasons().isEmpty() ? "" : ": " + String.join("; ", reasons()));
   }
 
-  /** For the terminal: every problem if the run failed, otherwise the first and a count. */
+  /** For the terminal: the validity and every problem. */
   public List<String> lines() {
-    List<String> all = problems().stream().map(Problem::text).distinct().toList();
+    List<String> all = Problem.lines(problems(), Mark::label);
     if (Problem.onlyPreview(problems()) || (all.size() <= 1 && all.equals(reasons()))) {
       return List.of(sentence());
     }
-    return failure().isEmpty()
-        ? List.of(validity() + ": " + all.get(0) + "; and " + (all.size() - 1) + " more" + rest())
-        : Stream.concat(Stream.of(validity() + ":"), all.stream().map(reason -> "! " + reason))
-            .toList();
-  }
-
-  /** The marks of all problems but the first, and where to read about them. */
-  private String rest() {
-    List<Mark> marks =
-        problems().stream().skip(1).map(Problem::mark).filter(Objects::nonNull).distinct().toList();
-    return Mark.suffix(marks) + ", explained in the report";
+    return Stream.concat(Stream.of(validity() + ":"), all.stream().map(reason -> "! " + reason))
+        .toList();
   }
 
   /** A mark that is only on a tail percentile stays with it and does not degrade the bundle. */

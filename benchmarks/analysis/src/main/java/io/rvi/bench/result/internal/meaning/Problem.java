@@ -1,9 +1,15 @@
 package io.rvi.bench.result.internal.meaning;
 
 import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +75,32 @@ public record Problem(
                         && one.mark == null
                         && one.scope.cell().isEmpty()
                         && one.scope.onlyUnderLoad());
+  }
+
+  /**
+   * Every problem in words. Those that only mark the quality of loads share a line for each mark.
+   */
+  public static List<String> lines(List<Problem> problems, Function<Mark, String> words) {
+    Map<Object, List<Problem>> groups = new LinkedHashMap<>();
+    for (Problem one : problems) {
+      boolean isShared =
+          one.marksLoad() && one.severity == Severity.DEGRADED && !one.scope.cell().isEmpty();
+      groups
+          .computeIfAbsent(
+              isShared ? Objects.requireNonNull(one.mark) : one.text, absent -> new ArrayList<>())
+          .add(one);
+    }
+    List<String> lines = new ArrayList<>();
+    groups.forEach(
+        (key, alike) ->
+            lines.add(
+                key instanceof Mark mark && alike.size() > 1
+                    ? alike.stream()
+                        .map(one -> one.scope.cell())
+                        .distinct()
+                        .collect(Collectors.joining(", ", "", ": " + words.apply(mark)))
+                    : alike.get(0).text));
+    return lines;
   }
 
   /** Whether a mark describes a whole cell. */
