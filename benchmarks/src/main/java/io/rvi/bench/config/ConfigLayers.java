@@ -24,6 +24,7 @@ import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
@@ -54,11 +55,8 @@ final class ConfigLayers implements HostKeys.Values {
 
   private static final int FIRST_LOOK_NODES = 16;
 
-  /** Larger records would fill the heap that these nodes share. */
-  private static final int FIRST_LOOK_RECORD_BYTES = 16 << 10;
-
-  private static final Set<String> DESIGN_KEYS =
-      Set.of("backend", "replicas", "flush", "flushReplicas", "minInSync", "recordBytes");
+  private static final Set<String> FIRST_LOOK_KEYS =
+      Set.of("preset", "backend", "replicas", "seed", "output", "work");
 
   private static final String KEY_ADVICE = "\"rvi config\" lists the keys";
   private static final Pattern RECORDED_AT_HOME = Pattern.compile("recorded\\s*\\(\\s*~/");
@@ -168,8 +166,8 @@ final class ConfigLayers implements HostKeys.Values {
   private Map<String, String> presetTexts(
       Preset preset, boolean isRun, Collection<LogBackend> all) {
     Map<String, String> texts = new TreeMap<>(preset.texts());
-    int nodes = Math.max(FIRST_LOOK_NODES, BRIEF_NODES * value(RunKeys.FLUSH).size());
-    if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(all, nodes)) {
+
+    if (preset == Preset.QUICK && isRun && isFirstLook(all) && fitsOneJvm(all, FIRST_LOOK_NODES)) {
       texts.putAll(Preset.firstLook());
     }
     boolean wantsProcesses =
@@ -201,21 +199,32 @@ final class ConfigLayers implements HostKeys.Values {
             .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());
   }
 
-  /**
-   * Whether the user only says what to compare. A key that changes how it is measured, such as
-   * {@code repetitions}, asks for times that one JVM cannot give.
-   */
-  private boolean isFirstLook() {
+  /** Any further setting asks a question that needs processes, unless it repeats its default. */
+  private boolean isFirstLook(Collection<LogBackend> all) {
     Map<String, String> plain = new TreeMap<>(Preset.QUICK.texts());
     plain.putAll(Preset.firstLook());
+    Map<String, Setting<?>> keys = new TreeMap<>();
+    for (LogBackend backend : all) {
+      for (Setting<?> key : backend.settings()) {
+        keys.put(key.key(), key);
+        keys.put(backend.name() + "." + key.key(), key);
+      }
+    }
+    RunKeys.all().forEach(key -> keys.put(key.key(), key));
     return !isUsers(RunKeys.TOPOLOGY)
-        && value(RunKeys.RECORD_BYTES) <= FIRST_LOOK_RECORD_BYTES
-        && RunKeys.all().stream()
-            .filter(key -> isUsers(key) && !DESIGN_KEYS.contains(key.key()))
-            .filter(key -> !List.of(RunKeys.SEED, RunKeys.OUTPUT, RunKeys.WORK).contains(key))
-            .allMatch(
-                key ->
-                    value(key).equals(key.parse(plain.getOrDefault(key.key(), key.defaultText()))));
+        && given.entrySet().stream()
+            .filter(one -> !FIRST_LOOK_KEYS.contains(one.getKey()))
+            .allMatch(one -> isDefault(keys.get(one.getKey()), one.getValue().text(), plain));
+  }
+
+  private static boolean isDefault(
+      @Nullable Setting<?> key, String text, Map<String, String> preset) {
+    try {
+      return key != null
+          && key.parse(text).equals(key.parse(preset.getOrDefault(key.key(), key.defaultText())));
+    } catch (SettingException e) {
+      return false; // Resolving the key reports it.
+    }
   }
 
   /** The highest min ISR that the user set for one of these backends, or 0. */

@@ -19,6 +19,7 @@ import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.report.SampleRun;
+import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.result.internal.meaning.Problem;
@@ -55,7 +56,8 @@ final class RunOutputTest {
     summary.forEach(terminal::print);
     BundleCloser.judge(new RunData(plan, findings, null), config(), false)
         .lines()
-        .forEach(terminal::say);
+        .forEach(
+            line -> TextRenderer.wrap(line, RunProgress.width(terminal)).forEach(terminal::say));
 
     assertThat(screen.toString(UTF_8).lines())
         .hasSizeLessThanOrEqualTo(24)

@@ -5,7 +5,6 @@ import io.rvi.bench.analysis.internal.Loads;
 import io.rvi.bench.analysis.internal.Pairing;
 import io.rvi.bench.analysis.internal.Predictions;
 import io.rvi.bench.analysis.internal.Repetitions;
-import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
@@ -25,7 +24,6 @@ import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import io.rvi.bench.internal.experiments.tolerance.analysis.ToleranceAnalysis;
 import io.rvi.bench.internal.trial.Estimates;
-import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.Setting;
@@ -37,8 +35,6 @@ import java.util.Set;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
 public final class ToleranceExperiment implements Experiment {
-  private static final int USUAL_RECORD_BYTES = 1024;
-
   /** The value of {@code minInSync} that leaves it to the backend's own key. */
   public static final String AS_SET = "as-set";
 
@@ -180,36 +176,12 @@ public final class ToleranceExperiment implements Experiment {
 
   /**
    * A crash leaves the page cache intact, so fsync changes no count. The default preview saves
-   * those trials, unless the user has asked for the flush class or has changed the designs.
+   * those trials, unless the user has asked for the flush class.
    */
   private static boolean isLeftToTheory(RunConfig config, Grid.Point point) {
     return point.flush() != config.grid().mainFlush()
         && config.value(OneJvm.KEY)
-        && !config.origin(CommonSettings.FLUSH).isUsers()
-        && config.assignments().stream()
-            .filter(one -> one.origin().isUsers())
-            .noneMatch(one -> changesDesigns(config, one));
-  }
-
-  private static boolean changesDesigns(RunConfig config, Assignment given) {
-    if (given.key().equals("recordBytes")) {
-      return config.load().recordBytes() != USUAL_RECORD_BYTES;
-    }
-    if (List.of("flushReplicas", MIN_IN_SYNC.key()).contains(given.key())) {
-      return true;
-    }
-    return config.grid().backends().stream()
-        .anyMatch(
-            backend ->
-                Lab.backend(backend).settings().stream()
-                    .filter(
-                        key -> List.of(key.key(), backend + "." + key.key()).contains(given.key()))
-                    .anyMatch(
-                        key ->
-                            !config
-                                .settingsOf(backend)
-                                .get(key)
-                                .equals(key.parse(key.defaultText()))));
+        && !config.origin(CommonSettings.FLUSH).isUsers();
   }
 
   /** Its only trials without a step are the co-located ones. */
