@@ -72,8 +72,8 @@ final class ForecastText {
       List.of(
           "- dedicated, co-located: ZooKeeper has its own machines, or shares the replicas'."
               + " hosts: all machines.",
-          "- W: replica crashes tolerated. Wh: host failures tolerated, ZooKeeper's included."
-              + " L: disk losses always tolerated.",
+          "- W: replica crashes survived. Wh: host failures survived, ZooKeeper's included."
+              + " L: disk losses always survived.",
           "- min/yr: minutes a year without writes, failovers included. Its bound assumes that"
               + " writes always need ZooKeeper.",
           "- loss/yr: yearly probability that disk failures lose a record; indep. leaves out"

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     description = {
       "Model both protocols for your network, disks and failure rates.",
-      "Predicts latency, failures tolerated, availability, durability and cost"
+      "Predicts latency, failures survived, availability, durability and cost"
           + " without starting a cluster. Add --from to compare the latencies of backends."
     })
 final class PredictCommand implements Callable<Integer> {

@@ -19,7 +19,6 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
-import io.rvi.bench.report.internal.ConditionsText;
 import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Json;
@@ -92,8 +91,7 @@ final class JmhSession {
                 throw new ConfigException("fsyncDelay: " + why);
               });
       this.warnings.add(
-          "JMH's own results do not mention the "
-              + ConditionsText.simulatedDisk(options.fsyncDelay()));
+          "JMH's own results do not mention the " + Figures.simulatedDisk(options.fsyncDelay()));
     }
   }
 

@@ -103,7 +103,7 @@ final class FailureRunsTest {
         .expect(
             ExitCode.FINE,
             "survives 2 crashes on 3 replicas",
-            "co-located, crashes tolerated: 1",
+            "co-located, crashes survived: 1",
             "isr survives 1 (1 trial).");
 
     Bundle bundle = verified();

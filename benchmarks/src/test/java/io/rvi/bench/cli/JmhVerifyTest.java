@@ -3,7 +3,7 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.report.Rederivation;
@@ -125,7 +125,7 @@ final class JmhVerifyTest {
             new Findings(List.of(), List.of(), List.of(), true),
             directory);
     BundleCloser.close(
-        copy, BundleCloser.seal(copy, run), run, RunVerdict.of(run, "jmh", false), List.of());
+        copy, BundleCloser.seal(copy, run), run, Analyses.judge(run, "jmh", false), List.of());
     Bundle sealed = Bundle.open(directory);
     assertThat(sealed.verify()).as("hashes").isEmpty();
     assertThat(Typed.rvi("verify", directory.toString()).code()).isNotZero();

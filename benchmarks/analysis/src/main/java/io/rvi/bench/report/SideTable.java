@@ -75,7 +75,7 @@ public record SideTable(
       String id = ids.isEmpty() ? "" : ids.get(row).get(cells.size());
       cells.add(id.isEmpty() ? Table.Cell.of(text) : Table.Cell.of(text, FigureId.parse(id)));
     }
-    return new Table.Row("", "", cells);
+    return new Table.Row("", cells);
   }
 
   /** The tables of these sections. */

@@ -8,7 +8,7 @@ import static io.rvi.bench.report.SampleLosses.RAFT_FSYNC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.result.internal.meaning.Severity;
 import java.io.IOException;
@@ -96,7 +96,7 @@ final class LossFindingsTest {
   void shouldHoldOnlyAnInSyncSetToKeepingTheRecordsOfItsLastDisk() {
     RunData run = new SampleLosses().diskLosses(RAFT, true, 50).diskLosses(ISR, true, 50).run();
 
-    assertThat(RunVerdict.of(run, "test", false).problems())
+    assertThat(Analyses.judge(run, "test", false).problems())
         .filteredOn(problem -> problem.severity() == Severity.UNSAFE)
         .singleElement()
         .satisfies(problem -> assertThat(problem.scope().cell()).isEqualTo(ISR.name()));

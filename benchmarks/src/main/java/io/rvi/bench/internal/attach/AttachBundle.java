@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.attach;
 
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
@@ -111,7 +112,7 @@ final class AttachBundle implements RawPlace {
     RunData run =
         new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), directory());
     String digest = BundleCloser.seal(writer, run);
-    RunVerdict verdict = RunVerdict.of(run, config.preset(), false);
+    RunVerdict verdict = Analyses.judge(run, config.preset(), false);
     RunReport report =
         BundleCloser.close(
             writer, digest, run, verdict, List.of("existing clusters", "one client machine"));

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.config.RunConfig;
@@ -45,7 +46,7 @@ public final class BundleCloser {
   /** Judges a run whose nodes may have kept their data in memory. */
   public static RunVerdict judge(RunData run, RunConfig config, boolean isDiskInMemory) {
     boolean syncs = config.grid().flushes().stream().anyMatch(flush -> flush != Flush.NONE);
-    return RunVerdict.of(run, config.preset().label(), isDiskInMemory && syncs);
+    return Analyses.judge(run, config.preset().label(), isDiskInMemory && syncs);
   }
 
   /** Stores the findings and returns the digest. Call it first: judging may throw. */

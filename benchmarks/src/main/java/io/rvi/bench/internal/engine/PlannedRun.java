@@ -11,7 +11,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.report.internal.ConditionsText;
+import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;
@@ -93,7 +93,7 @@ public record PlannedRun(
     List<String> all = new ArrayList<>(deviations().labels(cell -> true));
     config.assignments().stream()
         .filter(one -> one.key().equals(FsyncDelay.KEY.key()) && FsyncDelay.delays(one.text()))
-        .forEach(one -> all.add(ConditionsText.simulatedDisk(one.text())));
+        .forEach(one -> all.add(Figures.simulatedDisk(one.text())));
     return all;
   }
 

@@ -51,8 +51,7 @@ public final class BasisBuilder {
     CellFilter.cells(run.plan()).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
     parity = read(Conditions.PARITY_PATH);
     simulatedDisk =
-        ConditionsText.simulatedDisk(
-            read(Conditions.CONFIG_PATH).at("/fsyncDelay/value").asString(""));
+        Figures.simulatedDisk(read(Conditions.CONFIG_PATH).at("/fsyncDelay/value").asString(""));
     deviations = run.read(Deviations.PATH, Deviations.class).orElse(Deviations.NONE);
     isCold =
         read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
@@ -147,7 +146,7 @@ public final class BasisBuilder {
         ", ",
         cell.backend(),
         Figures.count(cell.replicas(), "replica", "replicas"),
-        ConditionsText.flush(cell.flush()),
+        Figures.flush(cell.flush()),
         cell.recordBytes() + " B records");
   }
 

@@ -129,7 +129,7 @@ public final class Columns<R> {
     return new Table(
         caption,
         shown().map(one -> new Table.Heading(one.title, one.isNumber, one.dropOrder)).toList(),
-        rows.stream().map(row -> new Table.Row("", "", cells(row))).toList());
+        rows.stream().map(row -> new Table.Row("", cells(row))).toList());
   }
 
   private List<Table.Cell> cells(R row) {

@@ -1,6 +1,5 @@
 package io.rvi.bench.report.internal;
 
-import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Workload;
@@ -18,15 +17,6 @@ import java.util.stream.Stream;
 
 /** Puts the conditions of a run into words, for its first screen and the footers of its charts. */
 public record ConditionsText(ReportData data) {
-  /** The rate that a configuration key sets, such as {@code 150 appends/s}; may be empty. */
-  public String rate(String key) {
-    return data.conditions().value(key).map(rate -> rate + " appends/s").orElse("");
-  }
-
-  /** The load of the latency experiment, with the link delay that applies to it alone. */
-  public String latencyLoad() {
-    return join(rate("ratePerSecond"), workload(), linkDelay());
-  }
 
   /** Says so if the latency experiment's nodes shared the client's JVM; otherwise empty. */
   public String oneJvm() {
@@ -57,14 +47,7 @@ public record ConditionsText(ReportData data) {
 
   /** The run's simulated disk; empty if it measured the real one. */
   public String simulatedDisk() {
-    return simulatedDisk(data.conditions().value(FsyncDelay.KEY.key()).orElse(""));
-  }
-
-  /** The same for a value of {@code fsyncDelay}, which older bundles lack. */
-  public static String simulatedDisk(String delay) {
-    return !delay.isEmpty() && FsyncDelay.delays(delay)
-        ? "simulated disk (fsync delayed by " + delay + ")"
-        : "";
+    return Figures.simulatedDisk(data.conditions().value(FsyncDelay.KEY.key()).orElse(""));
   }
 
   /** Such as {@code failure detection 600ms}, as in effect on each backend; may be empty. */
@@ -136,18 +119,9 @@ public record ConditionsText(ReportData data) {
         : Sentence.names(rows.stream().map(row -> row.recordBytes() + " B"))
             + " records, "
             + rows.stream()
-                .map(row -> flush(CommonSettings.FLUSH.parse(row.flush())))
+                .map(row -> Figures.flush(CommonSettings.FLUSH.parse(row.flush())))
                 .distinct()
                 .collect(Collectors.joining(" or "));
-  }
-
-  /** A flush class in words. */
-  public static String flush(Flush flush) {
-    return switch (flush) {
-      case NONE -> "without fsync";
-      case GROUP -> "with fsync";
-      case EACH -> "with fsync per request";
-    };
   }
 
   /**

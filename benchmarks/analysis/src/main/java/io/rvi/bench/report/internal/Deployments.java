@@ -2,10 +2,8 @@ package io.rvi.bench.report.internal;
 
 import io.rvi.bench.experiment.Cell;
 
-/** The two ways to deploy ZooKeeper: on machines of its own, or on those of the replicas. */
+/** The servers that a backend needs besides its replicas. */
 public final class Deployments {
-  /** The smallest separate ensemble that survives a failure. */
-  public static final int ZOOKEEPER_MACHINES = 3;
 
   private Deployments() {}
 

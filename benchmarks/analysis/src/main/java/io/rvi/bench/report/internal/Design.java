@@ -85,8 +85,7 @@ record Design(
         ? backend
         : backend
             + " ("
-            + ConditionsText.join(
-                size(), minIsr(List.of(this)), ConditionsText.flush(flush), bytes(all))
+            + ConditionsText.join(size(), minIsr(List.of(this)), Figures.flush(flush), bytes(all))
             + ")";
   }
 
@@ -97,8 +96,7 @@ record Design(
 
   /** Its flush class and record size, each only if it varies. */
   String storage(List<Design> all) {
-    return ConditionsText.join(
-        varies(all, Design::flush) ? ConditionsText.flush(flush) : "", bytes(all));
+    return ConditionsText.join(varies(all, Design::flush) ? Figures.flush(flush) : "", bytes(all));
   }
 
   private String bytes(List<Design> all) {

@@ -1,11 +1,9 @@
 package io.rvi.bench.report.internal;
 
 import io.rvi.bench.analysis.internal.PooledPercentile;
-import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,29 +61,9 @@ public final class FigureIndex {
     return Optional.ofNullable(byId.get(id));
   }
 
-  /** Those of a cell's metrics that exist, with or without a value. */
-  public List<CitedFigure> find(String experiment, Row row, String... metrics) {
-    return Stream.of(metrics)
-        .flatMap(metric -> find(new FigureId(experiment, row.cell(), metric)).stream())
-        .toList();
-  }
-
-  /** At most one figure: the first of these metrics with a value, or else the first that exists. */
-  public List<CitedFigure> first(String experiment, Row row, String... metrics) {
-    return find(experiment, row, metrics).stream()
-        .sorted(Comparator.comparing(figure -> figure.value() == null))
-        .limit(1)
-        .toList();
-  }
-
   /** A figure that has a value. */
   public Optional<CitedFigure> measured(String experiment, String cell, String metric) {
     return find(new FigureId(experiment, cell, metric)).filter(figure -> figure.value() != null);
-  }
-
-  /** A figure above zero, as a logarithmic axis needs. */
-  public Optional<CitedFigure> positive(String experiment, String cell, String metric) {
-    return measured(experiment, cell, metric).filter(figure -> Figures.value(figure) > 0);
   }
 
   /** The figures of an experiment whose whole metric matches a regular expression. */
@@ -93,15 +71,6 @@ public final class FigureIndex {
     Predicate<String> matches = Pattern.compile(metric).asMatchPredicate();
     return byId.values().stream()
         .filter(one -> one.id().experiment().equals(experiment) && matches.test(one.id().metric()));
-  }
-
-  /** The numbers that the first group of a regular expression captures in metrics, ascending. */
-  public List<Integer> levels(String experiment, String metric) {
-    return matching(experiment, metric)
-        .map(figure -> Integer.valueOf(figure.id().metric().replaceFirst(metric, "$1")))
-        .distinct()
-        .sorted()
-        .toList();
   }
 
   /** Such as {@code pooled over 6600 operations}; empty if none is a pooled percentile. */

@@ -1,6 +1,8 @@
 package io.rvi.bench.report.internal;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.stats.IntervalKind;
@@ -160,5 +162,21 @@ public final class Figures {
   /** Nanoseconds as milliseconds; null stays null. */
   public static @Nullable Double ms(@Nullable Long ns) {
     return ns == null ? null : (Double) (ns / 1e6);
+  }
+
+  /** A flush class in words. */
+  public static String flush(Flush flush) {
+    return switch (flush) {
+      case NONE -> "without fsync";
+      case GROUP -> "with fsync";
+      case EACH -> "with fsync per request";
+    };
+  }
+
+  /** The same for a value of {@code fsyncDelay}, which older bundles lack. */
+  public static String simulatedDisk(String delay) {
+    return !delay.isEmpty() && FsyncDelay.delays(delay)
+        ? "simulated disk (fsync delayed by " + delay + ")"
+        : "";
   }
 }

@@ -85,7 +85,7 @@ public final class Summary {
         }
         columns.forEach(column -> cells.add(cell(row, column)));
         cells.add(Table.Cell.of(sample(row)));
-        rows.add(new Table.Row("", "", cells));
+        rows.add(new Table.Row("", cells));
         name = "";
       }
     }

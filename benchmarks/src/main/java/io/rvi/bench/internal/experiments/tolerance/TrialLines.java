@@ -47,13 +47,13 @@ final class TrialLines {
     List<String> clauses = new ArrayList<>();
     if (crash != null) {
       clauses.add(
-          "crashes tolerated: "
+          "crashes survived: "
               + (crash.undecided() == null ? CrashCounts.least(crash) : CrashCounts.UNDECIDED));
       List<CrashFinding> trials = crash.allTrials();
       clauses.add(losses(trials) + (trials.size() > 1 ? " in " + trials.size() + " trials" : ""));
     }
     if (loss != null) {
-      clauses.add("worst-case disk losses tolerated: " + loss.permanentLoss());
+      clauses.add("worst-case disk losses survived: " + loss.permanentLoss());
       LossFinding.Revival replaced = loss.replaced();
       if (replaced != null) {
         clauses.add("from one disk: " + DiskRecovery.outcome(replaced));

@@ -1,6 +1,7 @@
 package io.rvi.bench.analysis.internal.engine;
 
 import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
@@ -58,5 +59,12 @@ public final class Analyses {
   public static List<Prediction> predictions(Plan plan) {
     Plan declared = CellFilter.plan(plan, Cell::declaresProtocol);
     return collect(experiment -> experiment.predictions(declared));
+  }
+
+  /** Judges a run; {@code isFsyncFree} says that it waited for fsync on an in-memory disk. */
+  public static RunVerdict judge(RunData run, String preset, boolean isFsyncFree) {
+    RunVerdict verdict = RunVerdict.of(run, preset, isFsyncFree);
+    all().forEach(experiment -> experiment.judge(run, verdict));
+    return verdict;
   }
 }

@@ -24,7 +24,7 @@ public final class RunVerdict {
 
   private final Set<Problem> problems = new LinkedHashSet<>();
 
-  /** Judges a run; {@code isFsyncFree} says that it waited for fsync on an in-memory disk. */
+  /** The problems that belong to no single experiment. */
   public static RunVerdict of(RunData run, String preset, boolean isFsyncFree) {
     RunVerdict verdict = new RunVerdict();
     DecisionTable table = run.table();
@@ -61,7 +61,7 @@ public final class RunVerdict {
                 warning);
       }
     }
-    Analyses.all().forEach(experiment -> experiment.judge(run, verdict));
+
     return verdict;
   }
 

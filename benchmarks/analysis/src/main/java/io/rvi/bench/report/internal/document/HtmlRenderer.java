@@ -182,9 +182,7 @@ public final class HtmlRenderer extends Renderer {
     for (Table.Row row : table.rows()) {
 
       Element line = line(body, "tr");
-      if (document.series().contains(row.series())) {
-        line.attr("class", "row s" + document.series().indexOf(row.series()));
-      }
+
       if (!row.anchor().isEmpty()) {
         line.id(row.anchor());
       }

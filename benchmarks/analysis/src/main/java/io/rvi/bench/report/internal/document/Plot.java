@@ -66,7 +66,7 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
         (name, cells) -> {
           List<Table.Cell> line = new ArrayList<>(List.of(Table.Cell.of(name)));
           columns.forEach(column -> line.add(cells.getOrDefault(column, Table.Cell.of("-"))));
-          lines.add(new Table.Row("", "", line));
+          lines.add(new Table.Row("", line));
         });
     return new Table("", headings, lines);
   }

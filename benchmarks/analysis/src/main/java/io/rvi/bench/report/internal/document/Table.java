@@ -19,10 +19,9 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
   /**
    * One row.
    *
-   * @param series the series with which it is hidden; may be empty
    * @param anchor the id of the figure that it describes, which links lead to; may be empty
    */
-  public record Row(String series, String anchor, List<Cell> cells) {}
+  public record Row(String anchor, List<Cell> cells) {}
 
   /**
    * One cell.
@@ -63,6 +62,6 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
             Cell.of(figure.intervalText()),
             Cell.of(Integer.toString(figure.forks())),
             Cell.of(figure.note()));
-    return new Row("", id, cells);
+    return new Row(id, cells);
   }
 }

@@ -168,7 +168,7 @@ public final class TextRenderer extends Renderer {
       List<Table.Cell> cells = new ArrayList<>(row.cells());
       for (String line : wrap(cells.get(0).text(), Math.max(room, FIRST_COLUMN_MIN))) {
         cells.set(0, Table.Cell.of(line));
-        rows.add(new Table.Row("", "", List.copyOf(cells)));
+        rows.add(new Table.Row("", List.copyOf(cells)));
         Collections.fill(cells, Table.Cell.of(""));
       }
     }
@@ -183,7 +183,7 @@ public final class TextRenderer extends Renderer {
         table.headings(),
         table.rows().stream()
             .map(row -> row.cells().stream().map(cell -> Table.Cell.of(cell.whole())).toList())
-            .map(cells -> new Table.Row("", "", cells))
+            .map(cells -> new Table.Row("", cells))
             .toList());
   }
 

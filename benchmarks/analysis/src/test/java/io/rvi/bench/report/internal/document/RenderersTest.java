@@ -25,8 +25,7 @@ final class RenderersTest {
   /** Every kind of block, with the same text wherever text can go. */
   private static Document document(String text) {
     Sentence sentence = new Sentence().say(text + " ").code(text).say(" ").show(FIGURE, text);
-    Table.Row row =
-        new Table.Row(text, "", List.of(new Table.Cell(text, List.of(FIGURE.id()), text)));
+    Table.Row row = new Table.Row("", List.of(new Table.Cell(text, List.of(FIGURE.id()), text)));
     BarPlot plot = new BarPlot(List.of(text), text);
     plot.add(text, text, text, FIGURE);
     Table table = new Table(text, List.of(new Table.Heading(text, false, 0)), List.of(row));

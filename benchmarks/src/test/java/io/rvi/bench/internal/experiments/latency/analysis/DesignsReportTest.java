@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.RunVerdict;
 import io.rvi.bench.analysis.internal.raw.RawCheck;
@@ -369,7 +370,7 @@ final class DesignsReportTest {
   }
 
   private RunVerdict verdict() {
-    return RunVerdict.of(run(), "test", false);
+    return Analyses.judge(run(), "test", false);
   }
 
   private static Row row(RunData run, Cell cell) {
@@ -388,7 +389,7 @@ final class DesignsReportTest {
   }
 
   private static CitedFigure paired(FigureIndex book, FigureId id) {
-    return LatencyIds.paired(book, id).orElseThrow();
+    return book.find(id).orElseThrow();
   }
 
   /** The text of the HTML report. */

@@ -106,7 +106,7 @@ public final class JmhAnalysis implements ExperimentAnalysis {
     cell.addIf(
         contradictsTheory(score),
         Severity.CONTRADICTED,
-        "the failures tolerated contradict the declared protocol");
+        "the failures survived contradict the declared protocol");
     cell.addIf(score.entry().isUndecided(), Severity.DEGRADED, "crashes undecided");
     cell.addIf(
         score.main().equals(MainFigure.LOST) && Figures.value(score.cited()) > 0,

@@ -2,12 +2,8 @@ package io.rvi.bench.internal.experiments.latency.analysis;
 
 import io.rvi.bench.analysis.internal.LoadLevel;
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.report.internal.FigureIndex;
 import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.RatioTable;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
-import java.util.Optional;
 import java.util.StringJoiner;
 
 /** The ids of the latency experiment's figures at one rate, for those who write and read them. */
@@ -22,16 +18,15 @@ public record LatencyIds(LoadLevel level) {
     return new FigureId(LatencyReporter.NAME, cell, metric(quantile));
   }
 
-  /** The milliseconds that fsync adds to a cell's median; see {@link #paired}. */
+  /** The milliseconds that fsync adds to a cell's median. */
   public FigureId fsyncCost(String cell) {
     return new FigureId(LatencyReporter.NAME, cell, level.prefix() + "p50.added-by-fsync");
   }
 
   /**
-   * One cell's median over another's; see {@link #paired}. Each pair has one direction: the
-   * stronger flush class over the weaker, and otherwise the backend that is later in the alphabet
-   * over the earlier. Of a backend's cells that differ only in min ISR, the first is the divisor
-   * for all other backends.
+   * One cell's median over another's. Each pair has one direction: the stronger flush class over
+   * the weaker, and otherwise the backend that is later in the alphabet over the earlier. Of a
+   * backend's cells that differ only in min ISR, the first is the divisor for all other backends.
    */
   public FigureId ratio(Row over, Row under) {
     StringJoiner name = new StringJoiner("-", level.prefix() + LatencyRatios.P50_AGAINST, "");
@@ -45,11 +40,5 @@ public record LatencyIds(LoadLevel level) {
       name.add("flush-" + under.flush());
     }
     return new FigureId(LatencyRatios.RATIO, over.cell(), name.toString());
-  }
-
-  /** A paired figure. That of a single repetition is stored under an id of its own. */
-  public static Optional<CitedFigure> paired(FigureIndex book, FigureId id) {
-    return book.measured(id.experiment(), id.cell(), id.metric())
-        .or(() -> book.measured(id.experiment(), id.cell(), id.metric() + RatioTable.WITHIN_RUN));
   }
 }

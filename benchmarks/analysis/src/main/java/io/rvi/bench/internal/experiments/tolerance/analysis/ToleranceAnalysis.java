@@ -79,7 +79,7 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
           Stream.of(row.writesResume(), row.permanentLoss(), row.permanentLossFull())
               .anyMatch(DecisionTable.Tolerance::contradicted),
           Severity.CONTRADICTED,
-          "the failures tolerated contradict the declared protocol");
+          "the failures survived contradict the declared protocol");
       addUndecided(cell.part(ToleranceFigures.CRASHES), "crashes", row.writesResume());
     }
     for (Colocation.Finding found : Colocation.findings(run)) {
@@ -105,14 +105,14 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
       cell.addIf(
           seen.contradicted(),
           Severity.CONTRADICTED,
-          "the machine failures tolerated contradict theory");
+          "the machine failures survived contradict theory");
       addUndecided(cell, "machine failures", seen);
     }
   }
 
   private static void addUndecided(CellVerdict cell, String what, DecisionTable.Tolerance seen) {
     if (seen.undecided()) {
-      cell.add(Severity.DEGRADED, null, what + " undecided", what + " tolerated: " + seen.remark());
+      cell.add(Severity.DEGRADED, null, what + " undecided", what + " survived: " + seen.remark());
     }
   }
 
