@@ -15,11 +15,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.analysis.internal.documents.report.Metrics;
+import io.rvi.bench.analysis.internal.stored.plan.Rules;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
-import io.rvi.bench.report.internal.Metrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,8 @@ final class ArchitectureTest {
               "..bench.report..",
               "..bench.config..",
               "..internal.engine..",
-              "..bench.internal.experiments..",
+              "..internal.experiments..",
+              "..internal.documents..",
               "..bench.cli..");
 
   @ArchTest
@@ -154,8 +155,9 @@ final class ArchitectureTest {
               "..internal.engine..",
               "..internal.trial..",
               "..analysis.internal..",
-              "..internal.backend..",
-              "..report.internal..")
+              "..internal.backend..")
+          .and()
+          .resideOutsideOfPackages("..internal.experiments..", "..internal.comparison..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("..internal.experiments..");
@@ -173,7 +175,8 @@ final class ArchitectureTest {
       // The table of metrics is the one place that selects figures across experiments.
       if (type.isTopLevelClass()
           && !type.isEquivalentTo(Metrics.class)
-          && !type.getPackageName().matches(".*(internal.(experiments|legacy).*|jmh_generated)")) {
+          && !type.getPackageName()
+              .matches(".*(internal.(experiments|stored.legacy).*|jmh_generated)")) {
         String source = Files.readString(Sources.file(type));
         names
             .matcher(source)
@@ -276,17 +279,23 @@ final class ArchitectureTest {
   static final ArchRule DOCUMENTS_KNOW_NO_RUN =
       noClasses()
           .that()
-          .resideInAnyPackage("..internal.document..", "..internal.csv..")
+          .resideInAnyPackage("..documents.render..", "..stored.csv..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
-              "..bench.experiment..", "..analysis.internal..", "..internal.trial..");
+              "..bench.experiment..",
+              "..stored.plan..",
+              "..stored.samples..",
+              "..internal.figures..",
+              "..internal.judgements..",
+              "..internal.engine..",
+              "..internal.trial..");
 
   @ArchTest
   static final ArchRule ONLY_THE_RENDERER_WRITES_HTML =
       noClasses()
           .that()
-          .resideOutsideOfPackage("..internal.document..")
+          .resideOutsideOfPackage("..documents.render..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.jsoup..");

@@ -117,11 +117,7 @@ final class LayersTest {
   }
 
   private static String name(JavaClass type) {
-    return type.getName()
-        .substring(ROOT.length())
-        .replace('$', '.')
-        .replaceFirst(
-            "^internal\\.experiments\\..*\\.analysis\\.", "internal.experiments.*.analysis.");
+    return type.getName().substring(ROOT.length()).replace('$', '.');
   }
 
   private static int layer(Code code) {

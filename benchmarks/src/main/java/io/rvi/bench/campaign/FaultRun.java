@@ -1,9 +1,9 @@
 package io.rvi.bench.campaign;
 
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.internal.audit.Audits;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;

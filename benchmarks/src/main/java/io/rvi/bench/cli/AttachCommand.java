@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
@@ -12,7 +13,6 @@ import io.rvi.bench.internal.attach.input.TargetsFile;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.report.Rederivation;
-import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.spi.SettingType;

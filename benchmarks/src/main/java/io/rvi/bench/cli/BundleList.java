@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.stored.Catalog;
+import io.rvi.bench.analysis.internal.stored.Integrity;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.internal.stored.Catalog;
-import io.rvi.bench.result.internal.stored.Integrity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,5 +1,7 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.stored.Catalog;
+import io.rvi.bench.analysis.internal.stored.Integrity;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.internal.UserPaths;
@@ -7,8 +9,6 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.internal.stored.Catalog;
-import io.rvi.bench.result.internal.stored.Integrity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

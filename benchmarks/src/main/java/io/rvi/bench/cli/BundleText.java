@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
-import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.io.UncheckedIOException;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;

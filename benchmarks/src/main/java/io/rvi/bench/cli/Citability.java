@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.DecisionTables;
-import io.rvi.bench.analysis.internal.LoadFigures;
-import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
+import io.rvi.bench.analysis.internal.figures.LoadFigures;
+import io.rvi.bench.analysis.internal.figures.Pairing;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;

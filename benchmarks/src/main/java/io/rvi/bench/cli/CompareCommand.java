@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.stored.meaning.UnitScale;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
@@ -12,7 +13,6 @@ import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.Validity;
-import io.rvi.bench.result.internal.meaning.UnitScale;
 import io.rvi.bench.stats.Comparison;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -1,12 +1,12 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.stored.meaning.UnitScale;
 import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.internal.meaning.UnitScale;
 import io.rvi.bench.stats.Comparison;
 import java.util.ArrayList;
 import java.util.Comparator;

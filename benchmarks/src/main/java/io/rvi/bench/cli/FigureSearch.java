@@ -1,17 +1,17 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.documents.report.Metrics;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
-import io.rvi.bench.report.internal.Metrics;
+import io.rvi.bench.analysis.internal.figures.Groups;
+import io.rvi.bench.analysis.internal.stored.Catalog;
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.meaning.Basis;
+import io.rvi.bench.analysis.internal.stored.meaning.Meanings;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.internal.meaning.Basis;
-import io.rvi.bench.result.internal.meaning.Meanings;
-import io.rvi.bench.result.internal.stored.Catalog;
-import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.model.Design;
-import io.rvi.bench.analysis.internal.model.Estimate;
-import io.rvi.bench.analysis.internal.model.LatencyModel;
-import io.rvi.bench.analysis.internal.model.Overhead;
+import io.rvi.bench.analysis.internal.figures.model.Design;
+import io.rvi.bench.analysis.internal.figures.model.Estimate;
+import io.rvi.bench.analysis.internal.figures.model.LatencyModel;
+import io.rvi.bench.analysis.internal.figures.model.Overhead;
 import io.rvi.bench.config.ScenarioFile;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.Scenario;

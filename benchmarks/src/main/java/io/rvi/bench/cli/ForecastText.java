@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
 import io.rvi.bench.config.ScenarioFile;
 import io.rvi.bench.config.internal.OpenEnds.Figure;
 import io.rvi.bench.config.internal.OpenEnds.Mark;
@@ -8,7 +9,6 @@ import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Forecast;
 import io.rvi.bench.model.internal.Quorums;
 import io.rvi.bench.report.TextTable;
-import io.rvi.bench.report.internal.document.TextRenderer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Cell;

@@ -1,6 +1,6 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.model.LatencyModel;
+import io.rvi.bench.analysis.internal.figures.model.LatencyModel;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;

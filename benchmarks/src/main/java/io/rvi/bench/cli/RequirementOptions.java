@@ -1,12 +1,12 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.documents.review.Requirements;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
-import io.rvi.bench.report.internal.review.Requirements;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.analysis.internal.stored.Catalog;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.internal.stored.Catalog;
 import io.rvi.spi.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;

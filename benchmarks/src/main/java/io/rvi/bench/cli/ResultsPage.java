@@ -1,9 +1,9 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.engine.StoredReview;
+import io.rvi.bench.analysis.internal.stored.Catalog;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
-import io.rvi.bench.result.internal.stored.Catalog;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.stored.Places;
 import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -7,7 +8,6 @@ import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.engine.resume.RunIdentity;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.internal.stored.Places;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

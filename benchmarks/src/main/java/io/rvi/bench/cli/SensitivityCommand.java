@@ -1,6 +1,6 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;

@@ -1,5 +1,12 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.documents.ReportData;
+import io.rvi.bench.analysis.internal.documents.render.Block;
+import io.rvi.bench.analysis.internal.documents.render.Block.Items;
+import io.rvi.bench.analysis.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
+import io.rvi.bench.analysis.internal.documents.report.FirstScreen;
+import io.rvi.bench.analysis.internal.documents.report.Summary;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.cli.internal.Context;
@@ -7,13 +14,6 @@ import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.report.Provenance;
 import io.rvi.bench.report.RunJson;
-import io.rvi.bench.report.internal.FirstScreen;
-import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Summary;
-import io.rvi.bench.report.internal.document.Block;
-import io.rvi.bench.report.internal.document.Block.Items;
-import io.rvi.bench.report.internal.document.Block.Paragraph;
-import io.rvi.bench.report.internal.document.TextRenderer;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

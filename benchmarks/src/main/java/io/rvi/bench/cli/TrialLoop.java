@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.Pairing;
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.figures.Pairing;
+import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;

@@ -1,9 +1,9 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.stored.Places;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.internal.stored.Places;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.analysis.internal.stored.Deviations;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.input.Deviation;
@@ -7,7 +8,6 @@ import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;

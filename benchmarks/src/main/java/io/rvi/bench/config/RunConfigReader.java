@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.analysis.internal.stored.Deviations;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
@@ -15,7 +16,6 @@ import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;

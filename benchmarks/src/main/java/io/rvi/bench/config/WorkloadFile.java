@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.analysis.internal.stored.Deviations.Kind;
 import io.rvi.bench.config.internal.DriverFile;
 import io.rvi.bench.config.internal.GivenValues.Sourced;
 import io.rvi.bench.config.internal.Input;
@@ -8,7 +9,6 @@ import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.config.internal.YamlNode;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.result.internal.stored.Deviations.Kind;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;

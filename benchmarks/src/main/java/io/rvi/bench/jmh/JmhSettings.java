@@ -1,6 +1,10 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.analysis.internal.engine.Planner;
+import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
+import io.rvi.bench.analysis.internal.experiments.jmh.JmhAnalysis;
+import io.rvi.bench.analysis.internal.experiments.jmh.JmhPlan;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
@@ -13,15 +17,11 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.engine.PlannedRun;
-import io.rvi.bench.internal.experiments.jmh.analysis.Combination;
-import io.rvi.bench.internal.experiments.jmh.analysis.JmhAnalysis;
-import io.rvi.bench.internal.experiments.jmh.analysis.JmhPlan;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
 import java.nio.file.Path;

@@ -1,6 +1,8 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.analysis.internal.engine.Planner;
+import io.rvi.bench.analysis.internal.experiments.jmh.TrialScores;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
@@ -13,10 +15,8 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
-import io.rvi.bench.internal.experiments.jmh.analysis.TrialScores;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
 import java.io.IOException;

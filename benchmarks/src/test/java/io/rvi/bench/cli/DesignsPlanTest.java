@@ -3,8 +3,8 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.analysis.internal.DecisionTables;
-import io.rvi.bench.analysis.internal.LoadLevel;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
+import io.rvi.bench.analysis.internal.stored.plan.LoadLevel;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;

@@ -2,6 +2,8 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.stored.Deviations;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.config.RunKeys;
@@ -14,8 +16,6 @@ import io.rvi.bench.report.Export;
 import io.rvi.bench.report.ReportFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
-import io.rvi.bench.result.internal.stored.Deviations;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.DecisionTables;
-import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.judgements.RunVerdict;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;

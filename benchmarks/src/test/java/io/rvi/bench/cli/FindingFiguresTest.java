@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.stored.Catalog;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
@@ -13,7 +14,6 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Validity;
-import io.rvi.bench.result.internal.stored.Catalog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,9 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.Analyses;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.report.Rederivation;
@@ -12,7 +13,6 @@ import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.model.Design;
-import io.rvi.bench.analysis.internal.model.Estimate;
-import io.rvi.bench.analysis.internal.model.LatencyModel;
+import io.rvi.bench.analysis.internal.figures.model.Design;
+import io.rvi.bench.analysis.internal.figures.model.Estimate;
+import io.rvi.bench.analysis.internal.figures.model.LatencyModel;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;

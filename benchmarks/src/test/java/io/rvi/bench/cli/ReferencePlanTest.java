@@ -3,8 +3,8 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rvi.bench.analysis.internal.Groups;
-import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.analysis.internal.figures.Groups;
+import io.rvi.bench.analysis.internal.figures.SharedClusters;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.ParitySheet;

@@ -2,10 +2,10 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
+import io.rvi.bench.analysis.internal.documents.review.Answer;
+import io.rvi.bench.analysis.internal.documents.review.Requirements;
 import io.rvi.bench.report.PublishedReview;
-import io.rvi.bench.report.internal.document.TextRenderer;
-import io.rvi.bench.report.internal.review.Answer;
-import io.rvi.bench.report.internal.review.Requirements;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,9 +2,9 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.DecisionTables;
-import io.rvi.bench.analysis.internal.LoadFigures;
-import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
+import io.rvi.bench.analysis.internal.figures.LoadFigures;
+import io.rvi.bench.analysis.internal.figures.SharedClusters;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;

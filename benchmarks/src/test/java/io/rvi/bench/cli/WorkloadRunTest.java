@@ -2,9 +2,9 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.SharedClusters;
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.figures.SharedClusters;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;

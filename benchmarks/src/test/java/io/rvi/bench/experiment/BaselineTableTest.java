@@ -2,8 +2,8 @@ package io.rvi.bench.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.BaselineTable;
-import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.figures.BaselineTable;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;

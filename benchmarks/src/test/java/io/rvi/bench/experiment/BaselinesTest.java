@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.stored.plan.Floors;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.lab.Topology;
 import java.nio.file.Path;

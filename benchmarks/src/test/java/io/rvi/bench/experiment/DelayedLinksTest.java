@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;

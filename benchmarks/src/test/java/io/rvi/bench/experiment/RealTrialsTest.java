@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Predictions;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.experiments.durability.DurabilityRun;
 import io.rvi.bench.internal.experiments.outage.OutageCluster;

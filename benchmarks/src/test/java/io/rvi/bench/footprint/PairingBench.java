@@ -2,8 +2,8 @@ package io.rvi.bench.footprint;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.analysis.internal.PairedRatio;
-import io.rvi.bench.analysis.internal.PairedRatio.Series;
+import io.rvi.bench.analysis.internal.figures.PairedRatio;
+import io.rvi.bench.analysis.internal.figures.PairedRatio.Series;
 import io.rvi.bench.check.internal.Payloads;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.TrialException;

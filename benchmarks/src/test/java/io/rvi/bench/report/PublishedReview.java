@@ -1,9 +1,9 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.documents.review.Review;
 import io.rvi.bench.analysis.internal.engine.StoredReview;
-import io.rvi.bench.report.internal.review.Review;
+import io.rvi.bench.analysis.internal.stored.Catalog;
 import io.rvi.bench.result.BundleException;
-import io.rvi.bench.result.internal.stored.Catalog;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

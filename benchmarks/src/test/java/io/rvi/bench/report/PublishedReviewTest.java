@@ -2,10 +2,10 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.documents.render.Sentence;
+import io.rvi.bench.analysis.internal.documents.review.Requirements;
+import io.rvi.bench.analysis.internal.documents.review.Review;
 import io.rvi.bench.model.internal.Survival;
-import io.rvi.bench.report.internal.document.Sentence;
-import io.rvi.bench.report.internal.review.Requirements;
-import io.rvi.bench.report.internal.review.Review;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.documents.render.Block;
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
+import io.rvi.bench.analysis.internal.documents.review.Requirements;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
-import io.rvi.bench.report.internal.document.Block;
-import io.rvi.bench.report.internal.document.TextRenderer;
-import io.rvi.bench.report.internal.review.Requirements;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Citation;

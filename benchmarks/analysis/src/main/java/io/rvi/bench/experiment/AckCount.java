@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
+import io.rvi.bench.analysis.internal.experiments.durability.AckFile;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,7 +1,7 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.ClaimJudge;
+import io.rvi.bench.analysis.internal.figures.RunData;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

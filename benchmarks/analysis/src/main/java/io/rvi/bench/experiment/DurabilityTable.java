@@ -1,7 +1,7 @@
 package io.rvi.bench.experiment;
 
+import io.rvi.bench.analysis.internal.experiments.durability.DurabilityTables;
 import io.rvi.bench.experiment.DurabilityEvent.Promise;
-import io.rvi.bench.internal.experiments.durability.analysis.DurabilityTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

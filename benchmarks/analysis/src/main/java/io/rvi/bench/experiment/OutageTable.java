@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.outage.analysis.OutageTables;
+import io.rvi.bench.analysis.internal.experiments.outage.OutageTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

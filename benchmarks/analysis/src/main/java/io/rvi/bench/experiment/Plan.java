@@ -1,10 +1,10 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.analysis.internal.Predictions;
-import io.rvi.bench.analysis.internal.Repetitions;
 import io.rvi.bench.analysis.internal.engine.Planner;
 import io.rvi.bench.analysis.internal.engine.RunConditions;
 import io.rvi.bench.analysis.internal.engine.StepOrder;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
+import io.rvi.bench.analysis.internal.stored.plan.Repetitions;
 import io.rvi.bench.load.Calibration;
 import java.util.ArrayList;
 import java.util.List;

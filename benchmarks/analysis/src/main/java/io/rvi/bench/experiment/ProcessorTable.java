@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.latency.analysis.ResourceTables;
+import io.rvi.bench.analysis.internal.experiments.latency.ResourceTables;
 import java.util.List;
 
 /**

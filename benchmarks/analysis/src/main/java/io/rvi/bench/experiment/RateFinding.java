@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
+import io.rvi.bench.analysis.internal.experiments.rate.RateClimb;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.rate.analysis.RateTables;
+import io.rvi.bench.analysis.internal.experiments.rate.RateTables;
 import io.rvi.bench.load.Outcome;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.analysis.internal.SlowTables;
+import io.rvi.bench.analysis.internal.figures.SlowTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

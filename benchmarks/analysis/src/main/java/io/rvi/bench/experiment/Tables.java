@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.analysis.internal.DecisionTables;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
 
 /** The entry point to the decision table. */
 public final class Tables {

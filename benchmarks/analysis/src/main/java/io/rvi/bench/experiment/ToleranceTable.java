@@ -1,6 +1,6 @@
 package io.rvi.bench.experiment;
 
-import io.rvi.bench.internal.experiments.tolerance.analysis.ToleranceTables;
+import io.rvi.bench.analysis.internal.experiments.tolerance.ToleranceTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

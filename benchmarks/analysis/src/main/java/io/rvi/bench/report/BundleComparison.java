@@ -1,11 +1,11 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.internal.comparison.BundlePair;
+import io.rvi.bench.analysis.internal.comparison.BundlePair;
+import io.rvi.bench.analysis.internal.stored.meaning.UnitScale;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
-import io.rvi.bench.result.internal.meaning.UnitScale;
 import io.rvi.bench.stats.Comparison;
 import java.util.List;
 import java.util.OptionalDouble;

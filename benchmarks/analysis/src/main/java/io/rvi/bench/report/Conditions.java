@@ -1,11 +1,11 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.HostZones;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.analysis.internal.figures.description.HostZones;
+import io.rvi.bench.analysis.internal.stored.legacy.LegacyProblems;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
-import io.rvi.bench.result.internal.legacy.LegacyProblems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.experiments.latency.LatencyReporter;
+import io.rvi.bench.analysis.internal.experiments.outage.OutageColumns;
+import io.rvi.bench.analysis.internal.experiments.tolerance.ToleranceFigures;
+import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.OutageTable;
-import io.rvi.bench.internal.experiments.latency.analysis.LatencyReporter;
-import io.rvi.bench.internal.experiments.outage.analysis.OutageColumns;
-import io.rvi.bench.internal.experiments.tolerance.analysis.ToleranceFigures;
-import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;

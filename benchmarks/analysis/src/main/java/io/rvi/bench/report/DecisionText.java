@@ -1,11 +1,11 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.documents.render.Block;
+import io.rvi.bench.analysis.internal.documents.render.Block.Items;
+import io.rvi.bench.analysis.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
+import io.rvi.bench.analysis.internal.documents.report.Summary;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.report.internal.Summary;
-import io.rvi.bench.report.internal.document.Block;
-import io.rvi.bench.report.internal.document.Block.Items;
-import io.rvi.bench.report.internal.document.Block.Paragraph;
-import io.rvi.bench.report.internal.document.TextRenderer;
 import java.util.ArrayList;
 import java.util.List;
 

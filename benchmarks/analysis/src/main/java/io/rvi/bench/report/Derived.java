@@ -1,7 +1,8 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
@@ -10,7 +11,6 @@ import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import java.util.Map;

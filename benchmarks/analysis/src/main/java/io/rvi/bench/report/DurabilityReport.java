@@ -1,9 +1,9 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.experiments.durability.DurabilityReporter;
+import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.experiments.durability.analysis.DurabilityReporter;
 import java.util.List;
 
 /**

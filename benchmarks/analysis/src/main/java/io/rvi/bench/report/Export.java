@@ -1,20 +1,20 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.CellFilter;
-import io.rvi.bench.analysis.internal.Layouts;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
-import io.rvi.bench.analysis.internal.raw.OperationLines;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
+import io.rvi.bench.analysis.internal.figures.description.ExportedLoad;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.samples.OperationLines;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.report.internal.ExportedLoad;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,13 +1,13 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.experiments.faults.FaultsReporter;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.campaign.FaultStep;
 import io.rvi.bench.experiment.DecisionTable;
-import io.rvi.bench.internal.experiments.faults.analysis.FaultsReporter;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,7 +1,7 @@
 package io.rvi.bench.report;
 
+import io.rvi.bench.analysis.internal.experiments.faults.FaultsReporter;
 import io.rvi.bench.campaign.FaultFinding;
-import io.rvi.bench.internal.experiments.faults.analysis.FaultsReporter;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.raw.OperationLines;
+import io.rvi.bench.analysis.internal.stored.samples.OperationLines;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.result.Json;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.raw.RawCheck;
+import io.rvi.bench.analysis.internal.judgements.RawCheck;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

@@ -1,9 +1,9 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.experiments.rate.RateReporter;
+import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.experiments.rate.analysis.RateReporter;
 import java.util.List;
 
 /**

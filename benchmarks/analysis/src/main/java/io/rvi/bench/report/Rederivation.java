@@ -1,7 +1,12 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.raw.StoredValues;
+import io.rvi.bench.analysis.internal.judgements.StoredValues;
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.meaning.Basis;
+import io.rvi.bench.analysis.internal.stored.meaning.Problem;
+import io.rvi.bench.analysis.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.analysis.internal.stored.meaning.Sample;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -9,11 +14,6 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.internal.meaning.Basis;
-import io.rvi.bench.result.internal.meaning.Problem;
-import io.rvi.bench.result.internal.meaning.Qualifiers;
-import io.rvi.bench.result.internal.meaning.Sample;
-import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

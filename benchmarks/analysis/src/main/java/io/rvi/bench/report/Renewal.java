@@ -2,12 +2,12 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.meaning.Meanings;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.internal.meaning.Meanings;
-import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

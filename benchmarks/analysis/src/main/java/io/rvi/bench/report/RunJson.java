@@ -1,12 +1,12 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.analysis.internal.engine.Analyses;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.util.List;
 
 /** Plan, findings and decision table as the JSON files of a bundle, and back. */

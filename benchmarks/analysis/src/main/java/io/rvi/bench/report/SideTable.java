@@ -1,11 +1,11 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.report.internal.Columns;
-import io.rvi.bench.report.internal.document.Block.Items;
-import io.rvi.bench.report.internal.document.Section;
-import io.rvi.bench.report.internal.document.Sentence;
-import io.rvi.bench.report.internal.document.Table;
-import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.analysis.internal.documents.Columns;
+import io.rvi.bench.analysis.internal.documents.render.Block.Items;
+import io.rvi.bench.analysis.internal.documents.render.Section;
+import io.rvi.bench.analysis.internal.documents.render.Sentence;
+import io.rvi.bench.analysis.internal.documents.render.Table;
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
 import io.rvi.bench.result.FigureId;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.experiments.slow.SlowReporter;
+import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.experiments.slow.analysis.SlowReporter;
 import java.util.List;
 
 /**

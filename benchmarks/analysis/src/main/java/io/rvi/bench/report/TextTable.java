@@ -1,6 +1,6 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.result.internal.stored.Integrity;
+import io.rvi.bench.analysis.internal.stored.Integrity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.rvi.bench.result;
 
 import static io.rvi.bench.result.WriteFailures.wrap;
 
-import io.rvi.bench.result.internal.stored.Places;
+import io.rvi.bench.analysis.internal.stored.Places;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;

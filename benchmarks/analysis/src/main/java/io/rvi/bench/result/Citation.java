@@ -1,6 +1,6 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.result.internal.stored.RunFiles;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 

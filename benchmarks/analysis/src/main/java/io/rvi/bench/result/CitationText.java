@@ -1,8 +1,8 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.result.internal.meaning.Problem;
-import io.rvi.bench.result.internal.meaning.Severity;
-import io.rvi.bench.result.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.meaning.Problem;
+import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

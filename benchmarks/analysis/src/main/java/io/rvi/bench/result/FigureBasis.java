@@ -1,11 +1,11 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.result.internal.legacy.LegacyBases;
-import io.rvi.bench.result.internal.meaning.Basis;
-import io.rvi.bench.result.internal.meaning.Implementations;
-import io.rvi.bench.result.internal.meaning.Meanings;
-import io.rvi.bench.result.internal.meaning.Sample;
-import io.rvi.bench.result.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.legacy.LegacyBases;
+import io.rvi.bench.analysis.internal.stored.meaning.Basis;
+import io.rvi.bench.analysis.internal.stored.meaning.Implementations;
+import io.rvi.bench.analysis.internal.stored.meaning.Meanings;
+import io.rvi.bench.analysis.internal.stored.meaning.Sample;
 import io.rvi.spi.ParityItem;
 import java.util.List;
 import java.util.Objects;

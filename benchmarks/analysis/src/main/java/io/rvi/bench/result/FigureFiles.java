@@ -1,6 +1,6 @@
 package io.rvi.bench.result;
 
-import io.rvi.bench.result.internal.csv.Csv;
+import io.rvi.bench.analysis.internal.stored.csv.Csv;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;

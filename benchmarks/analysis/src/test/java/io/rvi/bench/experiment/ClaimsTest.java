@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
+import io.rvi.bench.analysis.internal.experiments.outage.OutageTables;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
-import io.rvi.bench.internal.experiments.outage.analysis.OutageTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.spi.ReplicationProtocol;

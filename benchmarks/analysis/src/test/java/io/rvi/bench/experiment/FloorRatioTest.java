@@ -3,8 +3,8 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.DecisionTables;
-import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.figures.DecisionTables;
+import io.rvi.bench.analysis.internal.stored.plan.Floors;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;

@@ -3,9 +3,9 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.LoadFigures;
-import io.rvi.bench.internal.experiments.latency.analysis.UndisturbedPercentile;
-import io.rvi.bench.internal.experiments.rate.analysis.RateTables;
+import io.rvi.bench.analysis.internal.experiments.latency.UndisturbedPercentile;
+import io.rvi.bench.analysis.internal.experiments.rate.RateTables;
+import io.rvi.bench.analysis.internal.figures.LoadFigures;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.stats.Mark;

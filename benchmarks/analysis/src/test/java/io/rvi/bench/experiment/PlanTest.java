@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Loads;
-import io.rvi.bench.analysis.internal.Repetitions;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
+import io.rvi.bench.analysis.internal.stored.plan.Repetitions;
 import io.rvi.bench.lab.Topology;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.rvi.bench.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.LoadFigures;
-import io.rvi.bench.analysis.internal.PooledPercentile;
+import io.rvi.bench.analysis.internal.figures.LoadFigures;
+import io.rvi.bench.analysis.internal.figures.PooledPercentile;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.stats.Bootstrap;

@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.internal.experiments.latency.analysis.ResourceTables;
+import io.rvi.bench.analysis.internal.experiments.latency.ResourceTables;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.OutcomeCounts;

@@ -7,10 +7,10 @@ import static io.rvi.bench.report.SampleLosses.RAFT;
 import static io.rvi.bench.report.SampleLosses.RAFT_FSYNC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.Analyses;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.result.internal.meaning.Severity;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

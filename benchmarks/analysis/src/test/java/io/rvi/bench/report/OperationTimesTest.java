@@ -3,7 +3,7 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.analysis.internal.raw.OperationTimes;
+import io.rvi.bench.analysis.internal.stored.samples.OperationTimes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

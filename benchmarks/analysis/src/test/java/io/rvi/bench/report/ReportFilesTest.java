@@ -2,15 +2,15 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.raw.OperationLines;
+import io.rvi.bench.analysis.internal.documents.ReportData;
+import io.rvi.bench.analysis.internal.experiments.rate.RateReporter;
+import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
+import io.rvi.bench.analysis.internal.figures.description.FigureIndex;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.analysis.internal.stored.samples.OperationLines;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.RateTable;
-import io.rvi.bench.internal.experiments.rate.analysis.RateReporter;
-import io.rvi.bench.report.internal.DescribedFigure;
-import io.rvi.bench.report.internal.FigureIndex;
-import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;

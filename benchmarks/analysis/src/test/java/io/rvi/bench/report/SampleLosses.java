@@ -2,8 +2,8 @@ package io.rvi.bench.report;
 
 import io.rvi.api.Flush;
 import io.rvi.api.NodeId;
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;

@@ -2,9 +2,9 @@ package io.rvi.bench.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.raw.OperationTimes;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.stored.samples.OperationTimes;
 import io.rvi.bench.check.AppendOutcome;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;

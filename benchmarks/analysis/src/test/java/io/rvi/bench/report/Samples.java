@@ -1,7 +1,11 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.analysis.internal.documents.ReportData;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.analysis.internal.figures.description.FigureIndex;
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.analysis.internal.stored.plan.Rules;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Faults;
@@ -10,12 +14,8 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.report.internal.FigureIndex;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
-import io.rvi.bench.result.internal.meaning.Qualifiers;
-import io.rvi.bench.result.internal.stored.MeaningFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -2,13 +2,13 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.documents.ReportData;
+import io.rvi.bench.analysis.internal.documents.render.Sentence;
+import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
+import io.rvi.bench.analysis.internal.documents.report.FirstScreen;
+import io.rvi.bench.analysis.internal.documents.report.Summary;
 import io.rvi.bench.analysis.internal.engine.StoredReport;
-import io.rvi.bench.report.internal.Figures;
-import io.rvi.bench.report.internal.FirstScreen;
-import io.rvi.bench.report.internal.ReportData;
-import io.rvi.bench.report.internal.Summary;
-import io.rvi.bench.report.internal.document.Sentence;
-import io.rvi.bench.report.internal.document.TextRenderer;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.testing.Checkout;

@@ -2,14 +2,14 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.raw.StoredValues;
+import io.rvi.bench.analysis.internal.judgements.StoredValues;
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.internal.stored.MeaningFiles;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;

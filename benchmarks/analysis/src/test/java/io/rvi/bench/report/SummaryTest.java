@@ -2,11 +2,11 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.documents.ReportData;
+import io.rvi.bench.analysis.internal.documents.report.FirstScreen;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.report.Conditions.Standing;
-import io.rvi.bench.report.internal.FirstScreen;
-import io.rvi.bench.report.internal.ReportData;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;

@@ -2,7 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.report.internal.FigureIndex;
+import io.rvi.bench.analysis.internal.figures.description.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;

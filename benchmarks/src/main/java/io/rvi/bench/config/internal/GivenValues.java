@@ -1,9 +1,9 @@
 package io.rvi.bench.config.internal;
 
+import io.rvi.bench.analysis.internal.stored.Deviations;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
-import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import java.util.ArrayList;

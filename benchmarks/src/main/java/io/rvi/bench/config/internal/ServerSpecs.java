@@ -1,5 +1,6 @@
 package io.rvi.bench.config.internal;
 
+import io.rvi.bench.analysis.internal.stored.Places;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Origin;
@@ -7,7 +8,6 @@ import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Service;
 import io.rvi.spi.Setting;

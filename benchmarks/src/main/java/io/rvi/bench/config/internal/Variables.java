@@ -1,8 +1,8 @@
 package io.rvi.bench.config.internal;
 
+import io.rvi.bench.analysis.internal.stored.Deviations;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.internal.input.Deviation;
-import io.rvi.bench.result.internal.stored.Deviations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.documents.render.Sentence;
 import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.analysis.internal.experiments.attach.AttachPlan;
+import io.rvi.bench.analysis.internal.judgements.RunVerdict;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
-import io.rvi.bench.internal.experiments.attach.analysis.AttachPlan;
 import io.rvi.bench.internal.trial.OpenResources;
-import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.Attachable;
 import io.rvi.spi.attach.ExistingCluster;

@@ -1,14 +1,14 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance;
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance.Stall;
+import io.rvi.bench.analysis.internal.experiments.attach.TargetFindings;
+import io.rvi.bench.analysis.internal.experiments.attach.TimelineEntry;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Stall;
-import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings;
-import io.rvi.bench.internal.experiments.attach.analysis.TimelineEntry;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OperationsFile;
 import io.rvi.bench.load.RunningLoad;

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.internal.experiments.attach.analysis.AttachPlan;
-import io.rvi.bench.internal.experiments.attach.analysis.AttachPlan.Fact;
-import io.rvi.bench.internal.experiments.attach.analysis.AttachPlan.Source;
+import io.rvi.bench.analysis.internal.experiments.attach.AttachPlan;
+import io.rvi.bench.analysis.internal.experiments.attach.AttachPlan.Fact;
+import io.rvi.bench.analysis.internal.experiments.attach.AttachPlan.Source;
 import io.rvi.spi.ReplicationProtocol;
 import io.rvi.spi.attach.ExistingCluster.Description;
 import io.rvi.spi.attach.ExistingCluster.Guarantees;

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.attach;
 
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.result.Sha256;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

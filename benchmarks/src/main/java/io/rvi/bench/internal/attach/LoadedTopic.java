@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.load.Arrivals;

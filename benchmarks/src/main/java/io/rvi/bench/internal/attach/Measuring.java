@@ -1,10 +1,10 @@
 package io.rvi.bench.internal.attach;
 
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance;
+import io.rvi.bench.analysis.internal.experiments.attach.TimelineEntry;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
-import io.rvi.bench.internal.experiments.attach.analysis.TimelineEntry;
 import io.rvi.bench.internal.trial.OpenResources;
 import io.rvi.spi.StartException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Change;
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Roles;
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance.Change;
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance.Roles;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.ExistingCluster.Partition;
 import io.rvi.spi.attach.ExistingCluster.Placement;

@@ -1,12 +1,12 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
 import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.report.internal.Figures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,15 +1,15 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.documents.ConditionsText;
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance;
+import io.rvi.bench.analysis.internal.experiments.attach.TargetFindings;
+import io.rvi.bench.analysis.internal.experiments.attach.TimelineEntry;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
-import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings;
-import io.rvi.bench.internal.experiments.attach.analysis.TimelineEntry;
-import io.rvi.bench.report.internal.ConditionsText;
-import io.rvi.bench.report.internal.Figures;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.Attachable;
 import io.rvi.spi.attach.ExistingCluster;

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance.Stall;
-import io.rvi.bench.internal.experiments.attach.analysis.Pauses;
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance.Stall;
+import io.rvi.bench.analysis.internal.experiments.attach.Pauses;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outcome;
 import java.util.List;

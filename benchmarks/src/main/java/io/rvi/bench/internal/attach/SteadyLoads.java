@@ -1,14 +1,14 @@
 package io.rvi.bench.internal.attach;
 
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.experiments.attach.TargetFindings;
+import io.rvi.bench.analysis.internal.experiments.attach.TargetFindings.Rung;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.attach.input.AttachConfig;
-import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings;
-import io.rvi.bench.internal.experiments.attach.analysis.TargetFindings.Rung;
 import io.rvi.bench.internal.trial.LoadFindings;
 import io.rvi.bench.load.LoadClock;
 import io.rvi.bench.load.LoadResult;

@@ -1,10 +1,12 @@
 package io.rvi.bench.internal.engine;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.RunData;
 import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.judgements.RunVerdict;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
+import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.report.Conditions;
@@ -13,8 +15,6 @@ import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.internal.meaning.Severity;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.analysis.internal.judgements.RunVerdict;
 import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.ResultId;
 import java.util.List;

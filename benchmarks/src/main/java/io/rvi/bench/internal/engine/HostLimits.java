@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;

@@ -1,6 +1,8 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.analysis.internal.stored.Deviations;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
@@ -11,9 +13,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.ServiceSpec;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.secret.Secrets;
-import io.rvi.bench.report.internal.Figures;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.internal.stored.Deviations;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;

@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.engine;
 
+import io.rvi.bench.analysis.internal.stored.Deviations;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
@@ -14,8 +16,6 @@ import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Sha256;
-import io.rvi.bench.result.internal.stored.Deviations;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.Capability;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.StartException;

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.engine;
 
-import io.rvi.bench.analysis.internal.CellFilter;
 import io.rvi.bench.analysis.internal.engine.Analyses;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.input;
 
+import io.rvi.bench.analysis.internal.stored.Deviations;
+import io.rvi.bench.analysis.internal.stored.Deviations.Kind;
 import io.rvi.bench.config.Origin;
-import io.rvi.bench.result.internal.stored.Deviations;
-import io.rvi.bench.result.internal.stored.Deviations.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Floors;
+import io.rvi.bench.analysis.internal.stored.plan.Floors;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.load.floor.FloorSpec;

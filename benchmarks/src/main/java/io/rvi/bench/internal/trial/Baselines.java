@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.bench.analysis.internal.Floors;
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.stored.plan.Floors;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Shape;

@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.trial;
 
 import io.rvi.api.LogException;
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.LoadFigures;
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.figures.LoadFigures;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadBytes;
 import io.rvi.bench.experiment.LoadConditions;

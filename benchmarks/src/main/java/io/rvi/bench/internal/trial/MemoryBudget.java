@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.figures.Groups;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.lab.ClusterSpec;

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.trial;
 
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.lab.link.Delay;
 import java.time.Duration;

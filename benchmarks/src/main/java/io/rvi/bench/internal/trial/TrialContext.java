@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.trial;
 
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
@@ -7,7 +8,6 @@ import io.rvi.bench.experiment.RawFiles;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package io.rvi.bench.internal.attach;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
 import io.rvi.bench.internal.attach.input.TargetsFile;
-import io.rvi.bench.internal.experiments.attach.analysis.Disturbance;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Waits;
 import io.rvi.spi.StartException;

@@ -9,7 +9,7 @@ import io.rvi.api.LogClient;
 import io.rvi.api.LogRecord;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription.Partition;
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Workload.Layout;

@@ -1,4 +1,8 @@
-/** Predictions, warnings, statistics and tables that several experiments share. */
+/**
+ * The private code of the analysis. Data flows from {@code stored} through {@code figures} and
+ * {@code judgements} to {@code documents}. Each of the {@code experiments} adds to all four, and
+ * the {@code engine} calls them in that order.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal;
 

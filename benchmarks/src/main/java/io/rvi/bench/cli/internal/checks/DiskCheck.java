@@ -1,7 +1,7 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.LoadLevel;
+import io.rvi.bench.analysis.internal.stored.plan.LoadLevel;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;

@@ -1,6 +1,7 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.figures.description.BasisBuilder;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
@@ -11,7 +12,6 @@ import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.kubernetes.Pod;
-import io.rvi.bench.report.internal.BasisBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

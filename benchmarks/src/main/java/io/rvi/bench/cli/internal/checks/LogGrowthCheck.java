@@ -1,9 +1,9 @@
 package io.rvi.bench.cli.internal.checks;
 
-import io.rvi.bench.analysis.internal.Groups;
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.Pairing;
-import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.analysis.internal.figures.Groups;
+import io.rvi.bench.analysis.internal.figures.Pairing;
+import io.rvi.bench.analysis.internal.figures.SharedClusters;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;

@@ -1,6 +1,6 @@
 package io.rvi.bench.cli.internal.checks;
 
-import io.rvi.bench.analysis.internal.CellFilter;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;

@@ -2,6 +2,7 @@ package io.rvi.bench.cli.internal.checks;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.rvi.bench.analysis.internal.stored.Places;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
@@ -18,7 +19,6 @@ import io.rvi.bench.lab.internal.host.CpuQuota;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
-import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Service;
 import io.rvi.spi.SettingType;

@@ -1,5 +1,8 @@
 package io.rvi.bench.internal.engine.resume;
 
+import io.rvi.bench.analysis.internal.stored.Interruptions;
+import io.rvi.bench.analysis.internal.stored.Interruptions.Interruption;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -10,9 +13,6 @@ import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
 import io.rvi.bench.result.Section;
-import io.rvi.bench.result.internal.stored.Interruptions;
-import io.rvi.bench.result.internal.stored.Interruptions.Interruption;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.engine.resume;
 
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.result.Json;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;

@@ -1,11 +1,11 @@
 package io.rvi.bench.internal.engine.resume;
 
+import io.rvi.bench.analysis.internal.stored.Interruptions;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Sha256;
-import io.rvi.bench.result.internal.stored.Interruptions;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.engine.resume;
 
+import io.rvi.bench.analysis.internal.stored.Places;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.RunKeys;
@@ -18,7 +19,6 @@ import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.result.Environment;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Sha256;
-import io.rvi.bench.result.internal.stored.Places;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

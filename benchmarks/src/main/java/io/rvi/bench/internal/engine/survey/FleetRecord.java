@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.engine.survey;
 
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.internal.kubernetes.Pod;

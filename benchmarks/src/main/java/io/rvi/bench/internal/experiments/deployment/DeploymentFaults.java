@@ -2,12 +2,12 @@ package io.rvi.bench.internal.experiments.deployment;
 
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.Pauses;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.Trial;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.Victim;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentPlan;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentPlan.Event;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Pauses;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Trial;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Victim;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.BacklogCheck;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.Clusters;

@@ -1,6 +1,10 @@
 package io.rvi.bench.internal.experiments.deployment;
 
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.Disturbance;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentPlan;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadFinding;
@@ -8,10 +12,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.CrossZoneBytes;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Disturbance;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadTrial;
 import io.rvi.bench.internal.trial.MemoryBudget;

@@ -1,17 +1,17 @@
 package io.rvi.bench.internal.experiments.deployment;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.analysis.internal.Loads;
-import io.rvi.bench.analysis.internal.Predictions;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.Disturbance;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentPlan;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentPlan.Event;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentFinding.Disturbance;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan.Event;
 import io.rvi.bench.internal.trial.OpenResources;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.Topics;

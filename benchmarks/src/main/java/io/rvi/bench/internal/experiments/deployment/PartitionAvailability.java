@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.deployment;
 
-import io.rvi.bench.internal.experiments.deployment.analysis.DeploymentPlan;
+import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentPlan;
 import io.rvi.bench.load.OpenLoop;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outcome;

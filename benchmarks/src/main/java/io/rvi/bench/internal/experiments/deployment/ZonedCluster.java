@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.deployment;
 
 import io.rvi.api.LogClient;
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.TrialException;

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.deployment;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.analysis.internal.Groups;
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.figures.Groups;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.trial.TopicClients;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Links;

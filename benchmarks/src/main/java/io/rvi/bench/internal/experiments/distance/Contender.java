@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.distance;
 
+import io.rvi.bench.analysis.internal.experiments.distance.Windows;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.experiments.distance.analysis.Windows;
 
 /**
  * A design that gets a cluster in one repetition.

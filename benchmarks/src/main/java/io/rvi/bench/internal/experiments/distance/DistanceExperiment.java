@@ -1,6 +1,8 @@
 package io.rvi.bench.internal.experiments.distance;
 
-import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.experiments.distance.Distance;
+import io.rvi.bench.analysis.internal.experiments.distance.Windows;
+import io.rvi.bench.analysis.internal.figures.Groups;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.FlushChoices;
@@ -13,8 +15,6 @@ import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.experiments.distance.analysis.Distance;
-import io.rvi.bench.internal.experiments.distance.analysis.Windows;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.MatchedWindows;
 import io.rvi.bench.internal.trial.MemoryBudget;

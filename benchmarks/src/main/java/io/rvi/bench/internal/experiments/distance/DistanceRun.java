@@ -1,10 +1,10 @@
 package io.rvi.bench.internal.experiments.distance;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Floors;
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.experiments.distance.Distance;
+import io.rvi.bench.analysis.internal.stored.plan.Floors;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.experiments.distance.analysis.Distance;
 import io.rvi.bench.internal.trial.BaselineTarget;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadTarget;

@@ -1,8 +1,12 @@
 package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Rules;
-import io.rvi.bench.analysis.internal.Scenarios;
+import io.rvi.bench.analysis.internal.documents.ConditionsText;
+import io.rvi.bench.analysis.internal.documents.render.Sentence;
+import io.rvi.bench.analysis.internal.experiments.durability.DurabilityAnalysis;
+import io.rvi.bench.analysis.internal.experiments.durability.DurabilityTables;
+import io.rvi.bench.analysis.internal.stored.plan.Rules;
+import io.rvi.bench.analysis.internal.stored.plan.Scenarios;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.KeyChecks;
@@ -21,13 +25,9 @@ import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.experiments.durability.analysis.DurabilityAnalysis;
-import io.rvi.bench.internal.experiments.durability.analysis.DurabilityTables;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.recovery.StopTheory;
 import io.rvi.bench.lab.LoopVolume;
-import io.rvi.bench.report.internal.ConditionsText;
-import io.rvi.bench.report.internal.document.Sentence;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;

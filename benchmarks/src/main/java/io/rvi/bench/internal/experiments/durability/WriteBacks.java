@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Scenarios;
+import io.rvi.bench.analysis.internal.stored.plan.Scenarios;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityPlan.WriteBack;

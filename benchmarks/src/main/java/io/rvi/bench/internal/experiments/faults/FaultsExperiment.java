@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.faults;
 
+import io.rvi.bench.analysis.internal.experiments.faults.FaultsAnalysis;
 import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.campaign.FaultRun;
 import io.rvi.bench.campaign.FaultStep;
@@ -14,7 +15,6 @@ import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.experiments.faults.analysis.FaultsAnalysis;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.jmh;
 
+import io.rvi.bench.analysis.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.experiments.jmh.analysis.JmhAnalysis;
 import io.rvi.spi.Setting;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.latency;
 
 import io.rvi.api.LogClient;
-import io.rvi.bench.analysis.internal.LoadLevel;
+import io.rvi.bench.analysis.internal.stored.plan.LoadLevel;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.LoadTrial;

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.latency;
 
-import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.analysis.internal.figures.SharedClusters;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.bench.internal.trial.LoadTarget;

@@ -1,10 +1,11 @@
 package io.rvi.bench.internal.experiments.latency;
 
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.Loads;
-import io.rvi.bench.analysis.internal.Pairing;
-import io.rvi.bench.analysis.internal.Repetitions;
 import io.rvi.bench.analysis.internal.engine.StepOrder;
+import io.rvi.bench.analysis.internal.experiments.latency.LatencyAnalysis;
+import io.rvi.bench.analysis.internal.figures.Pairing;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
+import io.rvi.bench.analysis.internal.stored.plan.Repetitions;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.Grid;
@@ -26,7 +27,6 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.experiments.latency.analysis.LatencyAnalysis;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.MemoryBudget;

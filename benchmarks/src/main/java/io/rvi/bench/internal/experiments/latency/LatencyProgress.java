@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.latency;
 
-import io.rvi.bench.analysis.internal.LoadLevel;
+import io.rvi.bench.analysis.internal.stored.plan.LoadLevel;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;

@@ -1,11 +1,11 @@
 package io.rvi.bench.internal.experiments.latency;
 
-import io.rvi.bench.analysis.internal.Groups;
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.LoadLevel;
-import io.rvi.bench.analysis.internal.Loads;
-import io.rvi.bench.analysis.internal.Pairing;
-import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.analysis.internal.figures.Groups;
+import io.rvi.bench.analysis.internal.figures.Pairing;
+import io.rvi.bench.analysis.internal.figures.SharedClusters;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.LoadLevel;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;

@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.outage;
 
-import io.rvi.bench.analysis.internal.Predictions;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 

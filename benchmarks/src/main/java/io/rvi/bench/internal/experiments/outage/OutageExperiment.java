@@ -1,6 +1,7 @@
 package io.rvi.bench.internal.experiments.outage;
 
-import io.rvi.bench.analysis.internal.LoadFigures;
+import io.rvi.bench.analysis.internal.experiments.outage.OutageAnalysis;
+import io.rvi.bench.analysis.internal.figures.LoadFigures;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
@@ -17,7 +18,6 @@ import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.experiments.outage.analysis.OutageAnalysis;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.TrialContext;

@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.experiments.outage;
 
+import io.rvi.bench.analysis.internal.experiments.outage.OutageAnalysis;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.experiments.outage.analysis.OutageAnalysis;
 import io.rvi.spi.Feature;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,8 @@
 package io.rvi.bench.internal.experiments.rate;
 
-import io.rvi.bench.analysis.internal.RateGroups;
+import io.rvi.bench.analysis.internal.experiments.rate.RateAnalysis;
+import io.rvi.bench.analysis.internal.experiments.rate.RateClimb;
+import io.rvi.bench.analysis.internal.stored.plan.RateGroups;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
@@ -16,8 +18,6 @@ import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.Task;
-import io.rvi.bench.internal.experiments.rate.analysis.RateAnalysis;
-import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.bench.lab.Topology;

@@ -1,9 +1,10 @@
 package io.rvi.bench.internal.experiments.rate;
 
 import io.rvi.api.LogClient;
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.RateGroups;
-import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.analysis.internal.experiments.rate.RateClimb;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.RateGroups;
+import io.rvi.bench.analysis.internal.stored.plan.Rules;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
@@ -14,7 +15,6 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.Workload.Layout;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
-import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.FollowUp;

@@ -1,7 +1,9 @@
 package io.rvi.bench.internal.experiments.slow;
 
-import io.rvi.bench.analysis.internal.Floors;
-import io.rvi.bench.analysis.internal.Groups;
+import io.rvi.bench.analysis.internal.experiments.slow.SlowAnalysis;
+import io.rvi.bench.analysis.internal.experiments.slow.SlowSteps;
+import io.rvi.bench.analysis.internal.figures.Groups;
+import io.rvi.bench.analysis.internal.stored.plan.Floors;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
@@ -18,8 +20,6 @@ import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.experiments.slow.analysis.SlowAnalysis;
-import io.rvi.bench.internal.experiments.slow.analysis.SlowSteps;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;

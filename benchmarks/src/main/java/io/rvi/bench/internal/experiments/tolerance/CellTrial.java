@@ -1,6 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LossFinding;

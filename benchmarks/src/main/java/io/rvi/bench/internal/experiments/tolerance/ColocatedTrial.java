@@ -1,9 +1,9 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
+import io.rvi.bench.analysis.internal.experiments.tolerance.Colocation;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 

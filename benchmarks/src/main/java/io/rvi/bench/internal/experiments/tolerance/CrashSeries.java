@@ -1,14 +1,14 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.analysis.internal.Loads;
+import io.rvi.bench.analysis.internal.experiments.tolerance.CrashFiles;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.experiments.tolerance.analysis.CrashFiles;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;

@@ -1,8 +1,8 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
-import io.rvi.bench.analysis.internal.Pairing;
-import io.rvi.bench.analysis.internal.Predictions;
-import io.rvi.bench.analysis.internal.Rules;
+import io.rvi.bench.analysis.internal.figures.Pairing;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
+import io.rvi.bench.analysis.internal.stored.plan.Rules;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LossVariant;
 import io.rvi.bench.experiment.Plan;

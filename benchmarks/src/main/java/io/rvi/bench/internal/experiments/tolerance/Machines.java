@@ -1,10 +1,10 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.analysis.internal.Predictions;
+import io.rvi.bench.analysis.internal.experiments.tolerance.Colocation;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.TrialException;
-import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ZooKeeperEnsemble;

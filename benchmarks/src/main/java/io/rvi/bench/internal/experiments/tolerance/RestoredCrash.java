@@ -1,7 +1,7 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.analysis.internal.Predictions;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.CrashVariant;

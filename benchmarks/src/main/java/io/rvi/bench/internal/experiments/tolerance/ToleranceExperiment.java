@@ -1,10 +1,12 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
-import io.rvi.bench.analysis.internal.CellFilter;
-import io.rvi.bench.analysis.internal.Loads;
-import io.rvi.bench.analysis.internal.Pairing;
-import io.rvi.bench.analysis.internal.Predictions;
-import io.rvi.bench.analysis.internal.Repetitions;
+import io.rvi.bench.analysis.internal.experiments.tolerance.Colocation;
+import io.rvi.bench.analysis.internal.experiments.tolerance.ToleranceAnalysis;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
+import io.rvi.bench.analysis.internal.figures.Pairing;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
+import io.rvi.bench.analysis.internal.stored.plan.Repetitions;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
@@ -21,8 +23,6 @@ import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
-import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
-import io.rvi.bench.internal.experiments.tolerance.analysis.ToleranceAnalysis;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;

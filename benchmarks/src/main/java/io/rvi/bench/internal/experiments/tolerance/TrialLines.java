@@ -1,11 +1,11 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
-import io.rvi.bench.analysis.internal.CrashCounts;
+import io.rvi.bench.analysis.internal.experiments.tolerance.Colocation;
+import io.rvi.bench.analysis.internal.experiments.tolerance.DiskRecovery;
+import io.rvi.bench.analysis.internal.figures.CrashCounts;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.LossFinding;
-import io.rvi.bench.internal.experiments.tolerance.analysis.Colocation;
-import io.rvi.bench.internal.experiments.tolerance.analysis.DiskRecovery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.attach.input;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.analysis.internal.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.experiment.Workload;

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.durability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Scenarios;
+import io.rvi.bench.analysis.internal.stored.plan.Scenarios;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.internal.trial.recovery.Recovery;

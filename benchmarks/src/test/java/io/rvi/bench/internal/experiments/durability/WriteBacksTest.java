@@ -2,10 +2,10 @@ package io.rvi.bench.internal.experiments.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.experiments.durability.AckFile;
 import io.rvi.bench.check.AppendOutcome;
 import io.rvi.bench.check.HistoryEvent;
 import io.rvi.bench.check.HistoryWriter;
-import io.rvi.bench.internal.experiments.durability.analysis.AckFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.analysis.internal.experiments.rate.RateClimb;
+import io.rvi.bench.analysis.internal.experiments.rate.RateTables;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
@@ -19,8 +21,6 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.experiments.rate.analysis.RateClimb;
-import io.rvi.bench.internal.experiments.rate.analysis.RateTables;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.Arrivals;

@@ -2,8 +2,11 @@ package io.rvi.bench.internal.experiments.slow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.engine.RunVerdict;
+import io.rvi.bench.analysis.internal.experiments.slow.SlowAnalysis;
+import io.rvi.bench.analysis.internal.experiments.slow.SlowReporter;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
+import io.rvi.bench.analysis.internal.judgements.RunVerdict;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
@@ -13,11 +16,8 @@ import io.rvi.bench.experiment.SlowFinding.Roles;
 import io.rvi.bench.experiment.SlowFindings;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.internal.engine.PlanDraft;
-import io.rvi.bench.internal.experiments.slow.analysis.SlowAnalysis;
-import io.rvi.bench.internal.experiments.slow.analysis.SlowReporter;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.RunJson;
-import io.rvi.bench.report.internal.DescribedFigure;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
-import io.rvi.bench.analysis.internal.SlowTables;
+import io.rvi.bench.analysis.internal.figures.SlowTables;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.PlannedTime;

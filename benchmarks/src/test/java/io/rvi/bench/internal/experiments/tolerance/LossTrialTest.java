@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Predictions;
+import io.rvi.bench.analysis.internal.stored.plan.Predictions;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.experiments.tolerance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.NodeId;
-import io.rvi.bench.analysis.internal.CrashCounts;
+import io.rvi.bench.analysis.internal.figures.CrashCounts;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;

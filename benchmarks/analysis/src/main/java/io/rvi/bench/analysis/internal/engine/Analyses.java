@@ -1,11 +1,12 @@
 package io.rvi.bench.analysis.internal.engine;
 
-import io.rvi.bench.analysis.internal.CellFilter;
-import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.documents.review.Subject;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.judgements.RunVerdict;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
-import io.rvi.bench.report.internal.review.Subject;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

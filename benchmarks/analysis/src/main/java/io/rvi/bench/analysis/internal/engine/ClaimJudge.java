@@ -1,8 +1,9 @@
 package io.rvi.bench.analysis.internal.engine;
 
-import io.rvi.bench.analysis.internal.CellFilter;
-import io.rvi.bench.analysis.internal.Rules;
-import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.judgements.UnjudgedClaims;
+import io.rvi.bench.analysis.internal.stored.plan.Rules;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Claims.Claim;

@@ -1,12 +1,13 @@
 package io.rvi.bench.analysis.internal.engine;
 
-import io.rvi.bench.analysis.internal.RunData;
+import io.rvi.bench.analysis.internal.documents.ExperimentReport;
+import io.rvi.bench.analysis.internal.documents.review.Subject;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.judgements.RunVerdict;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.report.internal.ExperimentReport;
-import io.rvi.bench.report.internal.review.Subject;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.rvi.bench.analysis.internal.engine;
 
-import io.rvi.bench.analysis.internal.CellFilter;
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.Loads;
-import io.rvi.bench.analysis.internal.Pairing;
+import io.rvi.bench.analysis.internal.figures.CellFilter;
+import io.rvi.bench.analysis.internal.figures.Pairing;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.lab.Topology;

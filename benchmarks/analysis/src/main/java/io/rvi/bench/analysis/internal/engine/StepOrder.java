@@ -1,12 +1,12 @@
 package io.rvi.bench.analysis.internal.engine;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.Floors;
-import io.rvi.bench.analysis.internal.Layouts;
-import io.rvi.bench.analysis.internal.Pairing;
-import io.rvi.bench.analysis.internal.Repetitions;
-import io.rvi.bench.analysis.internal.Rules;
-import io.rvi.bench.analysis.internal.SharedClusters;
+import io.rvi.bench.analysis.internal.figures.Pairing;
+import io.rvi.bench.analysis.internal.figures.SharedClusters;
+import io.rvi.bench.analysis.internal.stored.plan.Floors;
+import io.rvi.bench.analysis.internal.stored.plan.Layouts;
+import io.rvi.bench.analysis.internal.stored.plan.Repetitions;
+import io.rvi.bench.analysis.internal.stored.plan.Rules;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;

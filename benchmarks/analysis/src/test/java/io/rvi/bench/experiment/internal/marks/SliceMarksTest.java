@@ -2,16 +2,16 @@ package io.rvi.bench.experiment.internal.marks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.LoadFigures;
-import io.rvi.bench.analysis.internal.NoisyHost;
-import io.rvi.bench.analysis.internal.RunData;
-import io.rvi.bench.analysis.internal.raw.OperationLines;
+import io.rvi.bench.analysis.internal.figures.LoadFigures;
+import io.rvi.bench.analysis.internal.figures.NoisyHost;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
+import io.rvi.bench.analysis.internal.stored.samples.OperationLines;
 import io.rvi.bench.experiment.LoadConditions;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.SampleLoads;
 import io.rvi.bench.experiment.Slices;
 import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.result.internal.stored.RunFiles;
 import io.rvi.bench.stats.Mark;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;

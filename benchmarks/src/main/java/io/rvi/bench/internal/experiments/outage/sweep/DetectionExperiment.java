@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.experiments.outage.sweep;
 
+import io.rvi.bench.analysis.internal.experiments.outage.sweep.DetectionAnalysis;
+import io.rvi.bench.analysis.internal.experiments.outage.sweep.SweepFinding;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.KeyChecks;
@@ -12,8 +14,6 @@ import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.experiments.outage.Timers;
-import io.rvi.bench.internal.experiments.outage.sweep.analysis.DetectionAnalysis;
-import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Topology;

@@ -4,6 +4,8 @@ import static io.rvi.bench.internal.experiments.outage.OutageCluster.TOPIC;
 
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.analysis.internal.experiments.outage.sweep.SweepFinding;
+import io.rvi.bench.analysis.internal.experiments.outage.sweep.SweepFinding.Role;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageFinding;
@@ -13,8 +15,6 @@ import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.experiments.outage.OutageCluster;
 import io.rvi.bench.internal.experiments.outage.Timers;
-import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding;
-import io.rvi.bench.internal.experiments.outage.sweep.analysis.SweepFinding.Role;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.LoadedCluster;

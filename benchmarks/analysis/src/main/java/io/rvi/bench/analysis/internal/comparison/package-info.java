@@ -1,0 +1,5 @@
+/** Pairs the figures of two bundles, and finds the conditions in which the bundles differ. */
+@NullMarked
+package io.rvi.bench.analysis.internal.comparison;
+
+import org.jspecify.annotations.NullMarked;

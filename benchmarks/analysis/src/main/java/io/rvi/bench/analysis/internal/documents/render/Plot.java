@@ -1,0 +1,99 @@
+package io.rvi.bench.analysis.internal.documents.render;
+
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The data of a chart, which can be laid out at any width. */
+public abstract sealed class Plot permits LinePlot, BarPlot {
+  final List<String> series;
+
+  /** Up to six series get a colour and a symbol of their own, by their position in this list. */
+  List<String> palette;
+
+  Plot(List<String> series) {
+    this.series = List.copyOf(series);
+    this.palette = this.series;
+  }
+
+  /** Assigns colours in another order than that of the series. An empty name skips a colour. */
+  public void colourAs(List<String> order) {
+    palette = List.copyOf(order);
+  }
+
+  /** A figure at a position, with the label of that position on the axis. */
+  public record Point(double x, String name, CitedFigure figure) {
+    double y() {
+      return Objects.requireNonNull(figure.value());
+    }
+  }
+
+  /** Every figure shown. */
+  public abstract List<CitedFigure> figures();
+
+  /** The figures that have a point or bar of their own. */
+  public Stream<CitedFigure> drawn() {
+    return figures().stream();
+  }
+
+  abstract void draw(Canvas canvas);
+
+  /** A value of the plot's table, under the names of its row and column. */
+  record Entry(String row, String column, CitedFigure figure) {}
+
+  abstract List<Entry> entries();
+
+  /** The values that are drawn, with their units, intervals and marks. */
+  Table table() {
+    Map<String, Map<String, Table.Cell>> rows = new LinkedHashMap<>();
+    entries()
+        .forEach(
+            one ->
+                rows.computeIfAbsent(one.row(), absent -> new HashMap<>())
+                    .put(one.column(), cell(one.figure())));
+    List<String> columns = entries().stream().map(Entry::column).distinct().toList();
+
+    List<Table.Heading> headings = new ArrayList<>(List.of(new Table.Heading("Case", false, 0)));
+    columns.forEach(name -> headings.add(new Table.Heading(name, true, 0)));
+    List<Table.Row> lines = new ArrayList<>();
+    rows.forEach(
+        (name, cells) -> {
+          List<Table.Cell> line = new ArrayList<>(List.of(Table.Cell.of(name)));
+          columns.forEach(column -> line.add(cells.getOrDefault(column, Table.Cell.of("-"))));
+          lines.add(new Table.Row("", line));
+        });
+    return new Table("", headings, lines);
+  }
+
+  private static Table.Cell cell(CitedFigure figure) {
+    return new Table.Cell(
+        new Sentence().show(figure, Sentence.singular(figure.shortText())).text(),
+        List.of(figure.id()),
+        figure.low() == null || figure.high() == null ? "" : figure.shortInterval());
+  }
+
+  /** Whether a figure is drawn hollow. */
+  static boolean isQualified(CitedFigure figure) {
+    return figure.atLeast() || !figure.marks().isEmpty();
+  }
+
+  /** A value without its unit, followed by the letters of its marks. */
+  public static String label(CitedFigure figure) {
+    String value =
+        LargeRate.of(figure)
+            .map(rate -> (figure.atLeast() ? "≥ " : "") + Scale.Tick.of(rate).label())
+            .orElse(figure.bareText().replace(Mark.suffix(figure.marks()), ""));
+    return value.replace(">=", "≥") + Mark.letters(figure.marks());
+  }
+
+  /** The value and the ends of its interval, all of which an axis must cover. */
+  static Stream<Double> extent(CitedFigure figure) {
+    return Stream.of(figure.value(), figure.low(), figure.high()).filter(Objects::nonNull);
+  }
+}

@@ -1,0 +1,90 @@
+package io.rvi.bench.analysis.internal.documents.review;
+
+import io.rvi.bench.analysis.internal.documents.ConditionsText;
+import io.rvi.bench.analysis.internal.documents.render.Sentence;
+import io.rvi.bench.analysis.internal.figures.Groups;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.experiment.DurabilityEvent;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Acknowledged records that some trial lost.
+ *
+ * @param when the failure, in words
+ * @param isExcused whether its design does not promise to keep records through that failure
+ */
+record Loss(Reading reading, String when, boolean isExcused) {
+  static List<Loss> of(Source source) {
+    List<Loss> all = new ArrayList<>();
+    Stream.of(
+            source.read(Subject.FAILURE_COUNTS, "acked.lost"),
+            source.read(Subject.FAILURE_COUNTS, "colocated.lost.measured"),
+            source.read(Subject.JMH, "FailuresTolerated.lost"))
+        .flatMap(List::stream)
+        .forEach(one -> all.add(new Loss(one, "in crash trials", false)));
+    Stream.of("permanent-loss.lost", "permanent-loss-full.lost")
+        .flatMap(metric -> source.read(Subject.FAILURE_COUNTS, metric).stream())
+        .forEach(one -> all.add(new Loss(one, "when it restarted after a disk loss", false)));
+    source
+        .read(Subject.ZONES, "records.lost")
+        .forEach(one -> all.add(new Loss(one, "in zone trials", false)));
+    for (DurabilityEvent event : DurabilityEvent.values()) {
+      for (Reading one : source.read(Subject.POWER_LOSSES, event.label() + ".lost")) {
+        all.add(
+            new Loss(
+                one,
+                "when " + Words.event(event),
+                !event.takesPower() || !Family.syncs(one.cell())));
+      }
+    }
+    return all.stream().filter(one -> Figures.value(one.reading.figure()) > 0).toList();
+  }
+
+  /** Names every design that lost records, with an unexcused loss if it has one. */
+  static Sentence summary(List<Loss> losses) {
+    Comparator<Loss> gravest =
+        Comparator.comparing(Loss::isExcused)
+            .thenComparingInt(one -> Library.oddity(one.reading.cell()));
+    List<Loss> shown =
+        Groups.by(
+                losses,
+                one ->
+                    List.of(Words.design(one.reading.cell()), one.reading.source().isPublished()))
+            .stream()
+            .map(same -> Collections.min(same, gravest))
+            .toList();
+    Sentence all = new Sentence();
+    for (List<Loss> alike : Groups.by(shown, Loss::when)) {
+      all.separate(" ")
+          .append(Sentence.list(alike.stream().map(Loss::clause).toList()))
+          .say(" " + alike.get(0).when + ".");
+    }
+    return all;
+  }
+
+  Sentence sentence() {
+    return clause().say(" " + when + ".");
+  }
+
+  private Sentence clause() {
+    String details =
+        ConditionsText.join(
+            Library.oddity(reading.cell()) == 0 ? "" : Words.size(reading.cell()),
+            reading.source().isPublished() ? "" : "run " + reading.source().key());
+    return Sentence.of(
+            Words.design(reading.cell()) + (details.isEmpty() ? " " : " (" + details + ") "))
+        .append(count(reading));
+  }
+
+  /** Such as {@code lost 12 records}, which a page colours. */
+  static Sentence count(Reading lost) {
+    return new Sentence()
+        .tag("lost", "fails")
+        .say(" ")
+        .append(lost.cite(Words.records((int) Math.ceil(Figures.value(lost.figure())))));
+  }
+}

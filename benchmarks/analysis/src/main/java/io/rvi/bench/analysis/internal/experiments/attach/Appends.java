@@ -1,0 +1,105 @@
+package io.rvi.bench.analysis.internal.experiments.attach;
+
+import io.rvi.bench.analysis.internal.experiments.attach.StallTrial.Gap;
+import io.rvi.bench.analysis.internal.stored.samples.OperationLines.Line;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.stats.SampleSize;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+
+/** The appends of one {@link Disturbance}, which went to the partitions in turn. */
+final class Appends {
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Disturbance found;
+  private final int partitions;
+  private final Pauses pauses = new Pauses();
+  private long[] sentNs = new long[1_024];
+  private long[] ackedNs = new long[1_024];
+  private int size;
+  private long failed;
+  private long unsent;
+
+  /**
+   * What became of the appends of all partitions.
+   *
+   * @param failed those that the cluster rejected or let time out
+   * @param unsent those that rvi's own producer refused
+   * @param p99 of those since the disturbance began
+   */
+  record Totals(long failed, long unsent, Figure p99) {}
+
+  Appends(Disturbance found, int partitions) {
+    this.found = found;
+    this.partitions = partitions;
+  }
+
+  void add(Line line) {
+    if (size == sentNs.length) {
+      sentNs = Arrays.copyOf(sentNs, 2 * size);
+      ackedNs = Arrays.copyOf(ackedNs, 2 * size);
+    }
+    sentNs[size] = line.sentNs();
+    ackedNs[size++] = line.isCommitted() ? line.endedNs() : NEVER;
+    if (found.course() != null) {
+      pauses.add(line.intendedNs(), line.sentNs());
+    }
+    // After the load's end, rvi closes its producers, which fails whatever they still hold.
+    boolean isAbandoned = found.course() != null && line.endedNs() >= found.endNs();
+    if (line.outcome().equalsIgnoreCase(Outcome.NOT_COMMITTED.name())) {
+      unsent++;
+    } else if (!line.isCommitted() && !isAbandoned) {
+      failed++;
+    }
+  }
+
+  /** Each partition's longest. */
+  List<Gap> gaps(long fromNs, long untilNs) {
+    return gaps(fromNs, untilNs, ns -> ns);
+  }
+
+  private List<Gap> gaps(long fromNs, long untilNs, LongUnaryOperator clock) {
+    return IntStream.range(0, partitions)
+        .mapToObj(
+            i ->
+                Gap.longest(
+                    of(i, sentNs, clock),
+                    of(i, ackedNs, clock),
+                    clock.applyAsLong(fromNs),
+                    clock.applyAsLong(untilNs)))
+        .toList();
+  }
+
+  private long[] of(int partition, long[] timesNs, LongUnaryOperator clock) {
+    return IntStream.iterate(partition, i -> i < size, i -> i + partitions)
+        .mapToLong(i -> clock.applyAsLong(timesNs[i]))
+        .toArray();
+  }
+
+  /** The longest stall of the disturbance, without the pauses of rvi itself. */
+  long longestAwakeNs(long untilNs) {
+    return Gap.max(gaps(found.beginNs(), untilNs, pauses::awakeNs)).lengthNs();
+  }
+
+  Totals totals() {
+    long[] waits =
+        IntStream.range(0, size)
+            .filter(i -> sentNs[i] >= found.beginNs())
+            .mapToLong(i -> ackedNs[i] == NEVER ? NEVER : ackedNs[i] - sentNs[i])
+            .sorted()
+            .toArray();
+    long p99 =
+        SampleSize.carries(0.99, waits.length)
+            ? waits[(int) Math.ceil(0.99 * waits.length) - 1]
+            : NEVER;
+    return new Totals(
+        failed,
+        unsent,
+        p99 == NEVER
+            ? Figure.missing("ms", "too few acknowledged appends")
+            : Figure.of(p99 / 1e6, "ms", 1));
+  }
+}

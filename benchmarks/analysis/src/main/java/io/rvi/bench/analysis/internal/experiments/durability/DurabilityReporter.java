@@ -1,0 +1,177 @@
+package io.rvi.bench.analysis.internal.experiments.durability;
+
+import io.rvi.bench.analysis.internal.documents.ExperimentReport;
+import io.rvi.bench.analysis.internal.documents.render.Section;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.analysis.internal.figures.description.Measurement;
+import io.rvi.bench.analysis.internal.judgements.RawCheck;
+import io.rvi.bench.analysis.internal.stored.plan.Rules;
+import io.rvi.bench.analysis.internal.stored.plan.Scenarios;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityEvent.Promise;
+import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.DurabilityTable;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.result.FigureId;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Reports which acknowledged records power losses and unsafe settings took. */
+public final class DurabilityReporter implements ExperimentReport {
+  private static final List<String> LEGEND =
+      List.of(
+          "Each trial uses a fresh cluster. A power loss discards unflushed data and"
+              + " kills the processes; unclean-election and truncation only kill"
+              + " processes. ack-set: the majority that acknowledged while the others were"
+              + " down. last-standing: only the leader acknowledged.",
+          "lost: acknowledged records that the checker found missing or replaced. by"
+              + " payload: an independent count. by nodes: what replicas reported truncating,"
+              + " from committed records to all records. unavailable: on a disk but not"
+              + " served. served: trials in which the whole log was readable afterwards.");
+
+  private static List<DurabilityTable.Row> rows(RunData run) {
+    return run.derived(DurabilityTable.class, DurabilityTables::of).rows();
+  }
+
+  @Override
+  public List<DescribedFigure> figures(RunData run) {
+    return DurabilityColumns.events(run)
+        .described(
+            rows(run).stream().filter(row -> row.trials() > 0).toList(),
+            row ->
+                Measurement.ofTrials("durability", row.cell(), row.trials())
+                    .part(row.event().label())
+                    .under(Measurement.Condition.FAILURE_DETECTION));
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    List<DurabilityFinding> trials = run.findings().durability();
+    return trials.isEmpty()
+        ? Map.of()
+        : Map.of(
+            DerivedTables.DURABILITY, DurabilityColumns.events(run).csvText(rows(run)),
+            DerivedTables.DURABILITY_TRIALS, DurabilityColumns.trials().text(trials));
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<String> notes = new ArrayList<>();
+    for (DurabilityFinding one : run.findings().durability()) {
+      notes.addAll(Figures.note(one.directory(), one.fork(), "void", one.failure()));
+    }
+    notes.addAll(LEGEND);
+    List<DurabilityTable.Row> rows = rows(run);
+    DurabilityPlan plan = run.plan().durability();
+    rows.stream()
+        .filter(row -> Scenarios.mixesFailures(row.event()))
+        .map(
+            row ->
+                row.event().label()
+                    + ": "
+                    + DurabilityColumns.scenario(run, row)
+                    + ". The replicas that crashed are intact, and restart last.")
+        .distinct()
+        .forEach(notes::add);
+    if (Rules.of(run.plan()).observesRecovery()) {
+      notes.add(
+          "erased: acknowledged records that the victims held before the power loss, but not after"
+              + " it. without intact: trials in which writes resumed before the intact replicas"
+              + " returned. after restart: from the restart that writes needed to the first"
+              + " acknowledgement.");
+    }
+    if (Rules.of(run.plan()).countsRecordsAtRisk()) {
+      notes.add(
+          "acked: records acknowledged before the fault. s lost: from sending the first lost record to acknowledging the last.");
+    }
+    if (plan != null && plan.writeBack() != null) {
+      notes.add(
+          "Where a power loss may lose records, it came within the period after the first write-back ("
+              + DurabilityTables.writeBackInWords(plan.writeBack())
+              + ").");
+    }
+    if (rows.stream()
+        .anyMatch(
+            row ->
+                row.served() < row.trials()
+                    && staysOffline(DurabilityTables.cell(run.plan(), row))
+                    && hitsAllInSync(row.flush(), row.event()))) {
+      notes.add(
+          "Staying offline is the backend's own policy; Kafka would serve the shortened log. To"
+              + " recover isr, restart with unclean.leader.election.enable=true"
+              + " (docs/internals/isr-protocol.md).");
+    }
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(DurabilityColumns.events(run).section("Power loss", finding(rows), rows, notes));
+  }
+
+  /** Whether the event can take acknowledged records from every in-sync replica. */
+  private static boolean hitsAllInSync(String flush, DurabilityEvent event) {
+    return flush.equals("none")
+        && List.of(DurabilityEvent.ACK_SET, DurabilityEvent.ALL, DurabilityEvent.LAST_STANDING)
+            .contains(event);
+  }
+
+  private static boolean staysOffline(Cell cell) {
+    return Replication.of(cell) == Replication.IN_SYNC_SET
+        && !cell.has(Cell.Trait.ELECTS_LAST_LEADER);
+  }
+
+  private static String finding(List<DurabilityTable.Row> rows) {
+    List<String> words = new ArrayList<>();
+    for (boolean isKept : new boolean[] {true, false}) {
+      List<DurabilityTable.Row> own =
+          rows.stream().filter(row -> (row.promise() == Promise.KEPT) == isKept).toList();
+      if (!own.isEmpty()) {
+        words.add(
+            String.format(
+                Locale.ROOT,
+                "%s: %d of %d acked records lost",
+                isKept ? "Where none may be lost" : "Where records may be lost",
+                own.stream().mapToLong(DurabilityTable.Row::lost).sum(),
+                own.stream().mapToLong(DurabilityTable.Row::acked).sum()));
+      }
+    }
+    return String.join(". ", words);
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    String step = "durability-" + id.cell() + "-" + id.metric().split("\\.", 2)[0];
+    return id.experiment().equals("durability")
+        ? List.of(RawCheck.files(step, "(durability|acked).*"))
+        : List.of();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    for (DurabilityFinding finding : run.findings().durability()) {
+      DurabilityFinding.Trial trial = finding.trial();
+      if (trial != null) {
+        String raw = RawCheck.directory(finding.directory(), finding.fork());
+        check.audit(raw + "durability.history", trial.audit());
+        check.file(
+            raw + "acked.csv", file -> RawCheck.lost(AckFile.lostOf(file), trial.countedLost()));
+        Double seconds = trial.lostSeconds();
+        if (seconds != null) {
+          Path history = run.path(raw + "durability.history");
+          check.file(
+              raw + "acked.csv",
+              file ->
+                  RawCheck.expect(
+                      AckFile.lostSeconds(file, history) == seconds,
+                      "does not show " + seconds + " s of writes lost"));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Builds the results table and the derived data files of the fault-injection trials. */
+@NullMarked
+package io.rvi.bench.analysis.internal.experiments.faults;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Derives citable figures, tables and a file of scores from JMH's JSON results. */
+@NullMarked
+package io.rvi.bench.analysis.internal.experiments.jmh;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,135 @@
+package io.rvi.bench.analysis.internal.experiments.latency;
+
+import io.rvi.bench.analysis.internal.documents.Columns;
+import io.rvi.bench.analysis.internal.documents.render.Section;
+import io.rvi.bench.analysis.internal.figures.BaselineTable;
+import io.rvi.bench.analysis.internal.figures.BaselineTable.Row;
+import io.rvi.bench.analysis.internal.figures.LoadFigures;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
+import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.analysis.internal.figures.description.Measurement;
+import io.rvi.bench.analysis.internal.stored.meaning.Basis;
+import io.rvi.bench.analysis.internal.stored.plan.Floors;
+import io.rvi.bench.analysis.internal.stored.plan.Repetitions;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.SampleSize;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Shows each latency as baseline plus overhead, and gives both parts their ids. */
+final class BaselineSection {
+  private static final String FINDING =
+      "The baseline is the cost of the acknowledgement rule; the implementation adds the rest";
+  private static final List<String> LEGEND =
+      List.of(
+          "Baseline: bare sockets and files under the backend's acknowledgement rule (all replicas,"
+              + " or a majority), with the same rate, arrivals, flush class, link delays and slow"
+              + " followers. Both rules run the same code.",
+          "Overhead: latency minus baseline. The overhead has the"
+              + " noise of both and can be negative, above all at p99 and under random delays.");
+
+  private BaselineSection() {}
+
+  static List<Section> of(RunData run) {
+    BaselineTable table = run.derived(BaselineTable.class, BaselineTable::of);
+    List<String> notes = new ArrayList<>(table.failures());
+    table.rows().stream()
+        .filter(row -> row.overhead().value() == null)
+        .map(row -> row.cell() + ", " + row.condition() + ": " + row.overhead().remark())
+        .distinct()
+        .forEach(notes::add);
+    notes.addAll(LEGEND);
+    Columns<Row> c = new Columns<>();
+    c.show("cell", Row::cell);
+    c.show("condition", Row::condition);
+    c.show("statistic", row -> row.statistic().replace('.', ' '));
+    c.show("latency", Row::latency)
+        .links(row -> List.of(Figures.cite(id("latency", row), row.latency())));
+    c.show("= baseline", Row::baseline).links(row -> List.of(baseline(row)));
+    c.show("+ overhead", Row::overhead).links(row -> List.of(overhead(row)));
+    return table.rows().isEmpty()
+        ? List.of()
+        : List.of(c.section("Baseline and overhead", FINDING, table.rows(), notes));
+  }
+
+  static List<DescribedFigure> figures(RunData run) {
+    List<DescribedFigure> figures = new ArrayList<>();
+    for (Row row : run.derived(BaselineTable.class, BaselineTable::of).rows()) {
+      // Without a slow follower, the baseline is already a figure of the decision table.
+      if (row.level() != null) {
+        figures.add(
+            how(run, row).asBaseline().statistic(baseline(row), baselineMeaning(row.statistic())));
+      }
+      figures.add(
+          how(run, row)
+              .statistic(
+                  overhead(row), "Append latency minus the baseline's (" + row.statistic() + ")."));
+    }
+    run.plan().cells().stream()
+        .filter(Repetitions.of(run.plan())::loads)
+        .forEach(cell -> tail(run, cell).ifPresent(figures::add));
+    return figures;
+  }
+
+  /** A baseline stores no single times, so its repetitions cannot be pooled. */
+  private static Optional<DescribedFigure> tail(RunData run, Cell cell) {
+    List<FloorFinding> runs = Floors.measured(cell, run.plan().shape(), run.findings());
+    long appends =
+        runs.stream().mapToLong(one -> Objects.requireNonNullElse(one.pacedOperations(), 0L)).sum();
+    if (!SampleSize.carries(0.99, appends)) {
+      return Optional.empty();
+    }
+    Figure p99 =
+        new LoadFigures(run.plan())
+            .median(runs, one -> Objects.requireNonNull(one.pacedP99Ns()) / 1e6, "ms")
+            .withRemark("median of p99s of " + appends / runs.size() + " appends each");
+    return Optional.of(
+        LatencyReporter.loads(cell.name(), runs.size())
+            .asBaseline()
+            .statistic(
+                Figures.cite("floor/" + cell.name() + "/floor.response.p99", p99),
+                baselineMeaning("p99")));
+  }
+
+  static String baselineMeaning(String statistic) {
+    return "Append latency of bare sockets and files under the backend's acknowledgement rule ("
+        + statistic
+        + ").";
+  }
+
+  private static Measurement how(RunData run, Row row) {
+    SlowLevel level = row.level();
+    int made = row.latency().forks();
+    return level == null
+        ? LatencyReporter.loads(row.cell(), made)
+        : Measurement.ofTrials("slow", row.cell(), made)
+            .part(level.label())
+            .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
+            .with(Basis.Trait.SPEED)
+            .under(Measurement.Condition.FAILURE_DETECTION);
+  }
+
+  private static CitedFigure baseline(Row row) {
+    String healthy = "floor/" + row.cell() + "/floor.response." + row.statistic();
+    return Figures.cite(
+        row.level() == null ? healthy : id("floor", row) + ".baseline", row.baseline());
+  }
+
+  private static CitedFigure overhead(Row row) {
+    return Figures.cite(id("floor", row) + ".overhead", row.overhead());
+  }
+
+  private static String id(String experiment, Row row) {
+    return row.level() == null
+        ? experiment + "/" + row.cell() + "/append.response." + row.statistic()
+        : "slow/" + row.cell() + "/" + row.condition() + "." + row.statistic();
+  }
+}

@@ -1,0 +1,5 @@
+/** Gives each figure its id, meaning, sample and conditions. */
+@NullMarked
+package io.rvi.bench.analysis.internal.figures.description;
+
+import org.jspecify.annotations.NullMarked;

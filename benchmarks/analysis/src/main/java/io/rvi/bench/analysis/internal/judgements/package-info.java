@@ -1,0 +1,5 @@
+/** Judges a run's validity and claims, and whether its stored values follow from its raw files. */
+@NullMarked
+package io.rvi.bench.analysis.internal.judgements;
+
+import org.jspecify.annotations.NullMarked;

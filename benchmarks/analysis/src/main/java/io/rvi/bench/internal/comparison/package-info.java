@@ -1,5 +1,0 @@
-/** Pairs the figures of two bundles, and finds the conditions in which the bundles differ. */
-@NullMarked
-package io.rvi.bench.internal.comparison;
-
-import org.jspecify.annotations.NullMarked;
