@@ -153,6 +153,15 @@ final class JmhEndingTest {
   }
 
   @Test
+  void shouldEndWithTheCountsAndSayThatNothingWasLost() throws IOException {
+    assertThat(run(CRASHES + " -p backend=memory -p replicas=1", true)).isZero();
+
+    assertThat(output.toString(UTF_8))
+        .containsSubsequence(
+            "Crashes survived", "200 appends/s", "No acknowledged record", "To quote this table");
+  }
+
+  @Test
   void shouldRefuseToRunBesideAnotherCommand() throws Exception {
     try (FileChannel lock =
         FileChannel.open(Files.createFile(temp.resolve("jmh.lock")), StandardOpenOption.WRITE)) {

@@ -82,9 +82,10 @@ public final class StoredReport {
   /** The data behind a bundle's first screen, which needs few of its sections. */
   public static ReportData summary(Bundle bundle) throws BundleException {
     ReportData data = data(bundle, forLimits(bundle), run -> List.of());
-    // Fault schedules, timelines and experiments without a metric show their sections.
+    // Fault schedules, timelines, JMH and experiments without a metric show their sections.
     return bundle.has(FaultFiles.JSON_PATH)
             || bundle.has(RunFiles.ATTACH)
+            || bundle.has("config/jmh.json")
             || Summary.of(data).table().isEmpty()
         ? data(bundle)
         : data;

@@ -94,7 +94,7 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   private boolean countsEveryLoss() {
     return !new Caveats(data).isGrave()
         && data.meanings().problems().stream().noneMatch(one -> one.mark() == Mark.NOT_READ_BACK)
-        && (data.cells().isEmpty() || extras().findAny().isEmpty());
+        && (data.cells().isEmpty() || extras().allMatch(Paragraph.class::isInstance));
   }
 
   private Block warnings() {
