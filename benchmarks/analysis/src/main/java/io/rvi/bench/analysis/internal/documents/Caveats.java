@@ -42,6 +42,8 @@ public record Caveats(ReportData data) {
           "each rate was offered for less than 30 s, so a sustained rate is not a capacity",
           Mark.SATURATED,
           "the offered rate was not reached, so no latency is reported",
+          Mark.ONE_JVM,
+          "all nodes shared one JVM with the client, so do not cite the times",
           Mark.QUOTA,
           "the cluster throttled the client, so the figure describes a quota");
 

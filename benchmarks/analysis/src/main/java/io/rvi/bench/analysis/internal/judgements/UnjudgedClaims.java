@@ -64,6 +64,7 @@ public final class UnjudgedClaims {
 
   private UnjudgedClaims() {}
 
+  /** Those claims, each with the reason why this plan cannot judge it. */
   public static List<Claim> of(Plan plan) {
     String why =
         CellFilter.isOnHosts(plan)

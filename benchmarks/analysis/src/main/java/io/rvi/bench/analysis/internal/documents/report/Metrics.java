@@ -332,7 +332,7 @@ public final class Metrics {
         .count()
         .summary();
     row(
-            "No consumer received some records",
+            "Some records reached no consumer",
             "latency/end-to-end.unreceived",
             "deployment/end-to-end.unreceived")
         .count()
@@ -432,6 +432,12 @@ public final class Metrics {
         .onlyIf(isOther)
         .caveat(BASELINES);
     row("#: baseline's throughput", "jmh/*.floor.rate").unit("records/s").summary().everySize();
+    row("#: median relative to the baseline", "jmh/*.p50.ratio").unit("x").summary().everySize();
+    row("#: throughput relative to the baseline", "jmh/*.rate.ratio")
+        .unit("x")
+        .summary()
+        .everySize();
+    row("#: rate achieved", "jmh/*.achieved").unit("records/s").summary().everySize();
     row("#: throughput", "jmh/*.records", "jmh/*.rate", "jmh/*.throughput")
         .unit("records/s")
         .summary()

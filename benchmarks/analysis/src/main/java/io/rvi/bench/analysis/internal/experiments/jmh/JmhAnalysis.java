@@ -1,5 +1,6 @@
 package io.rvi.bench.analysis.internal.experiments.jmh;
 
+import io.rvi.bench.analysis.internal.documents.EndToEnd;
 import io.rvi.bench.analysis.internal.documents.ExperimentReport;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.analysis.internal.figures.RunData;
@@ -79,6 +80,8 @@ public final class JmhAnalysis implements ExperimentAnalysis {
           entry.isSet(Labels.UNAVAILABLE),
           Severity.INVALID,
           new Warning(Mark.FAILED, "acknowledged records could not be read back"));
+      cell.addIf(
+          entry.isSet(EndToEnd.UNRECEIVED), Severity.DEGRADED, "some records reached no consumer");
       cell.addIfApart(entry.isSet(Labels.of(measured, Labels.UNPAIRED)));
     }
   }
