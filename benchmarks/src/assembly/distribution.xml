@@ -11,6 +11,8 @@
     <!-- These backends' jars are not merged, so each keeps its own notices. -->
     <file><source>../reference-impl/kafka/target/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory><destName>THIRD-PARTY-kafka.txt</destName></file>
     <file><source>../reference-impl/etcd/target/licenses/THIRD-PARTY.txt</source><outputDirectory>licenses</outputDirectory><destName>THIRD-PARTY-etcd.txt</destName></file>
+    <!-- Its jar has no copy of the licence. -->
+    <file><source>src/assembly/ASM-LICENSE</source><outputDirectory>licenses/asm</outputDirectory></file>
     <file><source>../LICENSE</source></file>
     <file><source>../CITATION.cff</source></file>
   </files>

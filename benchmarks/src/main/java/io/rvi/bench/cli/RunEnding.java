@@ -10,6 +10,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.Mark;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,11 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
   }
 
   private boolean hasResults(RunVerdict verdict) {
-    return !isInstallationCheck() || verdict.failure().isPresent();
+    // Only problems of its times may go unmentioned, because it shows none.
+    return !isInstallationCheck()
+        || verdict.failure().isPresent()
+        || verdict.problems().stream()
+            .anyMatch(one -> !one.scope().onlyUnderLoad() && one.mark() != Mark.ONE_JVM);
   }
 
   /** Prints the summary. */

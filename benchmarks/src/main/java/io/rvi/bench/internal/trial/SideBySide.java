@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /** Works on several clusters at the same time, which saves the time that they spend waiting. */
 public final class SideBySide {
@@ -31,6 +32,8 @@ public final class SideBySide {
       throw new IllegalStateException(e.getCause());
     } finally {
       threads.shutdownNow();
+      // After an interrupt, the tasks still close their clusters and files.
+      var unused = threads.awaitTermination(1, TimeUnit.MINUTES);
     }
   }
 }

@@ -68,7 +68,9 @@ final class RatisKeys {
         var unused = SizeInBytes.valueOf(value);
       } else if (type == TimeDuration.class) {
         var unused = TimeDuration.valueOf(value, TimeUnit.MILLISECONDS);
-      } else if (type == int.class || type == long.class) {
+      } else if (type == int.class) {
+        var unused = Integer.parseInt(value);
+      } else if (type == long.class) {
         var unused = Long.parseLong(value);
       }
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {

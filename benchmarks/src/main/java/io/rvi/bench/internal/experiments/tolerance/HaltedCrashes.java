@@ -5,12 +5,15 @@ import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.SideBySide;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.ClusterSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
 
 /**
  * One repetition's crash trials in the client's JVM. They mostly wait, so they run side by side.
@@ -31,9 +34,24 @@ record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
   }
 
   private String run(TrialContext context) throws InterruptedException {
-    List<CellFinding> found =
-        SideBySide.run(
-            cells.stream().<Callable<CellFinding>>map(cell -> () -> crash(context, cell)).toList());
+    // A small heap holds only some of the clusters at a time.
+    int nodesMax =
+        (int) Math.max(1, Runtime.getRuntime().maxMemory() / MemoryBudget.EMBEDDED_NODE_BYTES);
+    Semaphore room = new Semaphore(nodesMax, true);
+    List<Callable<CellFinding>> trials = new ArrayList<>();
+    for (Cell cell : cells) {
+      int nodes = Math.min(nodesMax, cell.replicas());
+      trials.add(
+          () -> {
+            room.acquire(nodes);
+            try {
+              return crash(context, cell);
+            } finally {
+              room.release(nodes);
+            }
+          });
+    }
+    List<CellFinding> found = SideBySide.run(trials);
     found.forEach(context.found()::add);
     return TrialLines.of(found);
   }
