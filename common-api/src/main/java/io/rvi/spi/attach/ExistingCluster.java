@@ -48,9 +48,10 @@ public interface ExistingCluster extends AutoCloseable {
    *
    * @param down the brokers that are registered or hold a replica, but are not alive
    * @param underReplicated the partitions of any topic that have a replica out of sync
+   * @param topics those that the user may see
    */
-  record Health(Set<Integer> down, int underReplicated) {
-    public static final Health WHOLE = new Health(Set.of(), 0);
+  record Health(Set<Integer> down, int underReplicated, Set<String> topics) {
+    public static final Health WHOLE = new Health(Set.of(), 0, Set.of());
   }
 
   /** A producer for one topic. Closing it fails its pending appends at once. */
@@ -61,7 +62,8 @@ public interface ExistingCluster extends AutoCloseable {
     /**
      * Completes with the record's offset once it is acknowledged. It copies the payload and never
      * blocks. A failure has a {@link StartException} as its cause. It is a {@link
-     * io.rvi.api.NotCommittedException} if the client itself refused the record.
+     * io.rvi.api.NotCommittedException} if the client itself refused the record, with the code
+     * {@code OVERLOADED} if its buffer was full.
      */
     CompletableFuture<Long> append(int partition, byte[] payload);
 
@@ -90,6 +92,11 @@ public interface ExistingCluster extends AutoCloseable {
   }
 
   Description description();
+
+  /** The bootstrap servers in effect, each as host:port. */
+  default List<String> addresses() {
+    return List.of();
+  }
 
   /** The producer's effective settings that bear on its results. None of them is a secret. */
   Map<String, String> producerSettings();

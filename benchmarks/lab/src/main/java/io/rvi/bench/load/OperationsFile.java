@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes a load's operations to a gzipped CSV file, from which all figures are derived. */
@@ -20,6 +21,12 @@ public final class OperationsFile {
    * time, which is empty if the operation never ended. Absolute times would nearly double the size.
    */
   public static void write(OperationLog operations, Path file) throws IOException {
+    write(operations, index -> false, file);
+  }
+
+  /** The same, where the client had no room for some operations. */
+  public static void write(OperationLog operations, IntPredicate isOverflowed, Path file)
+      throws IOException {
     try (Writer out =
         new BufferedWriter(
             new OutputStreamWriter(
@@ -27,7 +34,7 @@ public final class OperationsFile {
       out.write("after_last_ns,late_ns,response_ns,outcome\n");
       long lastNs = 0;
       for (int i = 0; i < operations.size(); i++) {
-        Outcome outcome = operations.outcome(i);
+        Outcome outcome = isOverflowed.test(i) ? Outcome.OVERFLOWED : operations.outcome(i);
         out.write(Long.toString(operations.intendedNs(i) - lastNs));
         out.write(',');
         out.write(Long.toString(operations.latenessNs(i)));

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -80,18 +79,30 @@ public final class AttachSession implements AutoCloseable {
       noteUnusedSettings(site);
     }
     for (Site site : sites) {
-      Optional<String> damage =
-          config.faultTrials(site.target) > 0 ? site.damage() : Optional.empty();
-      if (damage.isPresent()) {
-        throw refusal(
-            site,
-            "is not healthy: "
-                + damage.get()
-                + "; repair it, unregister any retired broker, or set outageTrials=0");
+      if (config.watch() != null || config.faultTrials(site.target) > 0) {
+        checkHealth(site);
       }
       site.check();
     }
     return new Proposal(config, sites, earlier.topics(sites)).lines();
+  }
+
+  /** A watch does no harm, so only a fault needs a cluster that is known to be healthy. */
+  private void checkHealth(Site site) throws StartException, InterruptedException {
+    try {
+      site.earlier = site.cluster.health();
+    } catch (StartException e) {
+      String why = "did not report its health: " + e.getMessage();
+      if (config.watch() == null) {
+        throw refusal(site, why);
+      }
+      out.accept("note: " + site.name() + " " + why);
+    }
+    String damage = Site.words(site.earlier);
+    if (config.watch() == null && !damage.isEmpty()) {
+      String remedy = "repair it, unregister any retired broker, or set outageTrials=0";
+      throw refusal(site, "is not healthy: " + damage + "; " + remedy);
+    }
   }
 
   private void noteUnusedSettings(Site site) {

@@ -13,6 +13,7 @@ import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OperationsFile;
 import io.rvi.bench.load.RunningLoad;
 import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ExistingCluster.Health;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A steady load on a fresh topic, which goes on through a fault or a maintenance. */
@@ -40,6 +42,7 @@ final class DisturbedLoad implements AutoCloseable {
   private final PlacementWatch placement;
   private final RunningLoad load;
   private final StallWatch stallWatch;
+  private final IntPredicate isOverflowed;
   private final OffsetDateTime startedAt;
   private final Consumer<String> timeline;
   private final List<Disturbance.Change> changes = new ArrayList<>();
@@ -47,6 +50,7 @@ final class DisturbedLoad implements AutoCloseable {
   private List<Integer> unwatched = List.of();
   private @Nullable Long healNs;
   private @Nullable String damage;
+  private boolean isHealthUnknown;
   private long usualStallNs;
   private long beginNs = Long.MAX_VALUE;
   private long endNs;
@@ -60,13 +64,18 @@ final class DisturbedLoad implements AutoCloseable {
     this.placement = new PlacementWatch(topic);
     Duration length = lengthMax(config);
     this.endNs = length.toNanos();
+    int first = topic.ledger.next();
+    this.isOverflowed = index -> topic.isOverflowed(first + index);
     this.load =
         topic.start(
             LoadedTopic.plan(Loads.arrivals(config.shape(), config.seed()), Duration.ZERO, length));
     this.startedAt = OffsetDateTime.now(ZoneId.systemDefault()).minusNanos(load.loop().elapsedNs());
     this.stallWatch =
         new StallWatch(
-            load.loop().operations(), placement, Layouts.of(config.shape()).partitions());
+            load.loop().operations(),
+            isOverflowed,
+            placement,
+            Layouts.of(config.shape()).partitions());
     this.timeline = timeline;
   }
 
@@ -153,10 +162,11 @@ final class DisturbedLoad implements AutoCloseable {
     boolean isHealthy = awaitWrites() && awaitWhole(config.control());
     if (!isHealthy || !isRunning()) {
       stop();
+      String otherwise = isHealthUnknown ? "its health is unknown" : "writes had stopped";
       return Optional.of(
           isThrottled
               ? "a quota throttled the load; lower ratePerSecond"
-              : Objects.requireNonNullElse(damage, "writes had stopped") + "; check the cluster");
+              : Objects.requireNonNullElse(damage, otherwise) + "; check the cluster");
     }
     beginNs = nowNs();
     unwatched = placement.unwatched();
@@ -168,14 +178,24 @@ final class DisturbedLoad implements AutoCloseable {
     return unwatched;
   }
 
-  /** Waits for all brokers and replicas, and notes as {@link #damage} what is still missing. */
+  /** Waits until the cluster is as whole as before the run, and notes any {@link #damage}. */
   private boolean awaitWhole(Duration max) throws InterruptedException {
     long limitNs = nowNs() + max.toNanos();
     while (true) {
       boolean isWhole = await(placement::isWhole, Duration.ofNanos(limitNs - nowNs()));
-      damage = topic.site.damage().orElse(isWhole ? null : "a broker or replica is missing");
-      if (damage == null || nowNs() > limitNs) {
-        return damage == null;
+      damage = isWhole ? null : "a broker or replica is missing";
+      try {
+        Health now = topic.site.cluster.health();
+        isHealthUnknown = false;
+        isWhole &= topic.site.isNoWorse(now);
+        damage = Site.words(now).isEmpty() ? damage : Site.words(now);
+      } catch (StartException e) {
+        // A watch can go by its own topic, but a fault could harm the others.
+        isHealthUnknown = true;
+        isWhole &= config.watch() != null;
+      }
+      if (isWhole || nowNs() > limitNs) {
+        return isWhole;
       }
       var unused = await(() -> false, HEALTH_EVERY);
     }
@@ -290,18 +310,21 @@ final class DisturbedLoad implements AutoCloseable {
       throws IOException, InterruptedException {
     stop();
     var unused = await(() -> topic.pending() == 0, config.control());
+    long closedNs = nowNs();
     topic.stopWriting();
     LoadResult result = load.await();
     noteEndedStalls();
     stallWatch.open().forEach(this::note);
     Disturbance.Course course =
-        new Disturbance.Course(startedAt.toString(), healNs, stalls, unwatched, damage);
+        new Disturbance.Course(
+            startedAt.toString(), healNs, stalls, unwatched, damage, isHealthUnknown, closedNs);
     Disturbance found =
         new Disturbance(
             beginNs, endNs, changes, isThrottled, commands, topic.readBack().lost(), course);
     Site site = topic.site;
     OperationsFile.write(
         result.operations(),
+        isOverflowed,
         raw.file(
             TargetFindings.path(
                 site.name(), site.disturbances.size(), found.label() + TargetFindings.OPERATIONS)));

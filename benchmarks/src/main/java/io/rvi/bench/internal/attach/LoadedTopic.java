@@ -1,5 +1,7 @@
 package io.rvi.bench.internal.attach;
 
+import io.rvi.api.ErrorCode;
+import io.rvi.api.NotCommittedException;
 import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Workload;
@@ -12,6 +14,7 @@ import io.rvi.spi.attach.ExistingCluster.Writer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,7 @@ final class LoadedTopic implements AutoCloseable {
   private final Journal.Pending entry;
   private final List<Writer> writers = new ArrayList<>();
   private final AtomicInteger pending = new AtomicInteger();
+  private final BitSet overflowed = new BitSet();
   private boolean wasThrottled;
   private boolean wasScanThrottled;
 
@@ -114,9 +118,21 @@ final class LoadedTopic implements AutoCloseable {
             (offset, failure) -> {
               if (failure == null) {
                 ledger.acknowledge(number, offset);
+              } else if (failure instanceof NotCommittedException refusal
+                  && refusal.code() == ErrorCode.OVERLOADED) {
+                synchronized (overflowed) {
+                  overflowed.set(number);
+                }
               }
               pending.decrementAndGet();
             });
+  }
+
+  /** Whether the producer's buffer had no room for a record. */
+  boolean isOverflowed(int number) {
+    synchronized (overflowed) {
+      return overflowed.get(number);
+    }
   }
 
   /** The appends that have not ended. */

@@ -152,7 +152,9 @@ record Measuring(
             TimelineEntry.brokers(loads.get(i).unwatched(), " of " + topics.get(i).site.name());
         if (!missed.isEmpty()) {
           warnings.accept(
-              "warning: the watch has no partition led by " + missed + "; raise partitions");
+              "warning: the watch has no partition led by "
+                  + missed
+                  + "; start any that is down, or raise partitions");
         }
       }
       steps.accept("watching; start your maintenance now, and press Ctrl-C to end the watch early");

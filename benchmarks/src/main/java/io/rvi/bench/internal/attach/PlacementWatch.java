@@ -98,9 +98,10 @@ final class PlacementWatch {
         .orElse(-1);
   }
 
-  /** The live brokers that lead no partition, so that their failure may stall nothing. */
+  /** The brokers that lead no partition, so that their failure may stall nothing. */
   List<Integer> unwatched() {
-    return latest.brokers().stream()
+    return Stream.concat(latest.brokers().stream(), topic.site.earlier.down().stream())
+        .distinct()
         .filter(id -> latest.partitions().stream().noneMatch(one -> id.equals(one.leader())))
         .sorted()
         .toList();

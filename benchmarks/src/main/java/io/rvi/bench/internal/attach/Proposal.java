@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.attach;
 
+import io.rvi.bench.analysis.internal.experiments.attach.AttachPlan;
 import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.experiment.RatePlan;
@@ -56,9 +57,9 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
     List<String> lines = new ArrayList<>();
     lines.add(
         Leftovers.label(site) + ", with " + Figures.count(brokers, "broker", "brokers") + ":");
-    lines.add("  address    " + site.target.client().common().get("bootstrap.servers"));
-    if (!site.earlierDamage().isEmpty()) {
-      lines.add("  health     " + site.earlierDamage());
+    lines.add("  address    " + String.join(",", site.cluster.addresses()));
+    if (!Site.words(site.earlier).isEmpty()) {
+      lines.add("  health     " + Site.words(site.earlier));
     }
     lines.add("  topics     " + site.topicStem() + "1 to " + topics + ", one at a time");
     lines.add(
@@ -77,6 +78,15 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
           "  heal       "
               + UserCommand.shown(commands.heal())
               + "  (runs once first, as a test, and after each fault)");
+      if (site.earlier.topics().stream().allMatch(name -> name.startsWith(site.target.prefix()))) {
+        lines.add(
+            "  caution    rvi sees no other topic, so the fault may stop one that lacks a replica;"
+                + " grant Describe on all topics");
+      }
+      Duration timeout = AttachPlan.requestTimeout(site.cluster.producerSettings());
+      if (config.control().plus(config.shape().resumeMax()).compareTo(timeout) <= 0) {
+        lines.add("  caution    heal may run before request.timeout.ms ends; raise resumeMax");
+      }
     } else {
       lines.add("  fault      none");
     }

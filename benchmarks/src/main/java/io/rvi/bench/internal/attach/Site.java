@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +34,11 @@ final class Site implements AutoCloseable {
   final List<LoadFinding.Records> records = new ArrayList<>();
   boolean isThrottled;
 
+  /** The cluster's health before the run. Only a watch begins with anything missing. */
+  Health earlier = Health.WHOLE;
+
   private final String run;
   private int topics;
-  private Health accepted = Health.WHOLE;
   private @Nullable String failure;
 
   /** A request to a cluster. */
@@ -73,34 +74,19 @@ final class Site implements AutoCloseable {
       cluster.checkCreation(topic(0));
       // This topic never exists, but a cluster that would not delete it says so.
       cluster.delete(topic(0).name());
-      if (config.watch() != null) {
-        // A watch does no harm, and the maintenance is not to blame for what was missing before.
-        accepted = cluster.health();
-      }
     } catch (StartException e) {
       throw named(target, e);
     }
   }
 
-  /** What was already missing before a watch, in words; empty if nothing was. */
-  String earlierDamage() {
-    return words(accepted);
+  /** Whether no more is missing than before the run. */
+  boolean isNoWorse(Health now) {
+    return earlier.down().containsAll(now.down())
+        && now.underReplicated() <= earlier.underReplicated();
   }
 
-  /** The brokers and replicas that the cluster lacks now, or why that is unknown. */
-  Optional<String> damage() throws InterruptedException {
-    try {
-      Health now = cluster.health();
-      boolean isWhole =
-          accepted.down().containsAll(now.down())
-              && now.underReplicated() <= accepted.underReplicated();
-      return isWhole ? Optional.empty() : Optional.of(words(now));
-    } catch (StartException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static String words(Health health) {
+  /** What is missing; empty if nothing is. */
+  static String words(Health health) {
     return ConditionsText.join(
         TimelineEntry.brokers(health.down(), health.down().size() == 1 ? " is down" : " are down"),
         health.underReplicated() == 0

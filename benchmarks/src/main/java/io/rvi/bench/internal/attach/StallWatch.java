@@ -7,6 +7,7 @@ import io.rvi.bench.load.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** Finds the stalls of a running load for its timeline. The figures come from the raw file. */
@@ -14,6 +15,7 @@ final class StallWatch {
   private static final long NOTABLE_NS = 50_000_000;
 
   private final OperationLog log;
+  private final IntPredicate isOverflowed;
   private final PlacementWatch placement;
   private final Pauses pauses = new Pauses();
 
@@ -22,8 +24,10 @@ final class StallWatch {
 
   private int seen;
 
-  StallWatch(OperationLog log, PlacementWatch placement, int partitions) {
+  StallWatch(
+      OperationLog log, IntPredicate isOverflowed, PlacementWatch placement, int partitions) {
     this.log = log;
+    this.isOverflowed = isOverflowed;
     this.placement = placement;
     this.waiting = IntStream.range(0, partitions).toArray();
   }
@@ -45,6 +49,8 @@ final class StallWatch {
           if (isNotable) {
             break;
           }
+        } else if (i == waiting[partition] && isOverflowed.test(i)) {
+          waiting[partition] += waiting.length;
         }
       }
     }

@@ -257,6 +257,8 @@ final class AttachFaultsTest {
         .noneMatch(name -> Files.exists(rvi.inputs.resolve(name)));
     cluster.admin().deleteTopics(List.of("orders")).all().get();
     assertThat(rvi.smoke(ExitCode.MACHINE, "")).contains("broker " + outsider + " is down;");
+    assertThat(rvi.smoke(ExitCode.MACHINE, "--watch 10s -P replicas=2"))
+        .contains("no partition led by broker " + outsider, "did not recover: broker " + outsider);
   }
 
   @Test
@@ -279,7 +281,10 @@ final class AttachFaultsTest {
     target("touch fired", "./start.sh");
 
     assertThat(rvi.smoke(ExitCode.MACHINE, ""))
-        .contains("runs once first", "no fault was run, because heal exited with 126");
+        .contains(
+            "runs once first",
+            "rvi sees no other topic",
+            "no fault was run, because heal exited with 126");
     assertThat(rvi.inputs.resolve("fired")).doesNotExist();
   }
 
@@ -301,6 +306,16 @@ final class AttachFaultsTest {
         .doesNotContain("rvi project", "Which replication protocol");
     assertThat(rvi.run(0, "review attach --stall 60s"))
         .startsWith("Existing cluster mine: Ruled out: writes " + finding);
+  }
+
+  @Test
+  void shouldGiveOnlyALowerBoundIfItHealsBeforeItsOwnRequestTimesOut() throws Exception {
+    rvi.write("mine.properties", "bootstrap.servers=" + cluster.plainAddress());
+    target(script("stop.sh") + " STOP", script("start.sh"));
+
+    assertThat(rvi.smoke(ExitCode.FINE, "-P resumeMax=6s")).contains("raise resumeMax");
+    assertThat(rvi.figure("mine/fault.stall.max").atLeast()).isTrue();
+    assertThat(rvi.value("mine/fault.stopped")).isZero();
   }
 
   @Test

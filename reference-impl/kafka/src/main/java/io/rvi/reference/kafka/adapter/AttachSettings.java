@@ -85,6 +85,7 @@ final class AttachSettings {
   final Map<String, String> recorded = new TreeMap<>();
   final List<String> ignored = new ArrayList<>();
   final Set<String> unknown;
+  final List<String> servers;
 
   private final ProducerConfig effective;
 
@@ -105,7 +106,8 @@ final class AttachSettings {
     if (!List.of("all", "-1").contains(effective.getString("acks"))) {
       throw refusal("acks must be all, because otherwise no append waits for replication");
     }
-    checkServers(effective.getList("bootstrap.servers"));
+    servers = effective.getList("bootstrap.servers");
+    checkServers(servers);
     AttachLogin.prepare(effective);
     RECORDED.forEach(key -> recorded.put(key, String.valueOf(effective.values().get(key))));
   }

@@ -177,6 +177,11 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   @Override
+  public List<String> addresses() {
+    return settings.servers;
+  }
+
+  @Override
   public Map<String, String> producerSettings() {
     return settings.recorded;
   }
@@ -219,7 +224,9 @@ final class AttachedKafka implements ExistingCluster {
     all.forEach(one -> down.addAll(ids(one.replicas())));
     down.removeAll(ids(admin.describeCluster().nodes().get()));
     return new Health(
-        down, (int) all.stream().filter(one -> one.isr().size() < one.replicas().size()).count());
+        down,
+        (int) all.stream().filter(one -> one.isr().size() < one.replicas().size()).count(),
+        names);
   }
 
   private static <T> Optional<T> unless(

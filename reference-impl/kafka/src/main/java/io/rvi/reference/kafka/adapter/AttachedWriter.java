@@ -8,6 +8,7 @@ import io.rvi.spi.attach.ExistingCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -41,7 +42,9 @@ final class AttachedWriter implements ExistingCluster.Writer {
                   // A producer that may block would have waited here for metadata or buffer space.
                   result.completeExceptionally(
                       new NotCommittedException(
-                          ErrorCode.OVERLOADED,
+                          failure instanceof BufferExhaustedException
+                              ? ErrorCode.OVERLOADED
+                              : ErrorCode.NO_LEADER,
                           "not sent",
                           AttachFailures.explain("write", failure)));
                 } else {

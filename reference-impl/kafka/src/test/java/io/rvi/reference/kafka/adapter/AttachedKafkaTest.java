@@ -3,14 +3,20 @@ package io.rvi.reference.kafka.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ClientConfig;
 import io.rvi.spi.attach.ExistingCluster.Guarantees;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Interprets what a cluster reports, and what its clients throw. */
 final class AttachedKafkaTest {
@@ -42,6 +48,22 @@ final class AttachedKafkaTest {
             of(Map.of("write.caching", "false", "min.insync.replicas", "1", "flush.messages", "9")))
         .isEqualTo(new Guarantees(null, true, null));
     assertThat(of(Map.of("write.caching", "true")).fsync()).isFalse();
+  }
+
+  @Test
+  void shouldNameTheServersThatAProviderSupplies(@TempDir Path directory) throws Exception {
+    Path file = Files.writeString(directory.resolve("servers"), "all=127.0.0.1:9092");
+    Map<String, String> common =
+        Map.of(
+            "config.providers",
+            "file",
+            "config.providers.file.class",
+            FileConfigProvider.class.getName(),
+            "bootstrap.servers",
+            "${file:" + file + ":all}");
+
+    assertThat(new AttachSettings(new ClientConfig(common, Map.of(), Map.of(), List.of())).servers)
+        .containsExactly("127.0.0.1:9092");
   }
 
   @Test

@@ -85,29 +85,46 @@ record ExistingCluster(List<Source> sources, String name) {
         find("append.p99")
             .filter(one -> median.stream().allMatch(other -> other.source().equals(one.source())))
             .findFirst();
-    Optional<Found> stall =
-        Stream.concat(find("fault.stall.max"), find("watch.stall.max"))
-            .max(
-                Comparator.comparing((Found one) -> one.figure().marks().isEmpty())
-                    .thenComparingDouble(Found::value));
+    List<Found> stalls = worstFirst("stall.max");
+    List<Found> unrecovered = worstFirst("unrecovered");
     median.ifPresent(
         one ->
             opening
                 .append(one.words(" Its median was "))
                 .say(" at " + one.source().data().meanings().basis(one.figure()).load() + "."));
     p99.ifPresent(one -> opening.append(one.words(" Its p99 was ")).say("."));
-    stall.ifPresent(one -> opening.append(one.words(" Its longest stall was ")).say("."));
+    stalls.stream()
+        .findFirst()
+        .ifPresent(one -> opening.append(one.words(" Its longest stall was ")).say("."));
+    unrecovered.forEach(
+        one -> opening.say(" It was not seen to recover in run " + one.source().key() + "."));
     return new Times(
         opening,
         limit(
             "p99",
-            p99.map(one -> Measured.p99(one.source(), one.figure(), one.words("a p99 of ")))),
+            p99.stream()
+                .map(one -> Measured.p99(one.source(), one.figure(), one.words("a p99 of ")))),
         stopped.isEmpty()
-            ? limit("stall", stall.map(Found::asStall))
+            ? stallLimit(stalls, unrecovered.isEmpty())
             : Limit.of(
                 Map.of(
                     0.0, new Verdict(Limit.Status.MISSED, Sentence.of("It meets no stall limit."))),
                 List.of()));
+  }
+
+  private List<Found> worstFirst(String metric) {
+    return Stream.concat(find("fault." + metric), find("watch." + metric))
+        .filter(one -> one.value() > 0)
+        .sorted(Comparator.comparingDouble(Found::value).reversed())
+        .toList();
+  }
+
+  /** Any stall can exceed a limit. Only the longest can meet one, and only if all outages ended. */
+  private static Limit stallLimit(List<Found> all, boolean recovered) {
+    boolean ended = recovered && all.stream().noneMatch(one -> one.figure().atLeast());
+    return limit(
+        "stall",
+        all.stream().map(one -> one.asStall().onlyIf(ended && one.equals(all.get(0)), true)));
   }
 
   /** Names the run, which need not be the latest. */
@@ -115,10 +132,10 @@ record ExistingCluster(List<Source> sources, String name) {
     return Verdict.missed(why.say(" in run " + in.source().key() + ".")).reason();
   }
 
-  private static Limit limit(String name, Optional<Measured> time) {
+  private static Limit limit(String name, Stream<Measured> times) {
     return Limit.of(
         Map.of(0.0, Verdict.open("This run does not decide the " + name + " limit.")),
-        time.stream().toList());
+        times.toList());
   }
 
   private Optional<Found> positive(String metric) {

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.stats.SampleSize;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ final class Appends {
   private final Disturbance found;
   private final int partitions;
   private final Pauses pauses = new Pauses();
+  private final BitSet overflowed = new BitSet();
   private long[] sentNs = new long[1_024];
   private long[] ackedNs = new long[1_024];
   private int size;
@@ -42,14 +44,18 @@ final class Appends {
       sentNs = Arrays.copyOf(sentNs, 2 * size);
       ackedNs = Arrays.copyOf(ackedNs, 2 * size);
     }
+    boolean isOverflowed = line.outcome().equalsIgnoreCase(Outcome.OVERFLOWED.name());
+    overflowed.set(size, isOverflowed);
     sentNs[size] = line.sentNs();
     ackedNs[size++] = line.isCommitted() ? line.endedNs() : NEVER;
     if (found.course() != null) {
       pauses.add(line.intendedNs(), line.sentNs());
     }
     // After the load's end, rvi closes its producers, which fails whatever they still hold.
-    boolean isAbandoned = found.course() != null && line.endedNs() >= found.endNs();
-    if (line.outcome().equalsIgnoreCase(Outcome.NOT_COMMITTED.name())) {
+    boolean isAbandoned =
+        found.course() != null
+            && line.endedNs() >= Math.max(found.endNs(), found.course().closedNs());
+    if (isOverflowed || line.outcome().equalsIgnoreCase(Outcome.NOT_COMMITTED.name())) {
       unsent++;
     } else if (!line.isCommitted() && !isAbandoned) {
       failed++;
@@ -73,8 +79,10 @@ final class Appends {
         .toList();
   }
 
+  /** One leader's backlog can fill the shared buffer, so what did not fit begins no stall. */
   private long[] of(int partition, long[] timesNs, LongUnaryOperator clock) {
     return IntStream.iterate(partition, i -> i < size, i -> i + partitions)
+        .filter(i -> !overflowed.get(i))
         .mapToLong(i -> clock.applyAsLong(timesNs[i]))
         .toArray();
   }

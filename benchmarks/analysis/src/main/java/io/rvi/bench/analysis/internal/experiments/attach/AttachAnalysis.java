@@ -67,8 +67,10 @@ public final class AttachAnalysis implements ExperimentAnalysis {
         Severity.DEGRADED,
         new Warning(Mark.SENDER_LATE, "rvi itself was paused during the longest stall"));
     Disturbance.Course course = trial.found().course();
+    boolean isUnknown = course != null && course.isHealthUnknown() && course.damage() == null;
+    cell.addIf(isUnknown, Severity.DEGRADED, "the cluster did not report its health at the end");
     cell.addIf(
-        trial.found().endedDegraded(),
+        trial.found().endedDegraded() && !isUnknown,
         Severity.DEGRADED,
         "the cluster did not recover",
         course == null ? null : course.damage());

@@ -2,6 +2,7 @@ package io.rvi.bench.analysis.internal.experiments.attach;
 
 import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.experiment.RatePlan;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AttachPlan(
     int version, List<Target> targets, int recordBytes, @Nullable RatePlan sweep) {
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   /** The name of this record's file in {@code config/}, and of each target's in {@code raw/}. */
   public static final String FILE = "attach.json";
@@ -67,6 +68,11 @@ public record AttachPlan(
   /** Whether the latency measurement counts as the lowest step of the sweep. */
   boolean sweepsFromSteadyLoad() {
     return version >= 2;
+  }
+
+  /** How long a producer with these settings waits for a silent leader. */
+  public static Duration requestTimeout(Map<String, String> producer) {
+    return Duration.ofMillis(Long.parseLong(producer.getOrDefault("request.timeout.ms", "0")));
   }
 
   /** The plan in a bundle; empty if another command made the bundle. */

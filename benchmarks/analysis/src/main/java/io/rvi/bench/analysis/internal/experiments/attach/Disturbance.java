@@ -58,13 +58,17 @@ public record Disturbance(
    * @param healNs when the heal started; null for a watch
    * @param unwatched the brokers that led no partition at the beginning
    * @param damage what the cluster still lacked at the end, in words; null if it recovered
+   * @param isHealthUnknown whether the last request for the health of all topics failed
+   * @param closedNs when rvi closed its producers; 0 in version 2
    */
   public record Course(
       String startedAt,
       @Nullable Long healNs,
       List<Stall> stalls,
       List<Integer> unwatched,
-      @Nullable String damage) {}
+      @Nullable String damage,
+      boolean isHealthUnknown,
+      long closedNs) {}
 
   /** Whether the cluster was not seen to recover. */
   public boolean endedDegraded() {

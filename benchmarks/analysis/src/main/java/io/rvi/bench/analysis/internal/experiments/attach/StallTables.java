@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.bench.stats.Mark;
 import java.time.OffsetDateTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -57,7 +58,10 @@ record StallTables(List<Measured> targets) {
           worst.atLeast() && stopped() > 0
               ? worst.withRemark("writes did not resume until the heal")
               : worst,
-          trials);
+          confirmed().stream()
+              .max(Comparator.comparingLong(one -> one.longest().lengthNs()))
+              .map(List::of)
+              .orElse(trials));
     }
 
     long stopped() {
@@ -73,7 +77,7 @@ record StallTables(List<Measured> targets) {
       } else if (median.low() != null && median.intervalKind() == IntervalKind.CONFIDENCE) {
         median = median.withIntervalKind(IntervalKind.MEASURED_CLUSTERS);
       }
-      return marked(median, trials);
+      return marked(median, confirmed().isEmpty() ? trials : confirmed());
     }
 
     /** The replicas that every fault removed without stopping writes or losing a record. */

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param stalls by partition
  * @param controlNs the longest gap on any partition before the disturbance began
  * @param awakeNs the longest stall without the pauses of rvi itself
- * @param isStopped whether writes had not resumed when the heal began
+ * @param isCutShort whether writes had not resumed when the heal began
  */
 record StallTrial(
     Measured of,
@@ -30,7 +30,7 @@ record StallTrial(
     List<Gap> stalls,
     long controlNs,
     long awakeNs,
-    boolean isStopped,
+    boolean isCutShort,
     Appends.Totals appends) {
   /** A shorter stall may be a pause of the client, and so confirms nothing by itself. */
   private static final Duration CONFIRMING_STALL = Duration.ofSeconds(1);
@@ -106,14 +106,14 @@ record StallTrial(
       throw new UncheckedIOException(e);
     }
     // The wait for writes can also run out because of a quota or a pause of rvi.
-    boolean isStopped =
+    boolean isCutShort =
         found.commands() != null
             && !found.commands().resumed()
             && !found.throttled()
             && appends.longestAwakeNs(found.endNs()) > shape.resumeMax().toNanos() / 2;
     // A stall that only the heal ended says how long rvi waited, so it is a lower bound.
     Long healNs = found.course() == null ? null : found.course().healNs();
-    long untilNs = isStopped && healNs != null ? Math.min(healNs, found.endNs()) : found.endNs();
+    long untilNs = isCutShort && healNs != null ? Math.min(healNs, found.endNs()) : found.endNs();
     // The first half of the control holds the producer's start.
     long controlNs = Gap.max(appends.gaps(found.beginNs() / 2, found.beginNs())).lengthNs();
     return new StallTrial(
@@ -123,12 +123,18 @@ record StallTrial(
         appends.gaps(found.beginNs(), untilNs),
         controlNs,
         appends.longestAwakeNs(untilNs),
-        isStopped,
+        isCutShort,
         appends.totals());
   }
 
   Gap longest() {
     return Gap.max(stalls);
+  }
+
+  /** Until its request times out, rvi's own producer may be what keeps writes from resuming. */
+  boolean isStopped() {
+    long timeoutNs = AttachPlan.requestTimeout(of.target().producer()).toNanos();
+    return isCutShort && (of.plan().version() < 3 || awakeNs > timeoutNs);
   }
 
   boolean isSenderLate() {
@@ -139,7 +145,7 @@ record StallTrial(
   boolean isConfirmed() {
     long leastNs = Math.max(CONFIRMING_STALL.toNanos(), CONFIRMING_FACTOR * controlNs);
     return found.changes().stream().anyMatch(one -> one.affectsReplicas() || found.course() == null)
-        || (isStopped && found.course() != null)
+        || (isCutShort && found.course() != null)
         || (!found.throttled() && awakeNs >= leastNs);
   }
 }

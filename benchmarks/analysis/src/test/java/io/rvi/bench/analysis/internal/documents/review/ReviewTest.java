@@ -213,6 +213,28 @@ final class ReviewTest {
         .contains("This run does not decide the p99 limit.", "Ruled out: a stall of 900 ms");
   }
 
+  private static MadeUpRun attached(char digit) {
+    return new MadeUpRun(digit).total(KAFKA, "attach", "records.lost", 0, "records");
+  }
+
+  @Test
+  void shouldNotForgetAnOutageOfAnExistingCluster() {
+    Source good = attached('a').total(KAFKA, "attach", "fault.stall.max", 9_000, "ms").own();
+    Source open = attached('b').atLeast(KAFKA, "attach", "watch.stall.max", 5_000, "ms").own();
+    Source marked =
+        attached('c').time(KAFKA, "attach", "watch.stall.max", 60_000, Mark.QUOTA).own();
+    Source down = attached('d').total(KAFKA, "attach", "watch.unrecovered", 1, "trials").own();
+    Requirements loose = new Requirements(Survival.USUAL, 0, 0, 0, 10_000);
+    Requirements tight = new Requirements(Survival.USUAL, 0, 0, 0, 8_000);
+
+    assertThat(text(loose, good)).contains("Within the limit: a stall");
+    for (Source bad : List.of(open, marked, down)) {
+      assertThat(text(loose, good, bad)).doesNotContain("Within the limit: a stall");
+      assertThat(text(tight, good, bad)).contains("Ruled out: a stall");
+    }
+    assertThat(text(loose, good, down)).contains("not seen to recover in run " + down.key());
+  }
+
   @Test
   void shouldAdviseATimerThatCanReachTheLimit() {
     Source source = run.planning(RAFT).published();

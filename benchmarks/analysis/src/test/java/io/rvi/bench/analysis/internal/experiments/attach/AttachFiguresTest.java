@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The arithmetic of stalls, and the marks of a ratio. */
 final class AttachFiguresTest {
@@ -47,7 +49,8 @@ final class AttachFiguresTest {
   }
 
   private static Appends watchOfTenSeconds(Line... lines) {
-    Disturbance.Course course = new Disturbance.Course("", null, List.of(), List.of(), null);
+    Disturbance.Course course =
+        new Disturbance.Course("", null, List.of(), List.of(), null, false, 40_000 * MS);
     Appends appends =
         new Appends(new Disturbance(0, 10_000 * MS, List.of(), false, null, 0, course), 1);
     List.of(lines).forEach(appends::add);
@@ -76,10 +79,23 @@ final class AttachFiguresTest {
         watchOfTenSeconds(
             line(1, 1, 5_000, "unknown"),
             line(2, 2, 2, "not_committed"),
-            line(9_999, 9_999, 10_001, "unknown"));
+            line(9_000, 9_000, 39_000, "unknown"),
+            line(9_999, 9_999, 40_001, "unknown"));
 
-    assertThat(appends.totals().failed()).isOne();
+    assertThat(appends.totals().failed()).isEqualTo(2);
     assertThat(appends.totals().unsent()).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"overflowed, 2", "not_committed, 4902", "unknown, 4902"})
+  void shouldBeginNoStallWithAFullBuffer(String first, long stallMs) {
+    Appends appends =
+        watchOfTenSeconds(
+            line(100, 100, 100, first),
+            line(200, 200, 200, "overflowed"),
+            line(5_000, 5_000, 5_002, "committed"));
+
+    assertThat(appends.gaps(0, 10_000 * MS)).containsExactly(new Gap(stallMs * MS, false));
   }
 
   private static List<Mark> against(Durability other, String linger) {
