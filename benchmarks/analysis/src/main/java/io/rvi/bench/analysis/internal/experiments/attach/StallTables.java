@@ -55,13 +55,14 @@ record StallTables(List<Measured> targets) {
       Figure worst =
           gaps.isEmpty() ? Figure.missing("ms", UNCONFIRMED) : time(Gap.max(gaps), gaps.size());
       return marked(
-          worst.atLeast() && stopped() > 0
-              ? worst.withRemark("writes did not resume until the heal")
-              : worst,
-          confirmed().stream()
-              .max(Comparator.comparingLong(one -> one.longest().lengthNs()))
-              .map(List::of)
-              .orElse(trials));
+              worst.atLeast() && stopped() > 0
+                  ? worst.withRemark("writes did not resume until the heal")
+                  : worst,
+              confirmed().stream()
+                  .max(Comparator.comparingLong(one -> one.longest().lengthNs()))
+                  .map(List::of)
+                  .orElse(trials))
+          .withMarks(quota());
     }
 
     long stopped() {
@@ -77,7 +78,14 @@ record StallTables(List<Measured> targets) {
       } else if (median.low() != null && median.intervalKind() == IntervalKind.CONFIDENCE) {
         median = median.withIntervalKind(IntervalKind.MEASURED_CLUSTERS);
       }
-      return marked(median, confirmed().isEmpty() ? trials : confirmed());
+      return marked(median, confirmed().isEmpty() ? trials : confirmed()).withMarks(quota());
+    }
+
+    /** A quota that throttled any trial marks them all, as released bundles have it. */
+    private List<Mark> quota() {
+      return trials.stream().anyMatch(one -> one.found().throttled())
+          ? List.of(Mark.QUOTA)
+          : List.of();
     }
 
     /** The replicas that every fault removed without stopping writes or losing a record. */
