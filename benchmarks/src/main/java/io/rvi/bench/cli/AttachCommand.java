@@ -222,6 +222,8 @@ final class AttachCommand implements Callable<Integer> {
     outcome.report().summary(width).forEach(terminal::print);
     TextRenderer.wrap(outcome.verdict().sentence(), width).forEach(terminal::say);
     terminal.say("Report: " + outcome.bundle().resolve(Rederivation.HTML_PATH));
+    terminal.say(
+        "To quote this table: " + ShellCommand.of(List.of("cite", outcome.bundle().toString())));
     int exitCode = ExitCode.of(outcome.verdict());
     String failure = outcome.failure();
     if (failure != null) {

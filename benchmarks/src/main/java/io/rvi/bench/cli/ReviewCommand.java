@@ -7,6 +7,8 @@ import io.rvi.bench.analysis.internal.documents.review.Requirements;
 import io.rvi.bench.analysis.internal.documents.review.Review;
 import io.rvi.bench.analysis.internal.engine.StoredReview;
 import io.rvi.bench.analysis.internal.stored.Catalog;
+import io.rvi.bench.analysis.internal.stored.MeaningFiles;
+import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
@@ -154,6 +156,10 @@ final class ReviewCommand implements Callable<Integer> {
         entries.add(entry);
       } else if (entry.bundle().validity() == Validity.INVALID && !entry.isPublished()) {
         terminal.say("note: left out " + BundleText.line(entry.bundle()));
+        MeaningFiles.problems(entry.bundle()).stream()
+            .filter(problem -> problem.severity() == Severity.UNSAFE)
+            .forEach(
+                problem -> terminal.say("warning: that run found a violation: " + problem.text()));
       }
     }
     entries.sort(Catalog.PREFERRED_FIRST);

@@ -45,6 +45,9 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
     boolean hasPassed = verdict.failure().isEmpty();
     if (hasResults(verdict)) {
       verdict.lines().forEach(this::say);
+      if (verdict.validity() == Validity.PREVIEW) {
+        say("A preview has too few repetitions for its times to be cited.");
+      }
       terminal.say("Report: " + bundle.resolve(Rederivation.HTML_PATH));
       terminal.say("To quote this table: " + ShellCommand.of(List.of("cite", bundle.toString())));
     }

@@ -8,6 +8,7 @@ import io.rvi.bench.analysis.internal.stored.meaning.Meanings;
 import io.rvi.bench.analysis.internal.stored.meaning.Sample;
 import io.rvi.spi.ParityItem;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 
@@ -17,6 +18,10 @@ import tools.jackson.databind.JsonNode;
  */
 public final class FigureBasis {
   private static final String PARITY = "config/parity.json";
+
+  /** JMH's units for the failures survived. */
+  private static final Map<String, String> PLAIN_UNITS =
+      Map.of("kills", "crashes", "losses", "disk losses");
 
   private final Bundle bundle;
   private final Meanings meanings;
@@ -42,7 +47,7 @@ public final class FigureBasis {
   /** The value with three digits and its unit in words, such as {@code 1 disk loss}. */
   public String text(CitedFigure figure) {
     return figure
-        .shortText(unit(figure).equals("kills") ? "crashes" : unit(figure))
+        .shortText(PLAIN_UNITS.getOrDefault(unit(figure), unit(figure)))
         .replaceFirst(
             "^(1 (crash|(disk )?loss|record|trial|replica|change|kill))e?s\\b(?!/)", "$1");
   }

@@ -99,7 +99,9 @@ public record Problem(
                         .map(one -> one.scope.cell())
                         .distinct()
                         .collect(Collectors.joining(", ", "", ": " + words.apply(mark)))
-                    : alike.get(0).text));
+                    : key instanceof Mark only
+                        ? alike.get(0).text.replace(only.label(), words.apply(only))
+                        : alike.get(0).text));
     return lines;
   }
 
