@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.figures.model.Design;
 import io.rvi.bench.analysis.internal.figures.model.Estimate;
+import io.rvi.bench.analysis.internal.figures.model.Extrapolation;
 import io.rvi.bench.analysis.internal.figures.model.LatencyModel;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
@@ -323,7 +324,7 @@ final class PredictCommandTest {
         .containsExactly("raft", "isr");
     for (JsonNode row : answer.at("/fitted/latencies")) {
       Design design = new Design(row.path("backend").asString(), 3, 1, Flush.NONE, 0);
-      Estimate estimate = model.latency(design, 20, 0).orElseThrow();
+      Estimate estimate = new Extrapolation(model).latency(design, 20, 0).orElseThrow();
       assertThat(row.path("p50Ms").asDouble()).isCloseTo(estimate.p50Ms(), within(0.001));
       assertThat(row.path("p99Ms").asDouble()).isCloseTo(estimate.p99Ms(), within(0.001));
     }

@@ -115,7 +115,7 @@ final class RunOutputTest {
     assertThat(rvi("compare", bundle.id(), bundle.id())).contains(marked);
     assertThat(bundle.read("derived/figures.csv")).contains(",ms,,NOT_STEADY");
     assertThat(bundle.read("derived/curves.csv")).containsPattern("response.p90,.*NOT_STEADY");
-    assertThat(bundle.read("report/report.html")).contains(marked, "Not every warm-up reached");
+    assertThat(bundle.read("report/report.html")).contains(marked, "did not reach a steady state");
     assertThat(bundle.read("report/figures/percentiles.svg")).contains("NOT STEADY");
   }
 

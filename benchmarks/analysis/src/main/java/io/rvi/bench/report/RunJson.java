@@ -2,12 +2,10 @@ package io.rvi.bench.report;
 
 import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.analysis.internal.stored.RunFiles;
-import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.result.Json;
-import java.util.List;
 
 /** Plan, findings and decision table as the JSON files of a bundle, and back. */
 public final class RunJson {
@@ -39,16 +37,6 @@ public final class RunJson {
    */
   public static DecisionTable table(String text) {
     return read(text, DecisionTable.class);
-  }
-
-  /**
-   * Reads what a run says of claims.
-   *
-   * @param text as {@link #write} made it; empty for no claims
-   * @throws IllegalArgumentException when it is not that
-   */
-  static Claims claims(String text) {
-    return text.isEmpty() ? new Claims(List.of()) : read(text, Claims.class);
   }
 
   /**

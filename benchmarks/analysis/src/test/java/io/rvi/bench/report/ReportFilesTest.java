@@ -153,14 +153,14 @@ final class ReportFilesTest {
     assertThat(svg).contains(", max ≥ 3000");
     assertThat(bundle.read("derived/outages.csv").lines()).hasSize(1 + 4);
     assertThat(html())
-        .contains("<h3 id=\"outages\">", "Writes resumed while the event lasted in ")
+        .contains("<h3 id=\"outages\">", "Gaps in writes, by event")
         .contains("data-id=\"outage/isr-n3-none-1024/follower-kill.p50\"");
   }
 
   @Test
   void shouldSayWhoseAppendsTakeLongerAndWhatACellDiffersFromItself() throws IOException {
     assertThat(html())
-        .contains("<h3 id=\"latency-compared\">", "raft-n3-none-1024 is slower than isr")
+        .contains("<h3 id=\"latency-compared\">", "<td>slower</td>")
         .contains("data-id=\"verdict/raft-n3-none-1024/p50.against-isr\"")
         .contains("data-id=\"verdict/isr-n3-none-1024/p50.against-itself\"");
     FigureId id = new FigureId("verdict", "raft-n3-none-1024", "p50.against-isr");

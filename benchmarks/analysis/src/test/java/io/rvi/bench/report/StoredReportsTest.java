@@ -26,13 +26,13 @@ final class StoredReportsTest {
 
   @ParameterizedTest
   @MethodSource("io.rvi.bench.report.SharedRuns#committedIds")
-  void shouldAnswerEachQuestionWithAChartAndATable(String id) throws IOException {
+  void shouldAnswerEachQuestionWithAChartAndItsData(String id) throws IOException {
     Element page = page(id);
 
     assertThat(page.select(".answer")).isNotEmpty();
     for (Element answer : page.select(".answer")) {
       assertThat(answer.select("figure")).hasSize(1);
-      assertThat(answer.select("table")).hasSize(1);
+      assertThat(answer.select("a[download$=csv]")).hasSize(1);
     }
     assertThat(page.select("details:not([open]) > summary > h3").eachAttr("id"))
         .contains("limits", "parity", "claims", "ids");
@@ -46,10 +46,13 @@ final class StoredReportsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {SharedRuns.STANDARD, SharedRuns.DEFAULT})
-  void shouldKeepTheMarkdownShortAndLinkToTheRest(String id) throws IOException {
+  void shouldLeaveOnlyTheListOfFiguresOutOfTheMarkdown(String id) throws IOException {
     String markdown = SharedRuns.rendered(id, ReportFiles.MARKDOWN);
 
-    assertThat(markdown.split("\\s+", -1).length).isLessThan(3_100);
+    assertThat(page(id).select("details h3:not(#ids)").eachText())
+        .isNotEmpty()
+        .allMatch(title -> markdown.contains("### " + title));
+    assertThat(markdown).doesNotContain("### All figures");
     assertThat(markdown).contains("(../derived/figures.csv)", "(figures/tolerance.csv)");
   }
 
@@ -80,7 +83,6 @@ final class StoredReportsTest {
   void shouldShowLargeRatesWithThreeDigitsAndBreakIdsAtASlash() throws IOException {
     Element answer = page(SharedRuns.STANDARD).expectFirst(".answer:has(#throughput-by-replicas)");
 
-    assertThat(answer.select("td a").eachText()).contains("168000 records/s", "18500 records/s");
     assertThat(answer.select(".narrow text").eachText())
         .contains("168k", "18.5k", "rvi:560f7540229d#throughput/isr-n3-none-1024/");
   }

@@ -64,24 +64,11 @@ public interface ExperimentReport {
     return List.of();
   }
 
-  /** Sections that follow those of all experiments. */
-  default List<Section> supportingTables(RunData run) {
-    return List.of();
-  }
-
   /** Adds fields to the output of {@code run --json}. */
   default void addJson(RunData run, ObjectNode root) {}
 
   /** What the first screen needs besides figures, which the table of metrics selects. */
   default List<Block> summary(ReportData data) {
     return List.of();
-  }
-
-  /**
-   * The metric of the figure that tests a prediction, by the prediction's metric, where they
-   * differ.
-   */
-  default Map<String, String> predictedMetrics() {
-    return Map.of();
   }
 }

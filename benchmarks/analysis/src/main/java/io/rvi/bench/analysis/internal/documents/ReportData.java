@@ -18,7 +18,6 @@ import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
@@ -53,7 +52,6 @@ public record ReportData(
     String differences,
     Conditions conditions,
     List<ParityRow> parity,
-    List<Prediction> predictions,
     List<Claims.Claim> claims,
     List<Section> tables,
     Rules rules,
@@ -84,7 +82,6 @@ public record ReportData(
         DecisionTables.differences(planned),
         conditions,
         Json.parse(parity).properties().stream().map(ParityRow::of).toList(),
-        planned.predictions(),
         claims == null ? List.of() : RunFiles.read(claims, Claims.class).claims(),
         tables,
         Rules.of(planned),
@@ -116,7 +113,6 @@ public record ReportData(
         differences,
         new Conditions(conditions.standing(), facts, conditions.command(), conditions.processors()),
         parity,
-        predictions,
         claims,
         tables,
         rules,
@@ -137,7 +133,6 @@ public record ReportData(
         differences,
         conditions,
         parity,
-        predictions,
         claims,
         tables,
         rules,

@@ -217,12 +217,9 @@ public final class RunReport {
     return files;
   }
 
-  /** The experiments' own sections, the supporting ones last. */
+  /** The experiments' own sections. */
   public List<Section> tables() {
-    List<Section> tables = new ArrayList<>();
-    reports.forEach(report -> tables.addAll(report.tables(run)));
-    reports.forEach(report -> tables.addAll(report.supportingTables(run)));
-    return tables;
+    return reports.stream().flatMap(report -> report.tables(run).stream()).toList();
   }
 
   /** The contents of {@code report/}, by path. */

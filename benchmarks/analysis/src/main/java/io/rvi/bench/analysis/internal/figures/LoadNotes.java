@@ -191,7 +191,7 @@ public final class LoadNotes {
   }
 
   /** The range of the lengths of one or more warm-ups, such as {@code 40 to 95 s}. */
-  public static String length(List<WarmUpCurve> curves) {
+  private static String length(List<WarmUpCurve> curves) {
     LongSummaryStatistics all =
         curves.stream().mapToLong(curve -> Math.round(curve.seconds())).summaryStatistics();
     return (all.getMin() == all.getMax() ? "" : all.getMin() + " to ") + all.getMax() + " s";

@@ -69,13 +69,6 @@ public final class BarPlot extends Plot {
     return bars.stream().map(bar -> bar.figures().get(0));
   }
 
-  @Override
-  List<Entry> entries() {
-    return bars.stream()
-        .map(bar -> new Entry(bar.group(), bar.name(), bar.figures().get(0)))
-        .toList();
-  }
-
   private double most(ToDoubleFunction<Bar> of) {
     return bars.stream().mapToDouble(of).max().orElse(0);
   }

@@ -20,7 +20,6 @@ public sealed interface Block
     HEADLINE,
     PLAIN,
     SOFT,
-    MISSING,
     CAUTION,
     WARNING
   }

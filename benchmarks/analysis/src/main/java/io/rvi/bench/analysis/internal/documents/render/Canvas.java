@@ -1,5 +1,6 @@
 package io.rvi.bench.analysis.internal.documents.render;
 
+import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.result.CitedFigure;
 import java.util.List;
 import org.jsoup.Jsoup;
@@ -69,7 +70,9 @@ final class Canvas {
     Shapes shapes = series(name);
     Element group = shapes.group();
     group.attr("class", "m " + group.className()).attr("data-id", figure.id().toString());
-    group.appendElement("title").text(Renderer.printable(label + ": " + figure.shortText()));
+    group
+        .appendElement("title")
+        .text(Renderer.printable(label + ": " + Figures.withInterval(figure)));
     return shapes;
   }
 

@@ -98,11 +98,10 @@ public final class HtmlRenderer extends Renderer {
 
   @Override
   void answer(Answer answer) {
-    Chart chart = answer.chart();
     Element section = line(parent, "section").addClass("answer");
     element(section, "h" + level, answer.question());
     element(section, "p", answer.caveat());
-    addTo(section, List.of(chart, chart.plot().table()));
+    addTo(section, List.of(answer.chart()));
   }
 
   @Override

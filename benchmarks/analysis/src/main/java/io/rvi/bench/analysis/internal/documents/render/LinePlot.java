@@ -27,7 +27,7 @@ public final class LinePlot extends Plot {
   /**
    * An axis. The title of the vertical one is its unit.
    *
-   * @param position how the table names a position on it, with {@code %s} for the position
+   * @param position how a label names a position on it, with {@code %s} for the position
    */
   public record Axis(String title, boolean isLog, String position) {
     /** An axis whose positions need no unit. */
@@ -54,20 +54,6 @@ public final class LinePlot extends Plot {
     if (!points.isEmpty()) {
       curves.add(new Curve(panel, owner, name, variant, points));
     }
-  }
-
-  @Override
-  List<Entry> entries() {
-    List<Entry> entries = new ArrayList<>();
-    for (List<Curve> panel : panels()) {
-      for (Curve curve : panel) {
-        for (Point point : curve.points()) {
-          String row = curve.panel() + ", " + across.position().replace("%s", point.name());
-          entries.add(new Entry(row, curve.name(), point.figure()));
-        }
-      }
-    }
-    return entries;
   }
 
   private List<List<Curve>> panels() {

@@ -2,11 +2,7 @@ package io.rvi.bench.analysis.internal.documents.render;
 
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -43,40 +39,6 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
   }
 
   abstract void draw(Canvas canvas);
-
-  /** A value of the plot's table, under the names of its row and column. */
-  record Entry(String row, String column, CitedFigure figure) {}
-
-  abstract List<Entry> entries();
-
-  /** The values that are drawn, with their units, intervals and marks. */
-  Table table() {
-    Map<String, Map<String, Table.Cell>> rows = new LinkedHashMap<>();
-    entries()
-        .forEach(
-            one ->
-                rows.computeIfAbsent(one.row(), absent -> new HashMap<>())
-                    .put(one.column(), cell(one.figure())));
-    List<String> columns = entries().stream().map(Entry::column).distinct().toList();
-
-    List<Table.Heading> headings = new ArrayList<>(List.of(new Table.Heading("Case", false, 0)));
-    columns.forEach(name -> headings.add(new Table.Heading(name, true, 0)));
-    List<Table.Row> lines = new ArrayList<>();
-    rows.forEach(
-        (name, cells) -> {
-          List<Table.Cell> line = new ArrayList<>(List.of(Table.Cell.of(name)));
-          columns.forEach(column -> line.add(cells.getOrDefault(column, Table.Cell.of("-"))));
-          lines.add(new Table.Row("", line));
-        });
-    return new Table("", headings, lines);
-  }
-
-  private static Table.Cell cell(CitedFigure figure) {
-    return new Table.Cell(
-        new Sentence().show(figure, Sentence.singular(figure.shortText())).text(),
-        List.of(figure.id()),
-        figure.low() == null || figure.high() == null ? "" : figure.shortInterval());
-  }
 
   /** Whether a figure is drawn hollow. */
   static boolean isQualified(CitedFigure figure) {

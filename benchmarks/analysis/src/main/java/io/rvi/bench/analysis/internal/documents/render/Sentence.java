@@ -116,11 +116,6 @@ public final class Sentence {
     return add(Kind.LINK, text, id);
   }
 
-  /** Appends a figure with three significant digits and its unit. */
-  public Sentence show(CitedFigure figure) {
-    return show(figure, figure.shortText());
-  }
-
   /** Appends a figure as a text whose first number is its value. A large rate is rounded. */
   public Sentence show(CitedFigure figure, String text) {
     String shown =

@@ -2,7 +2,6 @@ package io.rvi.bench.analysis.internal.documents.report;
 
 import io.rvi.bench.analysis.internal.documents.Caveats;
 import io.rvi.bench.analysis.internal.documents.Columns;
-import io.rvi.bench.analysis.internal.documents.ExperimentReport;
 import io.rvi.bench.analysis.internal.documents.ParityRow;
 import io.rvi.bench.analysis.internal.documents.ReportData;
 import io.rvi.bench.analysis.internal.documents.render.Block;
@@ -13,17 +12,13 @@ import io.rvi.bench.analysis.internal.documents.render.Block.Style;
 import io.rvi.bench.analysis.internal.documents.render.Section;
 import io.rvi.bench.analysis.internal.documents.render.Sentence;
 import io.rvi.bench.analysis.internal.documents.render.Table;
-import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable.Row;
-import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.report.Conditions;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,15 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** The collapsed reference sections at the end of a report. */
-record Appendix(List<ExperimentReport> reports, ReportData data, Summary summary) {
+record Appendix(ReportData data, Summary summary) {
   private static final List<String> LIMITS =
       List.of(
-          "Crashes survived (W in predictions and claims) counts killed replica processes whose disks stay"
+          "Crashes survived (W in claims) counts killed replica processes whose disks stay"
               + " intact. Disk losses survived (L) assumes that a record was acknowledged by"
               + " as few replicas as the protocol allows.",
           "Trials without data loss bound its probability; they do not prove that it"
@@ -53,52 +46,38 @@ record Appendix(List<ExperimentReport> reports, ReportData data, Summary summary
             + data.conditions().standing().citation()
             + "# followed by its id. The results of single trials are in derived/curves.csv.";
     Table figures = Table.ofFigures("Figures in full precision", data.book().ofSeveralTrials());
-    List<Section> sections = new ArrayList<>(List.of(limits()));
-    decision().ifPresent(sections::add);
-    sections.addAll(data.tables());
-    sections.add(conditions());
-    if (hasCells()) {
-      sections.add(new Section("parity", "Parity of the backends", parity()));
-      sections.add(new Section("predictions", "Predictions", predictions()));
-    }
-    claims().ifPresent(sections::add);
-    sections.add(repeat());
+    List<Section> sections = sections();
     sections.add(new Section("ids", "All figures", new Paragraph(citing), figures));
     return new Section(
         "reference", "Reference", sections.stream().<Block>map(Details::new).toList());
   }
 
-  /** Links to the data, and the weightiest sections that fit into so many words. */
-  Section excerpt(int wordsMax, ToIntFunction<Block> words) {
+  /** The same for Markdown, which links to the figures instead of listing them. */
+  Section withLinks() {
     Sentence links =
-        Sentence.of("This file has only the sections that keep it short, and ")
-            .file(ReportDocument.HTML, ReportDocument.HTML)
-            .say(" has them all. The main figures are in the bundle's ")
+        Sentence.of("The main figures are in the bundle's ")
             .file("figures.csv", "../" + FigureFiles.CSV_PATH)
             .say(", and the rest in the other CSV files of ")
             .file("derived", "../derived")
             .say(". Prefix ids with ")
             .code(data.conditions().standing().citation() + "#")
             .say(".");
-    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(Style.PLAIN, links), repeat()));
-    List<Section> optional = new ArrayList<>(List.of(limits()));
-    optional.addAll(data.tables());
-    claims().ifPresent(optional::add);
-    optional.add(conditions());
-    decision().ifPresent(optional::add);
-    int left = wordsMax - blocks.stream().mapToInt(words).sum();
-    for (Section section : optional) {
-      int size = words.applyAsInt(section);
-      if (size <= left) {
-        blocks.add(section);
-        left -= size;
-      }
-    }
+    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(Style.PLAIN, links)));
+    blocks.addAll(sections());
     return new Section("reference", "Reference", blocks);
   }
 
-  private Section repeat() {
-    return new Section("repeat", "Repeat, verify and cite", commands());
+  private List<Section> sections() {
+    List<Section> sections = new ArrayList<>(List.of(limits()));
+    decision().ifPresent(sections::add);
+    sections.addAll(data.tables());
+    sections.add(conditions());
+    if (hasCells()) {
+      sections.add(new Section("parity", "Parity of the backends", parity()));
+    }
+    claims().ifPresent(sections::add);
+    sections.add(new Section("repeat", "Repeat, verify and cite", commands()));
+    return sections;
   }
 
   private Section limits() {
@@ -162,35 +141,6 @@ record Appendix(List<ExperimentReport> reports, ReportData data, Summary summary
         data.backends().stream().anyMatch(name -> data.has(name, Cell.Trait.EXTERNAL));
     columns.show("equal", row -> row.verdict(hasProducts));
     return columns.table("Settings compared across backends", data.parity());
-  }
-
-  private Table predictions() {
-    Map<String, String> metrics = new HashMap<>();
-    reports.forEach(report -> metrics.putAll(report.predictedMetrics()));
-    Map<String, CitedFigure> measured = new HashMap<>();
-    data.book().all().stream()
-        .filter(one -> one.value() != null)
-        .forEach(one -> measured.putIfAbsent(one.id().cell() + "/" + one.id().metric(), one));
-    Function<Prediction, Optional<CitedFigure>> seen =
-        row ->
-            Optional.ofNullable(
-                measured.get(row.cell() + "/" + metrics.getOrDefault(row.metric(), row.metric())));
-    Columns<Prediction> columns = new Columns<>();
-    columns.show("cell", Prediction::cell);
-    columns.show("metric", Prediction::metric);
-    columns.show("predicted", row -> Figures.plain(row.value()) + " " + row.unit()).number();
-    columns
-        .show("seen", row -> seen.apply(row).map(CitedFigure::shortText).orElse("-"))
-        .links(row -> seen.apply(row).stream().toList());
-    columns.show(
-        "residual", row -> seen.apply(row).map(one -> residual(row, one)).orElse("not measured"));
-    columns.show("basis", Prediction::basis);
-    return columns.table("Written before the run", data.predictions());
-  }
-
-  private static String residual(Prediction prediction, CitedFigure seen) {
-    double difference = Math.round((Figures.value(seen) - prediction.value()) * 1e4) / 1e4;
-    return (seen.atLeast() ? ">= " : "") + (difference > 0 ? "+" : "") + Figures.plain(difference);
   }
 
   /** Empty if the run judged no claim. */

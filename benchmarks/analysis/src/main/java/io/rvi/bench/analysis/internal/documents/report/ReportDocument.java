@@ -29,17 +29,12 @@ public final class ReportDocument {
   public static final String MARKDOWN = "report.md";
   public static final String DECISION_RECORD = "decision-record.md";
 
-  /** The Markdown has only as much of the reference part as fits into this. */
-  private static final int WORDS_MAX = 3_000;
-
-  private final List<ExperimentReport> reports;
   private final ReportData data;
   private final FirstScreen first;
   private final List<Block.Answer> charts;
 
   /** The report on some data. Parts appear in the order of their experiments. */
   public ReportDocument(List<ExperimentReport> reports, ReportData data) {
-    this.reports = List.copyOf(reports);
     this.data = data;
     this.first = new FirstScreen(reports, data);
     this.charts = Charts.of(data);
@@ -48,15 +43,14 @@ public final class ReportDocument {
   /** The texts of all its files, by their paths under {@code report/}. */
   public Map<String, String> files() {
     List<Block> head = firstScreen();
-    Appendix appendix = new Appendix(reports, data, first.summary());
+    Appendix appendix = new Appendix(data, first.summary());
 
     List<Block> page = new ArrayList<>(List.of(contents()));
     page.addAll(answers());
     page.add(appendix.section());
 
     List<Block> text = new ArrayList<>(answers());
-    int left = WORDS_MAX - words(head) - words(text);
-    text.add(appendix.excerpt(left, block -> words(List.of(block))));
+    text.add(appendix.withLinks());
 
     Map<String, String> files = new LinkedHashMap<>();
     files.put(HTML, HtmlRenderer.render(document(head, page)));
@@ -87,11 +81,6 @@ public final class ReportDocument {
     return new Document(title, head, body, data.backends(), data.book().ids());
   }
 
-  private int words(List<Block> blocks) {
-    Document part = new Document("", List.of(), blocks, List.of(), data.book().ids());
-    return MarkdownRenderer.render(part).split("\\s+", -1).length;
-  }
-
   private Block contents() {
     Sentence links = new Sentence();
     charts.forEach(answer -> links.link(answer.question(), answer.chart().id()));
@@ -100,7 +89,7 @@ public final class ReportDocument {
   }
 
   private List<Block> answers() {
-    List<Block> blocks = new ArrayList<>(charts);
+    List<Block> blocks = new ArrayList<>(List.of(new Group("answers", List.copyOf(charts))));
     if (!data.notes().isEmpty()) {
       blocks.add(
           new Section(

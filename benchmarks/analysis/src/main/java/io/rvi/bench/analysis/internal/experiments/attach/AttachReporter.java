@@ -82,12 +82,8 @@ final class AttachReporter implements ExperimentReport {
     sections.addAll(new SweepTables(targets).sections());
     sections.addAll(new StallTables(targets).sections());
     sections.add(records().section("Records", "All acknowledged records", targets, List.of()));
+    sections.addAll(new StallTables(targets).supportingSections());
     return sections;
-  }
-
-  @Override
-  public List<Section> supportingTables(RunData run) {
-    return new StallTables(Measured.of(run)).supportingSections();
   }
 
   /** Every target has the same facts, in the same order. */

@@ -285,20 +285,6 @@ public final class DeploymentReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Section> supportingTables(RunData run) {
-    List<DeploymentFigures> rows = failed(run);
-    return rows.isEmpty()
-        ? List.of()
-        : List.of(
-            losses()
-                .section(
-                    "Records in node and zone failures",
-                    "Over all partitions and clusters",
-                    rows,
-                    List.of()));
-  }
-
-  @Override
   public List<String> sources(FigureId id) {
     return id.experiment().equals(NAME)
         ? List.of(RawCheck.files(id.cell(), NAME + "-.*"))

@@ -3,7 +3,6 @@ package io.rvi.bench.analysis.internal.experiments.distance;
 import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.documents.ConditionsText;
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.result.FigureId;
 import io.rvi.spi.CommonSettings;
 import java.util.Comparator;
@@ -14,30 +13,9 @@ public record Design(String cell, String backend, Flush flush, Windows windows) 
   static final Comparator<Design> ORDER =
       Comparator.comparing(Design::cell).thenComparing(Design::windows);
 
-  /** A percentile of append latency. */
-  public enum Percentile {
-    P50("p50"),
-    P99("p99");
-
-    private final String metric;
-
-    Percentile(String metric) {
-      this.metric = metric;
-    }
-
-    String metric() {
-      return metric;
-    }
-  }
-
   /** The design of a plan's cell. */
   public static Design of(Cell cell, Windows windows) {
     return new Design(cell.name(), cell.backend(), cell.flush(), windows);
-  }
-
-  /** The design of a row of the decision table. */
-  public static Design of(Row row, Windows windows) {
-    return new Design(row.cell(), row.backend(), CommonSettings.FLUSH.parse(row.flush()), windows);
   }
 
   /** The same cell with other windows. */
@@ -53,10 +31,6 @@ public record Design(String cell, String backend, Flush flush, Windows windows) 
   /** What ids and problems call its load at a distance. */
   String part(Distance distance) {
     return distance.label() + windows.suffix();
-  }
-
-  FigureId latency(Distance distance, Percentile percentile) {
-    return id(distance, percentile.metric());
   }
 
   /** Its paired median over another design's. */

@@ -5,7 +5,6 @@ import io.rvi.bench.analysis.internal.documents.ConditionsText;
 import io.rvi.bench.analysis.internal.documents.ExperimentReport;
 import io.rvi.bench.analysis.internal.documents.RatioTable;
 import io.rvi.bench.analysis.internal.documents.render.Section;
-import io.rvi.bench.analysis.internal.experiments.distance.Design.Percentile;
 import io.rvi.bench.analysis.internal.figures.Groups;
 import io.rvi.bench.analysis.internal.figures.LoadFigures;
 import io.rvi.bench.analysis.internal.figures.PairedRatio.Series;
@@ -110,11 +109,9 @@ public final class DistanceReporter implements ExperimentReport {
     c.about(DistanceReporter::words);
     c.show("cell", row -> row.design().name());
     c.show("added", row -> row.distance().added()).number();
-    c.show("p50", DistanceFigures::p50)
-        .cite(Percentile.P50.metric())
-        .means("Median append latency.");
+    c.show("p50", DistanceFigures::p50).cite("p50").means("Median append latency.");
     c.show("p99", DistanceFigures::p99)
-        .cite(Percentile.P99.metric())
+        .cite("p99")
         .means("The p99 of append latency.")
         .measured((row, how) -> how.pooledOver(PooledPercentile.operations(0.99, row.loads())));
     return c;

@@ -11,7 +11,6 @@ import io.rvi.bench.analysis.internal.stored.plan.Rules;
 import io.rvi.bench.analysis.internal.stored.plan.Scenarios;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
-import io.rvi.bench.experiment.DurabilityEvent.Promise;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
 import io.rvi.bench.experiment.DurabilityTable;
@@ -21,7 +20,6 @@ import io.rvi.bench.result.FigureId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Reports which acknowledged records power losses and unsafe settings took. */
@@ -111,7 +109,9 @@ public final class DurabilityReporter implements ExperimentReport {
     }
     return rows.isEmpty()
         ? List.of()
-        : List.of(DurabilityColumns.events(run).section("Power loss", finding(rows), rows, notes));
+        : List.of(
+            DurabilityColumns.events(run)
+                .section("Power loss", "Records lost, by event", rows, notes));
   }
 
   /** Whether the event can take acknowledged records from every in-sync replica. */
@@ -124,24 +124,6 @@ public final class DurabilityReporter implements ExperimentReport {
   private static boolean staysOffline(Cell cell) {
     return Replication.of(cell) == Replication.IN_SYNC_SET
         && !cell.has(Cell.Trait.ELECTS_LAST_LEADER);
-  }
-
-  private static String finding(List<DurabilityTable.Row> rows) {
-    List<String> words = new ArrayList<>();
-    for (boolean isKept : new boolean[] {true, false}) {
-      List<DurabilityTable.Row> own =
-          rows.stream().filter(row -> (row.promise() == Promise.KEPT) == isKept).toList();
-      if (!own.isEmpty()) {
-        words.add(
-            String.format(
-                Locale.ROOT,
-                "%s: %d of %d acked records lost",
-                isKept ? "Where none may be lost" : "Where records may be lost",
-                own.stream().mapToLong(DurabilityTable.Row::lost).sum(),
-                own.stream().mapToLong(DurabilityTable.Row::acked).sum()));
-      }
-    }
-    return String.join(". ", words);
   }
 
   @Override

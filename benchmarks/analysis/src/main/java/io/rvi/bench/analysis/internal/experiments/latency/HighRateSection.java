@@ -108,11 +108,8 @@ final class HighRateSection {
     if (rows.stream().anyMatch(this::filledTheMachine)) {
       notes.add(STARVED);
     }
-    long sustained =
-        rows.stream().filter(row -> row.loads().stream().noneMatch(LoadFinding::saturated)).count();
     String rate = Measurement.rate(LEVEL.shape(run.plan()).ratePerSecond());
-    String finding = "Configurations that sustained this rate: " + sustained + " of " + rows.size();
-    return List.of(c.section("Latency at " + rate, finding, rows, notes));
+    return List.of(c.section("Latency at " + rate, "Append latency and CPU use", rows, notes));
   }
 
   private boolean filledTheMachine(Row row) {

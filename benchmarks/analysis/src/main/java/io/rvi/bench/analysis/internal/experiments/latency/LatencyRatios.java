@@ -285,31 +285,22 @@ final class LatencyRatios {
         .toList();
   }
 
-  List<Section> mainSections() {
-    return Stream.concat(
-            backends
-                .sections("Backends in pairs", "Median append latency, one backend over the other")
-                .stream(),
-            rules
-                .sections(
-                    "All against majority",
-                    "The baseline (bare sockets and files) under both acknowledgement rules. Each ratio depends on the jitter of the links, and the jitter of a delayed link is a setting")
-                .stream())
+  List<Section> sections() {
+    return Stream.of(
+            backends.sections(
+                "Backends in pairs", "Median append latency, one backend over the other"),
+            rules.sections(
+                "All against majority",
+                "The baseline (bare sockets and files) under both acknowledgement rules. Each ratio depends on the jitter of the links, and the jitter of a delayed link is a setting"),
+            designs.sections(
+                "Designs in pairs",
+                "Median append latency of designs that differ in both backend and flush class, so that no"
+                    + " ratio has a single cause"),
+            fsync.sections(),
+            others.sections(
+                "Other paired ratios",
+                "Replica counts, flush classes, baselines and burst throughput"))
+        .flatMap(List::stream)
         .toList();
-  }
-
-  /** The comparisons across flush classes. */
-  List<Section> flushSections() {
-    String finding =
-        "Median append latency of designs that differ in both backend and flush class, so that no"
-            + " ratio has a single cause";
-    return Stream.concat(
-            designs.sections("Designs in pairs", finding).stream(), fsync.sections().stream())
-        .toList();
-  }
-
-  List<Section> otherSections() {
-    return others.sections(
-        "Other paired ratios", "Replica counts, flush classes, baselines and burst throughput");
   }
 }

@@ -3,7 +3,6 @@ package io.rvi.bench.analysis.internal.experiments.latency;
 import io.rvi.bench.analysis.internal.documents.EndToEnd;
 import io.rvi.bench.analysis.internal.documents.ExperimentReport;
 import io.rvi.bench.analysis.internal.documents.render.Section;
-import io.rvi.bench.analysis.internal.figures.DecisionTables;
 import io.rvi.bench.analysis.internal.figures.PooledPercentile;
 import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
@@ -31,7 +30,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -147,12 +145,11 @@ public final class LatencyReporter implements ExperimentReport {
   public List<Section> tables(RunData run) {
     List<Section> sections = new ArrayList<>(new HighRateSection(run).sections());
     sections.addAll(endToEnd(run).sections("End-to-end latency"));
-    LatencyRatios ratios = new LatencyRatios(run);
-    sections.addAll(ratios.mainSections());
-    // The summary of a preview stays short.
-    sections.addAll(DecisionTables.isPreview(run.plan()) ? List.of() : ratios.flushSections());
-    LatencyVerdicts unpaired = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
-    sections.addAll(unpaired.isSuperseded() ? List.of() : unpaired.sections(run.table()));
+    sections.addAll(new LatencyRatios(run).sections());
+    sections.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).sections(run.table()));
+    sections.addAll(BaselineSection.of(run));
+    sections.addAll(WorkSection.of(run));
+    sections.addAll(ResourceSections.of(run));
     return sections;
   }
 
@@ -169,26 +166,6 @@ public final class LatencyReporter implements ExperimentReport {
       }
     }
     return table;
-  }
-
-  @Override
-  public List<Section> supportingTables(RunData run) {
-    LatencyRatios ratios = new LatencyRatios(run);
-    List<Section> sections =
-        new ArrayList<>(DecisionTables.isPreview(run.plan()) ? ratios.flushSections() : List.of());
-    sections.addAll(ratios.otherSections());
-    LatencyVerdicts unpaired = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
-    sections.addAll(unpaired.isSuperseded() ? unpaired.sections(run.table()) : List.of());
-    sections.addAll(BaselineSection.of(run));
-    sections.addAll(WarmUpSection.of(run.findings()));
-    sections.addAll(WorkSection.of(run));
-    sections.addAll(ResourceSections.of(run));
-    return sections;
-  }
-
-  @Override
-  public Map<String, String> predictedMetrics() {
-    return Map.of("p50", P50, "p99", P99);
   }
 
   @Override

@@ -169,7 +169,7 @@ public final class LatencyVerdicts {
    * Whether the backends took turns. The host's drift between repetitions then cancels in {@link
    * LatencyRatios}, and is no problem of the run.
    */
-  boolean isSuperseded() {
+  private boolean isSuperseded() {
     return findings.cells().stream()
             .anyMatch(found -> found.load() != null && found.load().slices() != null)
         && plan.cells().stream().noneMatch(cell -> Pairing.wasApart(plan, findings, cell));
@@ -247,31 +247,13 @@ public final class LatencyVerdicts {
   }
 
   List<Section> sections(DecisionTable table) {
-    String medians =
-        ratios.stream()
-            .filter(ratio -> !ratio.against().equals(ITSELF) && ratio.percentile().equals("p50"))
-            .map(ratio -> ratio.cell() + " " + words(ratio) + " " + ratio.against())
-            .collect(Collectors.joining(", "));
-    String finding =
-        "Median append: " + (medians.isEmpty() ? "no other backend to compare with" : medians);
+    String caption = "Append latency over that of another backend, and of the cell itself";
     List<String> legend = new ArrayList<>(LEGEND);
     if (DecisionTables.pooling(findings, table.rows()).isPresent()) {
       legend.add("A pooled p99 gets no verdict, which needs a p99 from each repetition.");
     }
     return ratios.isEmpty()
         ? List.of()
-        : List.of(columns(table).section("Latency compared", finding, ratios, legend));
-  }
-
-  private String words(Ratio ratio) {
-    if (isDoubted(ratio)) {
-      return "is " + NOT_JUDGED + " against";
-    }
-    return switch (ratio.comparison().verdict()) {
-      case FASTER -> "is faster than";
-      case SLOWER -> "is slower than";
-      case EQUIVALENT -> "is within 10% of";
-      case INCONCLUSIVE -> "is inconclusive against";
-    };
+        : List.of(columns(table).section("Latency compared", caption, ratios, legend));
   }
 }

@@ -147,7 +147,7 @@ public final class OutageReporter implements ExperimentReport {
     notes.addAll(LEGEND);
     List<Section> sections = new ArrayList<>();
     if (!run.findings().outages().isEmpty()) {
-      sections.add(events(run).section("Outages", finding(rows(run)), rows(run), notes));
+      sections.add(events(run).section("Outages", "Gaps in writes, by event", rows(run), notes));
     }
     if (!overheads(run).isEmpty()) {
       String caption = "Each mean outage is a detection timer plus an overhead";
@@ -156,14 +156,6 @@ public final class OutageReporter implements ExperimentReport {
               .section("Detection timer and overhead", caption, overheads(run), OVERHEADS_LEGEND));
     }
     return sections;
-  }
-
-  private static String finding(List<OutageTable.Row> rows) {
-    return "Writes resumed while the event lasted in "
-        + rows.stream().mapToInt(OutageTable.Row::resumed).sum()
-        + " of "
-        + rows.stream().mapToInt(OutageTable.Row::trials).sum()
-        + " trials";
   }
 
   @Override

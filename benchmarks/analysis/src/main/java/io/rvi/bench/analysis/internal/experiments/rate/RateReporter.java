@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -203,7 +202,9 @@ public final class RateReporter implements ExperimentReport {
       notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure()));
     }
     for (RateTable.Sustained one : table.sustained()) {
-      notes.add(words(one, table));
+      if (!one.rate().remark().isEmpty()) {
+        notes.add(one.cell() + ", sustained rate: " + one.rate().remark());
+      }
       one.marks().forEach(mark -> notes.add(one.cell() + ": " + mark));
     }
     String warmed = Rules.of(run.plan()).adaptsWarmUp() ? "warmed up" : "warmed at full speed";
@@ -224,38 +225,10 @@ public final class RateReporter implements ExperimentReport {
       notes.add("Workload: " + Layouts.inWords(layout) + "." + consumers);
     }
     List<Section> sections = new ArrayList<>();
-    sections.add(RateColumns.rates(table).section(TITLE, finding(table), table.rows(), notes));
+    String caption = "The p99 bound is " + Figures.plain(table.latencyMaxMs()) + " ms";
+    sections.add(RateColumns.rates(table).section(TITLE, caption, table.rows(), notes));
     sections.addAll(endToEnd(run).sections("End-to-end latency by rate"));
     return sections;
-  }
-
-  private static String finding(RateTable table) {
-    return "Highest rate sustained with a p99 of at most "
-        + Figures.plain(table.latencyMaxMs())
-        + " ms: "
-        + table.sustained().stream()
-            .map(one -> one.cell() + " " + one.rate().text())
-            .collect(Collectors.joining(", "));
-  }
-
-  private static String words(RateTable.Sustained one, RateTable table) {
-    String bound = "a p99 of at most " + Figures.plain(table.latencyMaxMs()) + " ms";
-    if (one.rate().value() == null) {
-      return one.cell() + ": no rate sustained with " + bound + ": " + one.rate().remark();
-    }
-    String clusters = " by each of " + one.rate().forks() + " cluster(s)";
-    String remark = one.rate().remark().isEmpty() ? "" : " (" + one.rate().remark() + ")";
-    String next =
-        one.next().value() == null
-            ? one.next().remark()
-            : "the next higher rate tried, " + perSecond(one.next()) + ", was not";
-    String rate = perSecond(one.rate()) + ", or a higher rate, sustained with " + bound;
-    return one.cell() + ": " + rate + clusters + remark + "; " + next;
-  }
-
-  private static String perSecond(Figure rate) {
-    String value = Figures.plain(Objects.requireNonNull(rate.value()));
-    return (rate.atLeast() ? "at least " : "") + value + "/s" + Mark.suffix(rate.marks());
   }
 
   @Override

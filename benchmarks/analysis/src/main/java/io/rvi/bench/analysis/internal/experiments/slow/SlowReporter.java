@@ -12,7 +12,6 @@ import io.rvi.bench.analysis.internal.stored.meaning.Basis;
 import io.rvi.bench.analysis.internal.stored.samples.OperationLines;
 import io.rvi.bench.analysis.internal.stored.samples.OperationTimes;
 import io.rvi.bench.experiment.SlowFinding;
-import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.report.DerivedTables;
@@ -20,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -112,12 +110,10 @@ public final class SlowReporter implements ExperimentReport {
     }
     List<String> notes = problems(run.findings().slow());
     List<SlowTable.Row> rows = rows(run);
-    rows.stream()
-        .filter(row -> row.level().kind() == SlowLevel.Kind.LINK_CUT && row.trials() > 0)
-        .forEach(row -> notes.add(linkCut(row)));
     notes.addAll(LEGEND);
+    String caption = "Append latency and changes of role, by disturbance";
     List<Section> sections = new ArrayList<>();
-    sections.add(SlowColumns.levels("").section("Slow followers", finding(rows), rows, notes));
+    sections.add(SlowColumns.levels("").section("Slow followers", caption, rows, notes));
     sections.addAll(
         SlowRatios.of(run)
             .sections("Slow followers in pairs", "Settled median, one backend over the other"));
@@ -126,10 +122,7 @@ public final class SlowReporter implements ExperimentReport {
       sections.add(
           SlowColumns.levels(MATCHED)
               .section(
-                  "Slow followers with matched windows",
-                  finding(matched),
-                  matched,
-                  problems(matched(run))));
+                  "Slow followers with matched windows", caption, matched, problems(matched(run))));
       sections.add(
           WindowSplit.columns()
               .section(
@@ -151,27 +144,6 @@ public final class SlowReporter implements ExperimentReport {
       }
     }
     return notes;
-  }
-
-  private static String finding(List<SlowTable.Row> rows) {
-    return String.format(
-        Locale.ROOT,
-        "Over all levels %d replicas were evicted from the in-sync set, and the leader changed %d"
-            + " times",
-        rows.stream().mapToInt(SlowTable.Row::evictions).sum(),
-        rows.stream().mapToInt(SlowTable.Row::leaderChanges).sum());
-  }
-
-  private static String linkCut(SlowTable.Row row) {
-    return String.format(
-        Locale.ROOT,
-        "%s, one link cut for %d s: at most %d leader changes in a trial, and at"
-            + " least %s of the appends after"
-            + " the first detection time acknowledged",
-        row.cell(),
-        row.level().millis() / 1_000,
-        row.leaderChangesMost(),
-        SlowColumns.share(row.ackedSettled()));
   }
 
   @Override

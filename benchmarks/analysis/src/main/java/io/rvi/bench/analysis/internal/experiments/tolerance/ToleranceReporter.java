@@ -36,7 +36,7 @@ public final class ToleranceReporter implements ExperimentReport {
   }
 
   @Override
-  public List<Section> supportingTables(RunData run) {
+  public List<Section> tables(RunData run) {
     return ColocatedColumns.sections(run);
   }
 
@@ -76,21 +76,6 @@ public final class ToleranceReporter implements ExperimentReport {
     return Map.of(
         DerivedTables.TOLERANCE, ToleranceColumns.cells().text(table.rows()),
         DerivedTables.TOLERANCE_TRIALS, ToleranceColumns.trialsCsv(run.findings().cells()));
-  }
-
-  @Override
-  public Map<String, String> predictedMetrics() {
-    return Map.of(
-        "W",
-        "writes-resume.measured",
-        "W_colocated",
-        ColocatedColumns.METRIC + ".measured",
-        "L",
-        "permanent-loss.measured",
-        "L_full",
-        "permanent-loss-full.measured",
-        "lost",
-        "acked.lost");
   }
 
   @Override

@@ -25,9 +25,4 @@ public record CellName(String cell, String backend, int replicas, int minInSync,
     int minInSync = of(row.cell()).map(CellName::minInSync).orElse(1);
     return new CellName(row.cell(), row.backend(), row.replicas(), minInSync, row.flush());
   }
-
-  /** Such as {@code raft} or {@code isr, m = 1}. */
-  String variant(boolean usesInSyncSet) {
-    return backend + (usesInSyncSet || minInSync > 1 ? ", m = " + minInSync : "");
-  }
 }

@@ -3,11 +3,6 @@ package io.rvi.bench.analysis.internal.figures.model;
 import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.load.Calibration;
-import io.rvi.bench.model.Delay;
-import io.rvi.bench.model.Scenario.Delays;
-import io.rvi.bench.model.Scenario.Load;
-import io.rvi.bench.model.Scenario.Persistence;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Json;
@@ -36,25 +31,13 @@ import java.util.Optional;
  * theory.
  */
 public final class LatencyModel {
-  /**
-   * The jitter of a round trip, as the sigma of a lognormal. It results from two independent ways
-   * with a sigma of 0.3 each, which is how the harness delays links.
-   */
-  public static final double ROUND_TRIP_SIGMA = 0.21;
-
-  /** Theory needs a service time above 0, and the overhead stands for the real one. */
-  private static final double NO_TIME_S = 1e-9;
-
   private final Bundle bundle;
   private final double ratePerSecond;
-  private final Calibration calibration;
   private final List<Overhead> overheads;
 
-  private LatencyModel(
-      Bundle bundle, double ratePerSecond, Calibration calibration, List<Overhead> overheads) {
+  private LatencyModel(Bundle bundle, double ratePerSecond, List<Overhead> overheads) {
     this.bundle = bundle;
     this.ratePerSecond = ratePerSecond;
-    this.calibration = calibration;
     this.overheads = overheads;
   }
 
@@ -76,11 +59,7 @@ public final class LatencyModel {
       if (overheads.isEmpty()) {
         return Optional.empty();
       }
-      String stored =
-          Json.text(Json.parse(bundle.read("env/environment.json")).path("calibration"));
-      Calibration calibration = RunFiles.read(stored, Calibration.class);
-      return Optional.of(
-          new LatencyModel(bundle, plan.shape().ratePerSecond(), calibration, overheads));
+      return Optional.of(new LatencyModel(bundle, plan.shape().ratePerSecond(), overheads));
     } catch (IllegalArgumentException e) {
       throw BundleException.damaged("bundle " + bundle.directory() + ": " + e.getMessage(), e);
     }
@@ -94,16 +73,6 @@ public final class LatencyModel {
   /** The rate at which the overheads were measured, and for which estimates hold. */
   public double ratePerSecond() {
     return ratePerSecond;
-  }
-
-  /** The median round trip between the bundle's nodes. Shorter ones count as this. */
-  public double measuredRoundTripMs() {
-    return calibration.loopback().quantileUs(0.5) / 1e3;
-  }
-
-  /** The median fsync time of the bundle's disk. */
-  public double measuredFsyncMs() {
-    return calibration.fsync().quantileUs(0.5) / 1e3;
   }
 
   /** One for each cell that the bundle measured. */
@@ -122,35 +91,5 @@ public final class LatencyModel {
         .filter(one -> one.cell().flush() == design.flush())
         .min(Comparator.comparing(one -> one.cell().minInSync() != design.minInSync()))
         .map(one -> one.withWindow(design.window()));
-  }
-
-  /**
-   * A design's latency; empty if it has no overhead, or if the disk cannot sustain the rate.
-   *
-   * @param roundTripMs the median between any two nodes, with {@link #ROUND_TRIP_SIGMA}
-   * @param fsyncMs the median, with the relative spread of the bundle's disk
-   */
-  public Optional<Estimate> latency(Design design, double roundTripMs, double fsyncMs) {
-    return overhead(design)
-        .flatMap(one -> one.addedTo(load(one, ratePerSecond), delays(one, roundTripMs, fsyncMs)));
-  }
-
-  private static Load load(Overhead overhead, double ratePerSecond) {
-    return new Load(
-        ratePerSecond,
-        overhead.cell().recordBytes(),
-        Persistence.valueOf(overhead.cell().flush().name()));
-  }
-
-  private Delays delays(Overhead overhead, double roundTripMs, double fsyncMs) {
-    Delay measuredFsync = calibration.fsync().delay();
-    double scale = fsyncMs / measuredFsyncMs();
-    return new Delays(
-        measuredRoundTripMs() / 1e3,
-        NO_TIME_S,
-        Delay.logNormal(Math.max(roundTripMs, measuredRoundTripMs()) / 1e3, ROUND_TRIP_SIGMA),
-        Double.MAX_VALUE,
-        share -> scale * measuredFsync.quantile(share),
-        overhead.window() > 1);
   }
 }

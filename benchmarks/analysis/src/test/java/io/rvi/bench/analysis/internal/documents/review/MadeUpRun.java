@@ -153,7 +153,6 @@ final class MadeUpRun {
             List.of(),
             List.of(),
             List.of(),
-            List.of(),
             new Rules(rules),
             Map.of(),
             List.copyOf(cells),

@@ -31,11 +31,13 @@ final class LatencyModelTest {
 
   private final Bundle distance;
   private final LatencyModel model;
+  private final Extrapolation extrapolation;
   private final List<ModelError> errors;
 
   LatencyModelTest() throws BundleException {
     distance = published("20261228T180013Z-21d4c0a3");
     model = LatencyModel.fit(published("20261229T021101Z-02299a9a")).orElseThrow();
+    extrapolation = new Extrapolation(model);
     Plan plan = RunFiles.plan(distance.read(RunFiles.PLAN));
     FigureIndex figures = new FigureIndex(distance.figures());
     List<Observation> observations = new ArrayList<>();
@@ -57,9 +59,11 @@ final class LatencyModelTest {
                 seen ->
                     new ModelError(
                         seen,
-                        model
+                        extrapolation
                             .latency(
-                                Design.of(seen.cell()), seen.roundTripMs(), model.measuredFsyncMs())
+                                Design.of(seen.cell()),
+                                seen.roundTripMs(),
+                                extrapolation.measuredFsyncMs())
                             .orElseThrow()))
             .toList();
   }
@@ -120,7 +124,9 @@ final class LatencyModelTest {
     assertThat(model.overheads()).hasSize(20);
     for (Overhead one : model.overheads().stream().filter(o -> o.cell().replicas() == 3).toList()) {
       Estimate estimate =
-          model.latency(Design.of(one.cell()), 0, model.measuredFsyncMs()).orElseThrow();
+          extrapolation
+              .latency(Design.of(one.cell()), 0, extrapolation.measuredFsyncMs())
+              .orElseThrow();
 
       assertThat(estimate.p50Ms())
           .isCloseTo(Objects.requireNonNull(one.measuredP50().value()), withinPercentage(2));
@@ -131,31 +137,37 @@ final class LatencyModelTest {
 
   @Test
   void shouldDependOnTheWindowButNotOnMinIsr() {
-    Estimate oneFetch = model.latency(ISR, 20, 0).orElseThrow();
+    Estimate oneFetch = extrapolation.latency(ISR, 20, 0).orElseThrow();
 
-    assertThat(model.latency(new Design("isr", 3, 2, Flush.NONE, 0), 20, 0)).contains(oneFetch);
+    assertThat(extrapolation.latency(new Design("isr", 3, 2, Flush.NONE, 0), 20, 0))
+        .contains(oneFetch);
     // The slower of two followers, whose median is a link's p71, and the overhead.
-    assertThat(model.latency(new Design("isr", 3, 1, Flush.NONE, 8), 20, 0).orElseThrow().p50Ms())
+    assertThat(
+            extrapolation
+                .latency(new Design("isr", 3, 1, Flush.NONE, 8), 20, 0)
+                .orElseThrow()
+                .p50Ms())
         .isCloseTo(20 * Math.exp(0.545 * 0.21) + 0.55, withinPercentage(1))
         .isLessThan(oneFetch.p50Ms() - 10);
   }
 
   @Test
   void shouldGiveOnlyALowerBoundOnceAWindowIsFull() throws BundleException {
-    LatencyModel products = LatencyModel.fit(published("20261229T061925Z-f856886d")).orElseThrow();
+    Extrapolation products =
+        new Extrapolation(LatencyModel.fit(published("20261229T061925Z-f856886d")).orElseThrow());
     Design kafka = new Design("kafka", 3, 2, Flush.NONE, 0);
 
-    assertThat(model.latency(ISR, 20, 0).orElseThrow().atLeast()).isFalse();
-    assertThat(model.latency(ISR, 40, 0).orElseThrow().atLeast()).isTrue();
+    assertThat(extrapolation.latency(ISR, 20, 0).orElseThrow().atLeast()).isFalse();
+    assertThat(extrapolation.latency(ISR, 40, 0).orElseThrow().atLeast()).isTrue();
     assertThat(products.latency(kafka, 2, 0).orElseThrow().atLeast()).isFalse();
     assertThat(products.latency(kafka, 20, 0).orElseThrow().atLeast()).isTrue();
   }
 
   @Test
   void shouldInventNothingForWhatWasNotMeasured() throws BundleException {
-    assertThat(model.latency(new Design("isr", 7, 1, Flush.NONE, 0), 1, 1)).isEmpty();
-    assertThat(model.latency(new Design("isr", 3, 1, Flush.EACH, 0), 1, 1)).isEmpty();
-    assertThat(model.latency(new Design("kafka", 3, 1, Flush.NONE, 0), 1, 1)).isEmpty();
+    assertThat(extrapolation.latency(new Design("isr", 7, 1, Flush.NONE, 0), 1, 1)).isEmpty();
+    assertThat(extrapolation.latency(new Design("isr", 3, 1, Flush.EACH, 0), 1, 1)).isEmpty();
+    assertThat(extrapolation.latency(new Design("kafka", 3, 1, Flush.NONE, 0), 1, 1)).isEmpty();
     assertThat(LatencyModel.fit(distance)).isEmpty();
     // Its latencies were measured over delayed links.
     assertThat(LatencyModel.fit(published("20261220T125532Z-5922653b"))).isEmpty();
@@ -165,12 +177,12 @@ final class LatencyModelTest {
   void shouldAddASlowerDisksTimeOnlyToADesignThatWaitsForIt() {
     Design synced = new Design("raft", 1, 1, Flush.GROUP, 0);
     double added =
-        model.latency(synced, 0, 1).orElseThrow().p50Ms()
-            - model.latency(synced, 0, 0.5).orElseThrow().p50Ms();
+        extrapolation.latency(synced, 0, 1).orElseThrow().p50Ms()
+            - extrapolation.latency(synced, 0, 0.5).orElseThrow().p50Ms();
 
     // Slightly more than the difference, because more appends find an fsync in flight.
     assertThat(added).isBetween(0.5, 0.6);
-    assertThat(model.latency(ISR, 1, 10)).isEqualTo(model.latency(ISR, 1, 1));
+    assertThat(extrapolation.latency(ISR, 1, 10)).isEqualTo(extrapolation.latency(ISR, 1, 1));
   }
 
   private static String threeDigits(double value) {

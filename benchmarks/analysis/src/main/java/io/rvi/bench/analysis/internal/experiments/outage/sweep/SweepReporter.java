@@ -240,14 +240,7 @@ public final class SweepReporter implements ExperimentReport {
       }
     }
     notes.add(LEGEND);
-    String caption =
-        "A healthy node was taken for dead in "
-            + rows.stream().mapToInt(row -> row.count(Pause::isFalseAlarm)).sum()
-            + " of "
-            + rows.stream().mapToInt(row -> row.pauses().size()).sum()
-            + " pauses of "
-            + rows.get(0).pauseMs()
-            + " ms";
+    String caption = "Kills, and pauses of " + rows.get(0).pauseMs() + " ms, by detection timeout";
     return List.of(columns().section("Detection sweep", caption, rows, notes));
   }
 
