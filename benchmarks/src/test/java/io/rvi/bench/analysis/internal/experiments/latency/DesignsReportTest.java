@@ -166,7 +166,7 @@ final class DesignsReportTest {
                 paired(book, HIGH.ratio(row(run, RAFT_FSYNC), row(run, ISR)))))
         .allSatisfy(figure -> assertThat(figure.marks()).containsExactly(Mark.CPU_STARVED));
     assertThat(paired(book, BASE.percentile(RAFT_FSYNC.name(), 0.5)).marks()).isEmpty();
-    assertThat(page()).contains("was short of CPU time at this rate");
+    assertThat(page()).contains("CPU STARVED means that the CPUs were overloaded");
   }
 
   @Test
@@ -196,7 +196,6 @@ final class DesignsReportTest {
             new LoadConditions(SECOND_NS, true, 0.01, 0.1, 0L, List.of(), waiting, 2)));
 
     assertThat(verdict().validity()).isEqualTo(Validity.DEGRADED);
-    assertThat(page()).doesNotContain("was short of CPU time at this rate");
   }
 
   @ParameterizedTest

@@ -57,11 +57,6 @@ public final class Sentence {
     return list(names.distinct().map(Sentence::of).toList()).text();
   }
 
-  /** Turns a count such as {@code 1 crashes} into {@code 1 crash}. */
-  public static String singular(String count) {
-    return count.replaceFirst("^(1 (crash|kill|loss|record|trial))e?s$", "$1");
-  }
-
   /** Appends plain text. */
   public Sentence say(String text) {
     return add(Kind.TEXT, text, "");

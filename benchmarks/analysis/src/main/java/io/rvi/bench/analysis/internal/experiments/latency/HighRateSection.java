@@ -12,8 +12,6 @@ import io.rvi.bench.analysis.internal.stored.plan.LoadLevel;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.ProcessorUse;
-import io.rvi.bench.experiment.internal.marks.ConditionMarks;
-import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -28,9 +26,6 @@ final class HighRateSection {
   private static final LoadLevel LEVEL = LoadLevel.HIGH;
   private static final LatencyIds IDS = new LatencyIds(LEVEL);
   private static final double TAIL = 0.999;
-  private static final String STARVED =
-      "A design that is CPU STARVED was short of CPU time at this rate. Its times include waiting"
-          + " for a CPU, and would be shorter with a machine for each node.";
 
   private final RunData run;
   private final LoadFigures figures;
@@ -105,17 +100,8 @@ final class HighRateSection {
     if (run.directory() != null) {
       addTail(c).ifPresent(notes::add);
     }
-    if (rows.stream().anyMatch(this::filledTheMachine)) {
-      notes.add(STARVED);
-    }
     String rate = Measurement.rate(LEVEL.shape(run.plan()).ratePerSecond());
     return List.of(c.section("Latency at " + rate, "Append latency and CPU use", rows, notes));
-  }
-
-  private boolean filledTheMachine(Row row) {
-    return median(row).marks().contains(Mark.CPU_STARVED)
-        && row.loads().stream()
-            .allMatch(load -> ConditionMarks.ofWithheldCpu(load, true).isEmpty());
   }
 
   /** Adds the column, and returns a note on its method if it is pooled. */
