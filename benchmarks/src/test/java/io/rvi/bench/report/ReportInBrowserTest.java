@@ -125,11 +125,13 @@ final class ReportInBrowserTest {
     assertThat(tip.isDisplayed()).isFalse();
     List<WebElement> marks = browser.driver().findElements(By.cssSelector("#percentiles .wide .m"));
 
+    // Points can overlap, and the last one is drawn on top.
+    WebElement top = marks.get(marks.size() - 1);
     new Actions(browser.driver())
-        .moveToElement(marks.get(0).findElement(By.cssSelector("path:last-of-type")))
+        .moveToElement(top.findElement(By.cssSelector("path:last-of-type")))
         .perform();
     assertThat(tip.isDisplayed()).isTrue();
-    assertThat(tip.getText()).contains(marks.get(0).getAttribute("data-id")).contains(" ms");
+    assertThat(tip.getText()).contains(top.getAttribute("data-id")).contains(" ms");
 
     browser.driver().executeScript("arguments[0].focus()", marks.get(0));
     new Actions(browser.driver()).sendKeys(Keys.ARROW_RIGHT).perform();
