@@ -41,7 +41,8 @@ final class StoredReportsTest {
                 .lines()
                 .filter(line -> line.startsWith("|"))
                 .skip(2))
-        .hasSameSizeAs(page.expectFirst(".summary").select("tbody tr"));
+        .isNotEmpty()
+        .allMatch(SharedRuns.rendered(id, ReportFiles.MARKDOWN)::contains);
   }
 
   @ParameterizedTest

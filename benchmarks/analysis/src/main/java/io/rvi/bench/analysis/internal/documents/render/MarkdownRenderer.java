@@ -66,6 +66,14 @@ public final class MarkdownRenderer extends Renderer {
   }
 
   @Override
+  void details(Section section) {
+    heading(section);
+    text.add("<details><summary>Show</summary>");
+    add(section.blocks());
+    text.add("</details>");
+  }
+
+  @Override
   void paragraph(Paragraph paragraph) {
     String strong = STRONG.contains(paragraph.style()) ? "**" : "";
     if (!paragraph.text().text().isBlank()) {

@@ -63,7 +63,7 @@ record Appendix(ReportData data, Summary summary) {
             .code(data.conditions().standing().citation() + "#")
             .say(".");
     List<Block> blocks = new ArrayList<>(List.of(new Paragraph(Style.PLAIN, links)));
-    blocks.addAll(sections());
+    sections().forEach(section -> blocks.add(new Details(section)));
     return new Section("reference", "Reference", blocks);
   }
 

@@ -11,6 +11,7 @@ import io.rvi.bench.analysis.internal.documents.render.Section;
 import io.rvi.bench.analysis.internal.documents.render.Sentence;
 import io.rvi.bench.report.Conditions;
 import java.util.List;
+import java.util.Set;
 
 /** A draft decision record under the headings of MADR 4, with the figures filled in. */
 final class DecisionRecord {
@@ -30,7 +31,8 @@ final class DecisionRecord {
   static String markdown(ReportData data, List<Block> options) {
     Conditions.Standing standing = data.conditions().standing();
     Sentence source =
-        Sentence.of("Times and ratios apply to this setup only. Prefix ids with ")
+        Sentence.of(
+                "Times and ratios apply to this setup only. The report has every figure and its id. Prefix ids with ")
             .code(standing.citation() + "#")
             .say(" and check the data with ")
             .code("./rvi verify " + standing.id())
@@ -51,7 +53,7 @@ final class DecisionRecord {
             List.of(),
             sections,
             List.of(),
-            data.book().ids());
+            Set.of());
     return FRONT_MATTER + MarkdownRenderer.render(document);
   }
 }

@@ -56,6 +56,10 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
 
   /** The table in Markdown, any losses and problems, and one line that ends with the source. */
   public String quotation(String source) {
+    return MarkdownRenderer.fragment(quoted(source));
+  }
+
+  List<Block> quoted(String source) {
     Caveats caveats = new Caveats(data);
     List<Block> blocks = new ArrayList<>(results());
     blocks.add(
@@ -72,7 +76,7 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
                 + caveats.status().text().text()
                 + " "
                 + source));
-    return MarkdownRenderer.fragment(blocks);
+    return blocks;
   }
 
   private List<Block> results() {

@@ -55,7 +55,10 @@ public final class ReportDocument {
     Map<String, String> files = new LinkedHashMap<>();
     files.put(HTML, HtmlRenderer.render(document(head, page)));
     files.put(MARKDOWN, MarkdownRenderer.render(document(head, text)));
-    files.put(DECISION_RECORD, DecisionRecord.markdown(data, first.page()));
+    files.put(
+        DECISION_RECORD,
+        DecisionRecord.markdown(
+            data, new FirstScreen(first.reports(), data, first.summary().forSizing()).quoted("")));
     for (Chart chart : charts.stream().map(Block.Answer::chart).toList()) {
       files.put(chart.path() + ".svg", chart.svg());
       files.put(chart.path() + ".csv", chart.csv());

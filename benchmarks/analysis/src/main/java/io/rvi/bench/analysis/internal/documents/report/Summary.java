@@ -30,12 +30,17 @@ public final class Summary {
   private final List<Reading> shown;
 
   private Summary(Readings run, int sizesMax) {
-    this.run = run;
-    this.shown =
+    this(
+        run,
         Metrics.ALL.stream()
             .filter(metric -> metric.isInSummary)
             .flatMap(metric -> Readings.ofUsualSizes(run.shown(metric), sizesMax).stream())
-            .toList();
+            .toList());
+  }
+
+  private Summary(Readings run, List<Reading> shown) {
+    this.run = run;
+    this.shown = shown;
   }
 
   /** The summary of a bundle. */
@@ -58,6 +63,20 @@ public final class Summary {
   /** The same with every replica count. */
   public Summary ofEverySize() {
     return new Summary(run, Integer.MAX_VALUE);
+  }
+
+  /** If the run compares replica counts, only the metrics that help to choose one. */
+  Summary forSizing() {
+    Predicate<List<Reading>> comparesSizes =
+        some -> Design.varies(some.stream().map(Reading::design).toList(), Design::replicas);
+    return !comparesSizes.test(shown)
+        ? this
+        : new Summary(
+            run,
+            Groups.by(shown, Reading::metric).stream()
+                .filter(own -> own.get(0).metric().showsEverySize || comparesSizes.test(own))
+                .flatMap(List::stream)
+                .toList());
   }
 
   List<Reading> readings() {
