@@ -69,7 +69,7 @@ final class BriefRunTest {
   }
 
   @Test
-  void shouldCountEveryCellAndTakeTheMedianOfFiveLeaderStalls() throws Exception {
+  void shouldCountEveryCellAndTakeTheMedianOfThreeLeaderStalls() throws Exception {
     String output =
         rvi.run(0, BRIEF + " -P backend=boastful,memory -P boastful.memory.replication=in-sync");
 
@@ -83,7 +83,7 @@ final class BriefRunTest {
             crash -> assertThat(crash.follower() != null).isEqualTo(crash.writesResume() > 0))
         .extracting(crash -> crash.kills().size())
         .containsExactlyInAnyOrder(1, 1, 2, 2, 3, 3, 5, 5);
-    assertMedianOfFiveStalls(bundle);
+    assertMedianOfThreeStalls(bundle);
     assertThat(bundle.reasons()).noneMatch(reason -> reason.contains(Mark.ONE_JVM.label()));
     assertThat(output)
         .containsSubsequence(
@@ -103,7 +103,7 @@ final class BriefRunTest {
         .contains("by other figures");
   }
 
-  private static void assertMedianOfFiveStalls(Bundle bundle) throws IOException {
+  private static void assertMedianOfThreeStalls(Bundle bundle) throws IOException {
     List<Long> stallsNs =
         RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).cells().stream()
             .filter(found -> found.cell().equals(CELL))
@@ -112,11 +112,11 @@ final class BriefRunTest {
             .map(kill -> Objects.requireNonNull(kill.outageNs()))
             .sorted()
             .toList();
-    assertThat(stallsNs).hasSize(5);
+    assertThat(stallsNs).hasSize(3);
     assertThat(RunJson.table(bundle.read(RunJson.TABLE_PATH)).rows())
         .filteredOn(row -> row.cell().equals(CELL))
         .extracting(row -> row.faults().outage())
-        .containsExactly(Figure.of(stallsNs.get(2) / 1e6, "ms", 5));
+        .containsExactly(Figure.of(stallsNs.get(1) / 1e6, "ms", 3));
   }
 
   @Test

@@ -19,13 +19,15 @@ import java.util.concurrent.Semaphore;
  * One repetition's crash trials in the client's JVM. They mostly wait, so they run side by side.
  */
 record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
-  /** With the first kill of the count, the median has five stalls, of which two may be outliers. */
-  private static final int RESTORED_LEADERS = 4;
+  /**
+   * With the first kill of the count, the median has three stalls, of which one may be an outlier.
+   */
+  private static final int RESTORED_LEADERS = 2;
 
-  private static final double SECONDS = 22;
+  private static final double SECONDS = 20;
 
-  /** Each of seven kills is detected, and a stop is watched for five detection times. */
-  private static final int DETECTIONS = 12;
+  /** Each of five kills is detected, and a stop is watched for five detection times. */
+  private static final int DETECTIONS = 10;
 
   Task task() {
     double extra = cells.stream().mapToDouble(Estimates::extraDetection).max().orElse(0);
