@@ -57,8 +57,9 @@ final class FsyncDelayTest {
             "backend=" + backend,
             "fsyncDelay=40ms",
             "flush=each",
-            "ratePerSecond=10",
-            "duration=7s")
+            // An append of Kafka takes three delays, so a higher rate would saturate it.
+            "ratePerSecond=5",
+            "duration=12s")
         .expect(ExitCode.FINE, "simulated disk");
 
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("results")).directories().get(0));

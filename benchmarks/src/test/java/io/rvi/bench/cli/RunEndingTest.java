@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.judgements.RunVerdict;
+import io.rvi.bench.analysis.internal.stored.meaning.Problem;
 import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
@@ -51,7 +52,7 @@ final class RunEndingTest {
   @Test
   void shouldExplainAnInstallationCheckOnlyIfItFails() throws IOException {
     RunVerdict verdict = new RunVerdict();
-    verdict.add(Severity.DEGRADED, "cold times");
+    verdict.add(new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, "cold", "cold times"));
     assertThat(ending("smoke", verdict)).startsWith("The installation works.\n").hasLineCount(2);
 
     verdict.add(Severity.INVALID, "a node did not start");

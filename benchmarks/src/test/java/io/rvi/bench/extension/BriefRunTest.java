@@ -93,7 +93,7 @@ final class BriefRunTest {
             "2/2] crashes: 0 of",
             "Crashes survived",
             "Report: ")
-        .containsPattern("Next, for fsync.* run --preset quick .*-P backend=boastful,memory");
+        .containsPattern("Next, for disk losses.* run --preset quick .*-P backend=boastful,memory");
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
         .contains("nodes halted in one JVM", "preset brief")

@@ -128,7 +128,7 @@ public record Caveats(ReportData data) {
     if (data.qualifiers().preview()) {
       text.say(
           (isPreview ? " Too" : " PREVIEW: too")
-              + " few repetitions for latency intervals, so do not cite differences.");
+              + " few repetitions for latency intervals, so do not cite the times.");
     }
     cold()
         .filter(words -> data.book().all().stream().anyMatch(this::isTimed))

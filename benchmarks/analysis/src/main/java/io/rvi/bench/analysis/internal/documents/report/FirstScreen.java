@@ -143,7 +143,7 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
         : "";
   }
 
-  /** What a reader must know of the backends before comparing their columns. */
+  /** What a reader must know before comparing the columns. */
   private String backends() {
     boolean lostOneNode =
         shows(Topic.DEPLOYMENT_ZONE_LOSS)
@@ -155,12 +155,19 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     String unmatched =
         Sentence.names(
             data.parity().stream().filter(ParityRow::isProductsLimit).map(ParityRow::key));
+    String definitions =
+        summary.readings().stream()
+            .map(one -> one.metric().definition)
+            .distinct()
+            .collect(Collectors.joining(" "))
+            .strip();
     return Stream.of(
+            definitions,
             data.services().isEmpty()
                 ? ""
                 : "Replica counts exclude "
                     + data.services()
-                    + ", which crashes spare unless stated.",
+                    + ", which stayed up unless stated otherwise.",
             shows(Topic.DEPLOYMENT_ZONE_LOSS)
                 ? "A zone loss pauses rvi's own ZooKeeper server in that zone, but no controller or external ZooKeeper."
                 : "",

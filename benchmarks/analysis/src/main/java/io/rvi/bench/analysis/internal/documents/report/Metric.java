@@ -33,6 +33,7 @@ final class Metric {
   boolean showsValues = true;
   String unit = "ms";
   String caveat = "";
+  String definition = "";
   String companion = "";
   String conjunction = "";
   Predicate<Reading> filter = reading -> true;
@@ -113,6 +114,12 @@ final class Metric {
   /** Its name says what it counts, so it has no unit. */
   Metric count() {
     return unit("");
+  }
+
+  /** A caveat that a terminal and a quotation need too, because the name alone would mislead. */
+  Metric definition(String sentence) {
+    definition = sentence;
+    return this;
   }
 
   Metric caveat(String sentence) {

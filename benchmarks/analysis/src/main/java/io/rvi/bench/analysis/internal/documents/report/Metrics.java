@@ -95,8 +95,8 @@ public final class Metrics {
     survived("Disk losses survived, worst case", "permanent-loss", JMH_FAILURES + "permanentLoss")
         .everySize()
         .absentIf(row -> row.faults().permanentLoss().undecided(), CrashCounts.UNDECIDED)
-        .caveat(
-            "Disk losses are survived if every acknowledged record remains on some disk. In the worst case, the fewest replicas allowed have acknowledged it.");
+        .definition("Disk losses are survived if no record is lost, even if writes stop.")
+        .caveat("In the worst case of a disk loss, the fewest replicas allowed hold a record.");
     survived(
         "Disk losses survived, all in sync",
         "permanent-loss-full",

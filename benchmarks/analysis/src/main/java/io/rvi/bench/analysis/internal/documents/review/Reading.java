@@ -72,7 +72,7 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
    */
   String outage() {
     return sibling("permanent-loss.served").filter(served -> served.count() == 0).isPresent()
-        ? "service did not return"
+        ? "records kept, but offline after all nodes had crashed"
         : "";
   }
 

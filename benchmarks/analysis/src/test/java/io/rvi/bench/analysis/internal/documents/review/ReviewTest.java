@@ -325,7 +325,7 @@ final class ReviewTest {
         .total(KAFKA, "tolerance", "permanent-loss.served", 0, "");
 
     assertThat(text(Requirements.USUAL, run.own()))
-        .contains("on Kafka: 1 disk loss (service did not return)");
+        .contains("on Kafka: 1 disk loss (records kept, but offline after all nodes had crashed)");
   }
 
   private static Source randomRun(char digit, Random random) {
