@@ -1,6 +1,5 @@
 package io.rvi.bench.analysis.internal.documents.render;
 
-import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.result.CitedFigure;
 import java.util.List;
 import org.jsoup.Jsoup;
@@ -72,7 +71,12 @@ final class Canvas {
     group.attr("class", "m " + group.className()).attr("data-id", figure.id().toString());
     group
         .appendElement("title")
-        .text(Renderer.printable(label + ": " + Figures.withInterval(figure)));
+        .text(
+            Renderer.printable(
+                label
+                    + ": "
+                    + figure.shortText()
+                    + (figure.low() == null ? "" : " (" + figure.shortInterval() + ")")));
     return shapes;
   }
 
