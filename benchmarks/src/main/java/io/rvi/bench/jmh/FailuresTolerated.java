@@ -34,12 +34,12 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>The primary score is only the trial's duration. The secondary results are:
  *
  * <ul>
- *   <li>{@code writesResumeAfter}: the number of crashes tolerated; absent if the trial was
+ *   <li>{@code writesResumeAfter}: the number of crashes survived; absent if the trial was
  *       inconclusive, in which case {@code undecided} is 1
- *   <li>{@code permanentLoss} (L in reports): the number of disk losses that a record survives if
- *       it is stored on only the minimum number of replicas
- *   <li>{@code permanentLossFull} (L_full in reports): the number of disk losses that a record
- *       survives if it is stored on all replicas
+ *   <li>{@code permanentLoss}: the number of disk losses that a record survives if it is stored on
+ *       only the minimum number of replicas
+ *   <li>{@code permanentLossFull}: the number of disk losses that a record survives if it is stored
+ *       on all replicas
  *   <li>{@code acked}, {@code atRisk} (acknowledged before the last kill), {@code lost} and {@code
  *       duplicated}: record counts, summed over the crash trial and its repeats
  *   <li>{@code violations}, {@code unavailable} and {@code unexplainedLoss}: above 0 if a guarantee

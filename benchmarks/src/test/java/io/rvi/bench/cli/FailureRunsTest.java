@@ -102,9 +102,9 @@ final class FailureRunsTest {
     tolerance("run", "replicas=3", "colocatedReplicas=3", "resumeMax=8s")
         .expect(
             ExitCode.FINE,
-            "survives 2 crashes on 3 replicas",
+            "crashes survived: 2",
             "co-located, crashes survived: 1",
-            "isr survives 1 (1 trial).");
+            "Crashes survived with ZooKeeper on the same machines");
 
     Bundle bundle = verified();
     assertThat(value(bundle, "tolerance" + ISR + "writes-resume.measured")).isEqualTo(2);
@@ -125,7 +125,10 @@ final class FailureRunsTest {
             "isr.replica.recovery.wait.max=500ms",
             "lossRecords=20",
             "resumeMax=8s")
-        .expect(ExitCode.FINE, "isr (min ISR 2) served every record again, but raft did not");
+        .expect(
+            ExitCode.FINE,
+            "from one disk: serves again",
+            "the log stayed unavailable after all disks but one were replaced: raft");
 
     Bundle bundle = verified();
     for (String cell : List.of("tolerance/isr-n3-m2-none-1024/", "tolerance/raft-n3-none-1024/")) {

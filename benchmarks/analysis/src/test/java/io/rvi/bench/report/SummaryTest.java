@@ -54,6 +54,15 @@ final class SummaryTest {
   }
 
   @Test
+  void shouldKeepAStallInTheDecisionRecordAlthoughOnlyOneSizeHasIt() {
+    ReportData data =
+        data(Samples.row("isr", 5, 4, 4), figure("outage/" + RAFT + "follower-kill.p50", 27));
+
+    assertThat(Samples.file(data, ReportFiles.DECISION_RECORD))
+        .contains("| Stall: follower crash", "| Crashes survived", "| Median latency");
+  }
+
+  @Test
   void shouldKeepTheVariantsOfAJmhCommandApart() {
     String id = "jmh/" + ISR + "LatencyByReplicas.p99.ratePerSecond=";
     ReportData data = data(figure(id + "100", 1), figure(id + "900", 9));

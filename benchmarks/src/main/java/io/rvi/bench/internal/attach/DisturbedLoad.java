@@ -181,19 +181,21 @@ final class DisturbedLoad implements AutoCloseable {
   /** Waits until the cluster is as whole as before the run, and notes any {@link #damage}. */
   private boolean awaitWhole(Duration max) throws InterruptedException {
     long limitNs = nowNs() + max.toNanos();
+    // A failed request must not erase the damage that an earlier one showed.
+    Health last = Health.WHOLE;
     while (true) {
       boolean isWhole = await(placement::isWhole, Duration.ofNanos(limitNs - nowNs()));
       damage = isWhole ? null : "a broker or replica is missing";
       try {
-        Health now = topic.site.cluster.health();
+        last = topic.site.cluster.health();
         isHealthUnknown = false;
-        isWhole &= topic.site.isNoWorse(now);
-        damage = Site.words(now).isEmpty() ? damage : Site.words(now);
       } catch (StartException e) {
         // A watch can go by its own topic, but a fault could harm the others.
         isHealthUnknown = true;
         isWhole &= config.watch() != null;
       }
+      isWhole &= topic.site.isNoWorse(last);
+      damage = Site.words(last).isEmpty() ? damage : Site.words(last);
       if (isWhole || nowNs() > limitNs) {
         return isWhole;
       }

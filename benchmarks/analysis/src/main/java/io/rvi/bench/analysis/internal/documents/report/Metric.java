@@ -29,6 +29,7 @@ final class Metric {
   boolean countsLostRecords;
   boolean countsUnreadRecords;
   boolean showsEverySize;
+  boolean isEssential;
   boolean namesLoad;
   boolean showsValues = true;
   String unit = "ms";
@@ -97,6 +98,12 @@ final class Metric {
   /** Shows all replica counts, instead of the usual ones. */
   Metric everySize() {
     showsEverySize = true;
+    return essentialIf(true);
+  }
+
+  /** Keeps it even in a decision record, which is short. */
+  Metric essentialIf(boolean condition) {
+    isEssential = condition;
     return this;
   }
 

@@ -194,6 +194,7 @@ public final class Metrics {
     String median = event == OutageEvent.NONE ? "Longest gap without a failure" : "Stall" + name;
     row(median, medians)
         .summary()
+        .essentialIf(event == OutageEvent.LEADER_KILL || event == OutageEvent.FOLLOWER_KILL)
         .caveat(STALLS)
         .absentIf(row -> Objects.equals(row.faults().writesResume().measured(), 0), "writes stop");
     row(median, medians)

@@ -74,7 +74,7 @@ public final class Summary {
         : new Summary(
             run,
             Groups.by(shown, Reading::metric).stream()
-                .filter(own -> own.get(0).metric().showsEverySize || comparesSizes.test(own))
+                .filter(own -> own.get(0).metric().isEssential || comparesSizes.test(own))
                 .flatMap(List::stream)
                 .toList());
   }

@@ -67,10 +67,11 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.data().rules().losesWholeZone(cell.replicas());
   }
 
-  /**
-   * The caveat of a count of disk losses whose records remained but were not served; else empty.
-   */
+  /** The caveat of a count of disk losses after which not every record was served; else empty. */
   String outage() {
+    if (sibling("permanent-loss.lost").filter(lost -> lost.count() > 0).isPresent()) {
+      return "records were lost after the restart";
+    }
     return sibling("permanent-loss.served").filter(served -> served.count() == 0).isPresent()
         ? "records kept, but offline after all nodes had crashed"
         : "";
