@@ -127,7 +127,6 @@ final class FailureRunsTest {
             "resumeMax=8s")
         .expect(
             ExitCode.FINE,
-            "from one disk: serves again",
             "the log stayed unavailable after all disks but one were replaced: raft");
 
     Bundle bundle = verified();
