@@ -27,6 +27,8 @@ public final class FsyncAgent {
 
   private static final int SAMPLES_MAX = 2_000;
   private static final long CALIBRATION_NS = 2_000_000_000L;
+  private static final long LAST_STEP_NS = 100_000;
+  private static final boolean HAS_EXACT_TIMERS = "Linux".equals(System.getProperty("os.name"));
 
   private static volatile LongBuffer delaysNs = LongBuffer.allocate(0);
   private static volatile long lastDelayNs;
@@ -52,7 +54,10 @@ public final class FsyncAgent {
     lastDelayNs = delayNs;
     long endNs = System.nanoTime() + delayNs;
     while (endNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(endNs - System.nanoTime());
+      long leftNs = endNs - System.nanoTime();
+      // These are the steps of TimedWaits, which is not on this class path.
+      LockSupport.parkNanos(
+          HAS_EXACT_TIMERS || leftNs <= LAST_STEP_NS ? leftNs : leftNs - leftNs / 5);
     }
   }
 
