@@ -7,21 +7,25 @@ import io.rvi.bench.analysis.internal.figures.DecisionTables;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.ReportFiles;
-import io.rvi.bench.report.RunJson;
 import io.rvi.bench.report.SideTable;
-import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which baseline a latency is compared with, and how the parts are shown and cited. */
 final class BaselineTableTest {
@@ -59,22 +63,36 @@ final class BaselineTableTest {
     assertThat(load.floorRatio().value()).isNull();
   }
 
-  @Test
-  void shouldCiteTheMedianOfTheBaselinesP99s() throws Exception {
-    Path directory = Path.of("../results/20261230T113431Z-e9a96d9b");
-    Bundle bundle = Bundle.open(directory);
-    Findings findings = RunJson.findings(bundle.read(RunJson.FINDINGS_PATH));
-    List<Double> each =
-        findings.floors().stream()
-            .filter(one -> one.floor().equals("floor-n3-a1-group-1024"))
-            .map(one -> Objects.requireNonNull(one.pacedP99Ns()) / 1e6)
-            .sorted()
-            .toList();
+  /** Only one of three repetitions stalls, which a median of their p99s does not see. */
+  @ParameterizedTest
+  @CsvSource({"1000, true, 30", "3000, false, 2", "1000, false,", "900, true,"})
+  void shouldPoolTheP99OfShortBaselines(
+      int appends, boolean hasTimes, @Nullable Double expectedMs, @TempDir Path bundle)
+      throws Exception {
+    List<FloorFinding> runs = new ArrayList<>();
+    for (int fork = 0; fork < 3; fork++) {
+      long tailNs = fork == 0 ? 30_000_000 : 2_000_000;
+      long[] times =
+          LongStream.range(0, appends).map(i -> i < appends * 0.9 ? 1_000_000 : tailNs).toArray();
+      runs.add(
+          new FloorFinding(
+              "floor-n3-a2-none-64-delayed",
+              fork,
+              1,
+              1,
+              1_000_000,
+              1,
+              null,
+              tailNs,
+              (long) appends,
+              null,
+              hasTimes ? SlowestTimes.of(appends, times, times).stored() : null));
+    }
 
-    assertThat(Derived.of(directory, RunJson.plan(bundle.read("plan.json")), findings).curves())
+    assertThat(Derived.of(bundle, DELAYED, new Findings(List.of(), runs, List.of(), true)).curves())
         .filteredOn(one -> one.id().metric().equals("floor.response.p99"))
         .map(CitedFigure::value)
-        .containsExactly(each.get(2), each.get(2));
+        .isEqualTo(Stream.ofNullable(expectedMs).toList());
   }
 
   @Test

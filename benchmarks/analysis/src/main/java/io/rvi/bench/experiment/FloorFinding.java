@@ -1,6 +1,7 @@
 package io.rvi.bench.experiment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.rvi.bench.load.SlowestTimes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param pacedOperations timed in the open loop; null in older bundles, whose baseline had only one
  *     append in flight
  * @param slices null if it ran alone
+ * @param slowest for a pooled p99; null if this repetition has its own, or ran alone or before
+ *     rules 15
  */
 public record FloorFinding(
     String floor,
@@ -29,7 +32,35 @@ public record FloorFinding(
     @Nullable String failure,
     @Nullable Long pacedP99Ns,
     @Nullable Long pacedOperations,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestTimes slowest) {
+
+  /** A finding without single times. */
+  public FloorFinding(
+      String floor,
+      int fork,
+      long closedP50Ns,
+      long closedP99Ns,
+      long pacedP50Ns,
+      long operations,
+      @Nullable String failure,
+      @Nullable Long pacedP99Ns,
+      @Nullable Long pacedOperations,
+      @Nullable Slices slices) {
+    this(
+        floor,
+        fork,
+        closedP50Ns,
+        closedP99Ns,
+        pacedP50Ns,
+        operations,
+        failure,
+        pacedP99Ns,
+        pacedOperations,
+        slices,
+        null);
+  }
+
   /** A finding of a baseline that ran alone. */
   public FloorFinding(
       String floor,

@@ -180,7 +180,8 @@ public final class SlicedBaseline {
             null,
             all.pacedP99Ns(),
             all.pacedOperations(),
-            LoadFindings.slices(new LoadFindings.Slicing(set, 1), rounds, null));
+            LoadFindings.slices(new LoadFindings.Slicing(set, 1), rounds, null),
+            LoadFindings.slowest(joined));
   }
 
   /** Ends the processes. */

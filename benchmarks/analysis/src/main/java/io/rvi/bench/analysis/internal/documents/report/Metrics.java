@@ -243,6 +243,7 @@ public final class Metrics {
         .onlyIf(one -> one.level().equals(one.run().designs().get(0).backend()))
         .caveat("Relative latencies compare loads that took turns, with the same fsync setting.");
     row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().summary();
+    row("Baseline's p99", "floor/floor.response.p99").underLoad().summary().caveat(BASELINES);
     row("Median latency", HIGH_RATE + "50").underLoad().summary();
     row("p99 latency", HIGH_RATE + "99").underLoad().summary();
     // The ratio exists only where the baseline ran over the same links.

@@ -5,6 +5,7 @@ import io.rvi.bench.analysis.internal.documents.render.Section;
 import io.rvi.bench.analysis.internal.figures.BaselineTable;
 import io.rvi.bench.analysis.internal.figures.BaselineTable.Row;
 import io.rvi.bench.analysis.internal.figures.LoadFigures;
+import io.rvi.bench.analysis.internal.figures.PooledPercentile;
 import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
 import io.rvi.bench.analysis.internal.figures.description.Figures;
@@ -17,12 +18,16 @@ import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.SampleSize;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Shows each latency as baseline plus overhead, and gives both parts their ids. */
 final class BaselineSection {
@@ -79,18 +84,25 @@ final class BaselineSection {
     return figures;
   }
 
-  /** A baseline stores no single times, so its repetitions cannot be pooled. */
+  /** Like a backend's p99, it is pooled unless each repetition is long enough for its own. */
   private static Optional<DescribedFigure> tail(RunData run, Cell cell) {
     List<FloorFinding> runs = Floors.measured(cell, run.plan().shape(), run.findings());
-    long appends =
-        runs.stream().mapToLong(one -> Objects.requireNonNullElse(one.pacedOperations(), 0L)).sum();
-    if (!SampleSize.carries(0.99, appends)) {
+    LongSummaryStatistics appends =
+        runs.stream()
+            .mapToLong(one -> Objects.requireNonNullElse(one.pacedOperations(), 0L))
+            .summaryStatistics();
+    List<SlowestTimes> times =
+        runs.stream().flatMap(one -> Stream.ofNullable(one.slowest())).toList();
+    boolean isPooled = !SampleSize.carries(0.99, appends.getMin());
+    if (!SampleSize.carries(0.99, appends.getSum()) || (isPooled && times.size() < runs.size())) {
       return Optional.empty();
     }
+    LoadFigures rules = new LoadFigures(run.plan());
+    // A baseline has no deadline, because one failed append fails its whole repetition.
     Figure p99 =
-        new LoadFigures(run.plan())
-            .median(runs, one -> Objects.requireNonNull(one.pacedP99Ns()) / 1e6, "ms")
-            .withRemark("median of p99s of " + appends / runs.size() + " appends each");
+        isPooled
+            ? PooledPercentile.ofTimes(0.99, times, Duration.ZERO, rules)
+            : rules.median(runs, one -> Objects.requireNonNull(one.pacedP99Ns()) / 1e6, "ms");
     return Optional.of(
         LatencyReporter.loads(cell.name(), runs.size())
             .asBaseline()
