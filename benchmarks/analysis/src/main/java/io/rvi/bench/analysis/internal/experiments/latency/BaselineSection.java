@@ -106,6 +106,7 @@ final class BaselineSection {
     return Optional.of(
         LatencyReporter.loads(cell.name(), runs.size())
             .asBaseline()
+            .pooledOver(isPooled ? appends.getSum() : 0)
             .statistic(
                 Figures.cite("floor/" + cell.name() + "/floor.response.p99", p99),
                 baselineMeaning("p99")));

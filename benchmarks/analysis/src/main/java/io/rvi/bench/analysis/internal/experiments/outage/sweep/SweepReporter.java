@@ -133,7 +133,12 @@ public final class SweepReporter implements ExperimentReport {
   /** The figures of each row, and those that span the detection times of a cell. */
   public static List<DescribedFigure> figures(List<SweepRow> rows) {
     List<DescribedFigure> figures =
-        new ArrayList<>(columns().described(rows, row -> how(row, row.pauses().size())));
+        new ArrayList<>(
+            columns()
+                .described(
+                    rows,
+                    row ->
+                        how(row, row.pauses().size()).under("pauses of " + row.pauseMs() + "ms")));
     for (String cell : rows.stream().map(SweepRow::cell).distinct().toList()) {
       List<SweepRow> own = rows.stream().filter(row -> row.cell().equals(cell)).toList();
       // Each detection time has clusters of its own, which serve both roles.
