@@ -3,7 +3,7 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.documents.ReportData;
-import io.rvi.bench.analysis.internal.documents.render.Sentence;
+import io.rvi.bench.analysis.internal.documents.render.HtmlRenderer;
 import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
 import io.rvi.bench.analysis.internal.documents.report.FirstScreen;
 import io.rvi.bench.analysis.internal.documents.report.Summary;
@@ -109,7 +109,10 @@ final class StoredReportsTest {
               .toList();
       losses += lost.size();
 
-      assertThat(Summary.of(data).warnings(true).stream().flatMap(Sentence::figureIds))
+      assertThat(
+              Summary.of(data).warnings(true).stream()
+                  .map(warning -> Jsoup.parse(HtmlRenderer.fragment(warning)))
+                  .flatMap(page -> page.select("a.figure").eachAttr("data-id").stream()))
           .containsAll(lost);
       // Only the first release drew the three charts that are left out here.
       assertThat(ReportFiles.of(data).keySet().stream().map(name -> "report/" + name))

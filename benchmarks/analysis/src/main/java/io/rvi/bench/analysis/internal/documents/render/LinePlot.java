@@ -24,17 +24,8 @@ public final class LinePlot extends Plot {
   private final Axis up;
   private final List<Curve> curves = new ArrayList<>();
 
-  /**
-   * An axis. The title of the vertical one is its unit.
-   *
-   * @param position how a label names a position on it, with {@code %s} for the position
-   */
-  public record Axis(String title, boolean isLog, String position) {
-    /** An axis whose positions need no unit. */
-    public Axis(String title, boolean isLog) {
-      this(title, isLog, "%s");
-    }
-  }
+  /** An axis. The title of the vertical one is its unit. */
+  public record Axis(String title, boolean isLog) {}
 
   /** Curves of one series share its colour and differ in their dashes, by variant. */
   record Curve(String panel, String series, String name, int variant, List<Point> points) {}

@@ -141,11 +141,6 @@ public final class Sentence {
     return pieces.stream().map(Piece::plain).collect(Collectors.joining());
   }
 
-  /** The ids of the bundle's figures that it shows. */
-  public Stream<String> figureIds() {
-    return pieces.stream().filter(piece -> piece.kind() == Kind.FIGURE).map(Piece::target);
-  }
-
   /** The result ids of the figures that it cites. */
   public Stream<String> resultIds() {
     return pieces.stream().filter(piece -> piece.kind() == Kind.CITED).map(Piece::target);

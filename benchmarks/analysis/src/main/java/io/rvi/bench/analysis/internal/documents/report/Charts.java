@@ -68,9 +68,7 @@ record Charts(ReportData data, Readings run) {
       String group =
           ConditionsText.join(
               one.name(),
-              across != null && hidesLevel
-                  ? across.axis().position().replace("%s", one.level())
-                  : "",
+              across != null && hidesLevel ? across.position.replace("%s", one.level()) : "",
               Design.varies(designs, Design::replicas) ? one.design().size() : "");
       String text =
           (one.figure().likeControl() ? "none: " : "")

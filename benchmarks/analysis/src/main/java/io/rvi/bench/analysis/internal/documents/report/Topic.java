@@ -74,7 +74,9 @@ enum Topic {
     DETECTION("x (ms, log scale)", "x = %s");
 
     private final String title;
-    private final String position;
+
+    /** How a label names a position on it, with {@code %s} for the position. */
+    final String position;
 
     Across(String title, String position) {
       this.title = title;
@@ -82,7 +84,7 @@ enum Topic {
     }
 
     LinePlot.Axis axis() {
-      return new LinePlot.Axis(title, this != REPLICAS, position);
+      return new LinePlot.Axis(title, this != REPLICAS);
     }
 
     Plot.Point point(Reading one) {

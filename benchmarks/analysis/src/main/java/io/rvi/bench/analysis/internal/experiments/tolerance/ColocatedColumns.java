@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The figures and table of the cells that need ZooKeeper, when it shares their machines. */
 final class ColocatedColumns {
-  /** The metric of the crashes tolerated, without its last part. */
-  static final String METRIC = "colocated.writes-resume";
-
   private ColocatedColumns() {}
 
   /** One cell. */
