@@ -1,5 +1,6 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -81,7 +82,7 @@ final class PlanCommand implements Callable<Integer> {
     if (root.isVerbose() && !plan.predictions().isEmpty()) {
       terminal.print("Expected:");
       for (Prediction one : plan.predictions()) {
-        String value = PlainNumber.of(one.value()) + " " + one.unit();
+        String value = Figures.plain(one.value()) + " " + one.unit();
         terminal.print(
             "  %s  %s = %s  (%s)".formatted(one.cell(), one.metric(), value, one.basis()));
       }

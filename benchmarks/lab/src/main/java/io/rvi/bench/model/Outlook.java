@@ -5,6 +5,7 @@ import io.rvi.bench.model.Scenario.Failures;
 import io.rvi.bench.model.Scenario.Load;
 import io.rvi.bench.model.Scenario.Persistence;
 import io.rvi.bench.model.internal.AppendLatency;
+import io.rvi.bench.model.internal.Forecast;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,8 +127,6 @@ public record Outlook(
     Availability nodes = new Availability(1 / failures.mttf(), 1 / failures.mttr());
     Availability alone = nodes.independentPart(failures.commonShare());
     double independent = down(alone, failures, protocol, replicas, min);
-    double common =
-        nodes.withCommonCause(independent, failures.commonShare(), 1 / failures.commonMttr());
     double outage = failures.detection() + failures.election();
     double failovers = 0;
     if (protocol.tolerance(replicas, min).writesResume() > 0) {
@@ -137,14 +136,7 @@ public record Outlook(
                   replicas, 1 / failures.crashInterval(), outage, failures.detection())
               : Availability.majorityFailovers(1 / failures.crashInterval(), outage);
     }
-    double total = Availability.inSeries(common, failovers);
-    return new Writes(
-        independent,
-        common,
-        failovers,
-        total,
-        Availability.nines(total),
-        Availability.minutesPerYear(total));
+    return Forecast.writes(failures, independent, failovers);
   }
 
   /** ZooKeeper counts as needed at all times: the upper bound. */

@@ -4,7 +4,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +30,10 @@ final class Connection {
   }
 
   /** The link dialed the target. */
-  void dialed(Channel target, Map<Direction, Lane> lanes, Transport transport) {
+  void dialed(Channel target, Transport transport) {
     far = target;
-    forward = new Flow(transport, lane(lanes, Direction.FORWARD), near, target);
-    backward = new Flow(transport, lane(lanes, Direction.BACKWARD), target, near);
+    forward = new Flow(transport, link.lane(Direction.FORWARD), near, target);
+    backward = new Flow(transport, link.lane(Direction.BACKWARD), target, near);
     near.pipeline().addLast(new End(forward, backward));
     target.pipeline().addLast(new BackwardEnd(backward, forward));
     if (!near.isActive() || !target.isActive()) {
@@ -44,14 +43,6 @@ final class Connection {
       return;
     }
     pump();
-  }
-
-  private static Lane lane(Map<Direction, Lane> lanes, Direction direction) {
-    Lane lane = lanes.get(direction);
-    if (lane == null) {
-      throw new IllegalStateException("no lane " + direction);
-    }
-    return lane;
   }
 
   /** Sees to both directions after a change of their lanes. */

@@ -289,12 +289,12 @@ public final class Link implements AutoCloseable {
                 connection.reset();
                 forget(connection);
               } else {
-                connection.dialed(dialed.channel(), lanes, transport);
+                connection.dialed(dialed.channel(), transport);
               }
             });
   }
 
-  private Lane lane(Direction direction) {
+  Lane lane(Direction direction) {
     Lane lane = lanes.get(direction);
     if (lane == null) {
       throw new IllegalStateException("no lane " + direction);

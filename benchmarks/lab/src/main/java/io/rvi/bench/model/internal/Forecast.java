@@ -178,7 +178,8 @@ public record Forecast(
     return scenario.load().persistence() != Scenario.Persistence.NONE;
   }
 
-  private static Outlook.Writes writes(Failures failures, double independent, double failovers) {
+  /** Adds common causes and failovers to the unavailability from independent failures. */
+  public static Outlook.Writes writes(Failures failures, double independent, double failovers) {
     double common =
         new Availability(1 / failures.mttf(), 1 / failures.mttr())
             .withCommonCause(independent, failures.commonShare(), 1 / failures.commonMttr());

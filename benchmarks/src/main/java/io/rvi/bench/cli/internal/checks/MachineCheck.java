@@ -7,6 +7,7 @@ import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.host.DataFiles;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
 import io.rvi.spi.StartException;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the machine takes for the steps of a replicated log, measured before a run begins. */
@@ -42,7 +42,7 @@ public final class MachineCheck {
     try (Lab lab = Lab.open(config.work())) {
       return found.withNoise(HarnessNoise.measure(lab, scratch, bytes).orElse(null));
     } finally {
-      delete(scratch);
+      DataFiles.deleteTree(scratch);
     }
   }
 
@@ -58,14 +58,5 @@ public final class MachineCheck {
     }
     Duration share = config.load().duration().dividedBy(CELL_SHARE);
     return share.compareTo(SHORT) < 0 ? share : SHORT;
-  }
-
-  private static void delete(Path scratch) throws IOException {
-    try (Stream<Path> files = Files.list(scratch)) {
-      for (Path left : files.toList()) {
-        Files.delete(left);
-      }
-    }
-    Files.delete(scratch);
   }
 }

@@ -5,12 +5,12 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.HistoryEvent;
-import io.rvi.bench.check.HistoryReader;
 import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.check.Verdict;
 import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.internal.audit.Audits;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.OfflineData;
 import io.rvi.bench.internal.trial.audit.CheckedLoad;
@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -75,7 +74,7 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
   long lostOnDisks(String name, List<NodeId> replicas) throws IOException, TrialException {
     Path file = directory.resolve(topic + "-" + name + ".history");
     try (HistoryWriter history = new HistoryWriter(file, begun(replicas))) {
-      copyAppends(history);
+      Audits.forEachAppend(appendsFile(), history::record);
       LogScan scan = new LogScan(history, HistoryClock::nowNs);
       for (NodeId replica : replicas) {
         try (OfflineData data = new OfflineData(cluster, replica);
@@ -101,22 +100,12 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
       throws IOException, InterruptedException {
     Path file = directory.resolve(topic + "-" + name + ".history");
     try (HistoryWriter history = new HistoryWriter(file, begun(replicas))) {
-      copyAppends(history);
+      Audits.forEachAppend(appendsFile(), history::record);
       // What stopped it is in the history, and in the verdict's remarks.
       String unused =
           new LogScan(history, HistoryClock::nowNs)
               .live(client.open(topic, 0), "reader", CheckedLoad.strongestRead(cluster), patience);
     }
     return Checker.check(file);
-  }
-
-  private void copyAppends(HistoryWriter to) throws IOException {
-    try (HistoryReader reader = new HistoryReader(appendsFile())) {
-      for (Optional<HistoryEvent> event = reader.next(); event.isPresent(); event = reader.next()) {
-        if (event.get() instanceof HistoryEvent.Append) {
-          to.record(event.get());
-        }
-      }
-    }
   }
 }

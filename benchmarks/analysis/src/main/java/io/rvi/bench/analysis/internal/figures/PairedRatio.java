@@ -191,7 +191,7 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
    * Rounded, because {@code verify} compares exactly and platforms differ in the last digits of
    * logarithms.
    */
-  static double rounded(double value) {
+  public static double rounded(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(6)).doubleValue();
   }
 }

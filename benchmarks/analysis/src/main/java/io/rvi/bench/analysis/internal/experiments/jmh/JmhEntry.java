@@ -1,12 +1,12 @@
 package io.rvi.bench.analysis.internal.experiments.jmh;
 
+import static io.rvi.bench.analysis.internal.figures.PairedRatio.rounded;
+
 import io.rvi.bench.analysis.internal.figures.CrashCounts;
 import io.rvi.bench.analysis.internal.figures.FewRepetitions;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.stats.Mark;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -91,8 +91,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
       for (JsonNode pair : fork.valueStream().flatMap(JsonNode::valueStream).toList()) {
         long count = pair.path(1).asLong(0);
         all += count;
-        below += round(pair.path(0).asDouble()) < round(stated) ? count : 0;
-        notAbove += round(pair.path(0).asDouble()) <= round(stated) ? count : 0;
+        below += rounded(pair.path(0).asDouble()) < rounded(stated) ? count : 0;
+        notAbove += rounded(pair.path(0).asDouble()) <= rounded(stated) ? count : 0;
       }
     }
     double rank = percent / 100 * (all + 1);
@@ -157,7 +157,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
 
   private Score pooled(Cell cell, MainFigure main, String percentile) {
     JsonNode primary = json.path("primaryMetric");
-    double value = round(primary.path("scorePercentiles").path(percentile).asDouble());
+    double value = rounded(primary.path("scorePercentiles").path(percentile).asDouble());
     return new Score(
         this,
         cell,
@@ -223,24 +223,19 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
             .toArray();
     double mean = StatUtils.mean(forks);
     if (forks.length < FORKS_FOR_INTERVAL) {
-      return Figure.of(round(mean), unit, sample);
+      return Figure.of(rounded(mean), unit, sample);
     }
     double margin =
         FewRepetitions.student(forks.length - 1)
             * Math.sqrt(StatUtils.variance(forks) / forks.length);
     return new Figure(
-        round(mean),
+        rounded(mean),
         unit,
-        round(Math.max(0, mean - margin)),
-        round(mean + margin),
+        rounded(Math.max(0, mean - margin)),
+        rounded(mean + margin),
         false,
         sample,
         "");
-  }
-
-  /** {@code verify} compares exactly, and platforms differ in the last digits. */
-  static double round(double value) {
-    return BigDecimal.valueOf(value).round(new MathContext(6)).doubleValue();
   }
 
   private List<Mark> marks(Cell cell, MainFigure main) {

@@ -1,5 +1,6 @@
 package io.rvi.bench.analysis.internal.experiments.jmh;
 
+import io.rvi.bench.analysis.internal.figures.PairedRatio;
 import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
@@ -82,7 +83,7 @@ final class ScoresFile {
     double value = Figures.value(figure);
     metric.put("score", value);
     if (Figures.hasInterval(figure)) {
-      metric.put("scoreError", JmhEntry.round(Figures.high(figure) - value));
+      metric.put("scoreError", PairedRatio.rounded(Figures.high(figure) - value));
       metric.putArray("scoreConfidence").add(Figures.low(figure)).add(Figures.high(figure));
     } else {
       metric.put("scoreError", NONE);

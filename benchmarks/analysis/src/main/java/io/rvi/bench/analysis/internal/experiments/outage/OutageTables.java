@@ -1,5 +1,7 @@
 package io.rvi.bench.analysis.internal.experiments.outage;
 
+import static io.rvi.bench.analysis.internal.figures.description.Figures.ms;
+
 import io.rvi.bench.analysis.internal.figures.LoadFigures;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Findings;
@@ -155,9 +157,5 @@ public final class OutageTables {
     return leaderNs == null || gap == null || !gap.ended()
         ? null
         : ms(Math.max(0, gap.toNs() - leaderNs));
-  }
-
-  private static @Nullable Double ms(@Nullable Long ns) {
-    return ns == null ? null : ns / NS_PER_MS;
   }
 }
