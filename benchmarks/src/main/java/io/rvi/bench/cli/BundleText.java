@@ -1,6 +1,8 @@
 package io.rvi.bench.cli;
 
 import io.rvi.bench.analysis.internal.stored.MeaningFiles;
+import io.rvi.bench.cli.internal.CliException;
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
@@ -75,6 +77,15 @@ final class BundleText {
               + bundle.id()
               + (bundle.isComplete() ? " is INVALID" : " is INCOMPLETE")
               + "; its figures must not be used");
+    }
+  }
+
+  /** Refuses an invalid bundle for a use such as {@code compared}. */
+  static void requireUsable(Bundle bundle, String use) throws BundleException {
+    if (bundle.validity() == Validity.INVALID) {
+      String reasons = String.join("; ", bundle.reasons());
+      throw new CliException(
+          ExitCode.RUN_INVALID, "bundle " + bundle.id() + " must not be " + use + ": " + reasons);
     }
   }
 

@@ -6,13 +6,11 @@ import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.report.BundleComparison;
-import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureBasis;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.NoSuchBundleException;
-import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Comparison;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -100,15 +98,7 @@ final class CompareCommand implements Callable<Integer> {
 
   private ResolvedId usable(String name) throws BundleException, NoSuchBundleException {
     ResolvedId found = ResolvedId.of(options, name);
-    Bundle bundle = found.bundle();
-    if (bundle.validity() == Validity.INVALID) {
-      throw new CliException(
-          ExitCode.RUN_INVALID,
-          "bundle "
-              + bundle.id()
-              + " must not be compared: "
-              + String.join("; ", bundle.reasons()));
-    }
+    BundleText.requireUsable(found.bundle(), "compared");
     return found;
   }
 

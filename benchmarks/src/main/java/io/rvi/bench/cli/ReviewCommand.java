@@ -170,14 +170,7 @@ final class ReviewCommand implements Callable<Integer> {
     List<Catalog.Entry> entries = new ArrayList<>();
     for (String name : names) {
       Bundle bundle = options.find(name);
-      if (bundle.validity() == Validity.INVALID) {
-        throw new CliException(
-            ExitCode.RUN_INVALID,
-            "bundle "
-                + bundle.id()
-                + " must not be used in a review: "
-                + String.join("; ", bundle.reasons()));
-      }
+      BundleText.requireUsable(bundle, "used in a review");
       bundle
           .supersededBy()
           .ifPresent(key -> terminal.say("note: " + bundle.id() + " is superseded by " + key));

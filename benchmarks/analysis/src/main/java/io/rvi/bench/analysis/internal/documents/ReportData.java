@@ -1,5 +1,6 @@
 package io.rvi.bench.analysis.internal.documents;
 
+import io.rvi.bench.analysis.internal.documents.render.Block;
 import io.rvi.bench.analysis.internal.documents.render.Section;
 import io.rvi.bench.analysis.internal.documents.render.Sentence;
 import io.rvi.bench.analysis.internal.figures.CellFilter;
@@ -105,19 +106,8 @@ public record ReportData(
                     new Conditions.Fact(
                         "product: " + backend.getKey(),
                         backend.getValue().path("product").asString())));
-    return new ReportData(
-        table,
-        book,
-        meanings,
-        qualifiers,
-        differences,
+    return with(
         new Conditions(conditions.standing(), facts, conditions.command(), conditions.processors()),
-        parity,
-        claims,
-        tables,
-        rules,
-        declarations,
-        cells,
         root.path("notes").valueStream().map(JsonNode::asString).toList());
   }
 
@@ -125,13 +115,17 @@ public record ReportData(
   public ReportData withDeviations(String text) {
     List<String> lines = new ArrayList<>(RunFiles.read(text, Deviations.class).lines());
     lines.addAll(notes);
+    return with(conditions, lines);
+  }
+
+  private ReportData with(Conditions stated, List<String> lines) {
     return new ReportData(
         table,
         book,
         meanings,
         qualifiers,
         differences,
-        conditions,
+        stated,
         parity,
         claims,
         tables,
@@ -139,6 +133,13 @@ public record ReportData(
         declarations,
         cells,
         lines);
+  }
+
+  /** The content of the experiments' sections with this title. */
+  public Stream<Block> blocks(String title) {
+    return tables.stream()
+        .filter(section -> section.title().equals(title))
+        .flatMap(section -> section.blocks().stream());
   }
 
   /** The marks of a row. */

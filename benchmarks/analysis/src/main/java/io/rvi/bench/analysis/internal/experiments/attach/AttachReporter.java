@@ -115,9 +115,7 @@ final class AttachReporter implements ExperimentReport {
 
   @Override
   public List<Block> summary(ReportData data) {
-    return data.tables().stream()
-        .filter(section -> section.title().equals(StallTables.TIMELINE))
-        .flatMap(section -> section.blocks().stream())
+    return data.blocks(StallTables.TIMELINE)
         .map(
             block ->
                 block instanceof Table table && table.rows().size() > FIRST_SCREEN_EVENTS_MAX

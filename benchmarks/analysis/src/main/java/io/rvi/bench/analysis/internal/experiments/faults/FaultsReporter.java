@@ -103,10 +103,7 @@ public final class FaultsReporter implements ExperimentReport {
   /** It has no figures, so its table takes their place. */
   @Override
   public List<Block> summary(ReportData data) {
-    return data.tables().stream()
-        .filter(section -> section.title().equals(TITLE))
-        .flatMap(section -> section.blocks().stream())
-        .toList();
+    return data.blocks(TITLE).toList();
   }
 
   @Override

@@ -84,9 +84,6 @@ final class JmhReporter implements ExperimentReport {
 
   @Override
   public List<Block> summary(ReportData data) {
-    return data.tables().stream()
-        .filter(section -> section.title().equals(TITLE))
-        .flatMap(section -> section.blocks().stream())
-        .toList();
+    return data.blocks(TITLE).toList();
   }
 }

@@ -24,12 +24,10 @@ import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.result.FigureId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -95,15 +93,7 @@ public final class LatencyReporter implements ExperimentReport {
     Measurement base = loads(cell, repetitions);
     return level == LoadLevel.BASE
         ? base
-        : base.part(HIGH_RATE).load(run -> openLoop(level.shape(run.plan())));
-  }
-
-  private static String openLoop(Shape shape) {
-    Workload.Rhythm rhythm = Loads.workload(shape).rhythm();
-    return Measurement.rate(shape.ratePerSecond())
-        + (rhythm == Workload.Rhythm.CONSTANT
-            ? ""
-            : " (" + rhythm.name().toLowerCase(Locale.ROOT) + ")");
+        : base.part(HIGH_RATE).load(run -> Measurement.openLoop(level.shape(run.plan())));
   }
 
   static String fullSpeed(RunData run) {

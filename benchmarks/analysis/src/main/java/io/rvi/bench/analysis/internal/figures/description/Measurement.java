@@ -5,6 +5,7 @@ import io.rvi.bench.analysis.internal.stored.meaning.Basis;
 import io.rvi.bench.analysis.internal.stored.meaning.Sample;
 import io.rvi.bench.analysis.internal.stored.plan.Loads;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
@@ -147,14 +148,16 @@ public final class Measurement {
 
   /** Its load had the plan's rate and arrival pattern. */
   public Measurement atPlannedRate() {
-    return load(
-        run -> {
-          Workload.Rhythm rhythm = Loads.workload(run.plan().shape()).rhythm();
-          return rate(run.plan().shape().ratePerSecond())
-              + (rhythm == Workload.Rhythm.CONSTANT
-                  ? ""
-                  : " (" + rhythm.name().toLowerCase(Locale.ROOT) + ")");
-        });
+    return load(run -> openLoop(run.plan().shape()));
+  }
+
+  /** The rate and arrival pattern of a load, in words. */
+  public static String openLoop(Shape shape) {
+    Workload.Rhythm rhythm = Loads.workload(shape).rhythm();
+    return rate(shape.ratePerSecond())
+        + (rhythm == Workload.Rhythm.CONSTANT
+            ? ""
+            : " (" + rhythm.name().toLowerCase(Locale.ROOT) + ")");
   }
 
   /** Such as {@code 500 appends/s}. */

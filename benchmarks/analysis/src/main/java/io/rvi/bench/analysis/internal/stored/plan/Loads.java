@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Interprets a {@link Shape}, whose optional components are null in older plans. */
 public final class Loads {
@@ -35,40 +36,24 @@ public final class Loads {
 
   /** The same with another length of what is counted of the load; zero for no load. */
   public static Shape withMeasured(Shape shape, Duration length) {
-    return new Shape(
-        shape.ratePerSecond(),
-        shape.warmUp(),
-        length,
-        shape.saturation(),
-        shape.resumeMax(),
-        shape.lossRecords(),
-        shape.linkDelay(),
-        shape.warmUpMax(),
-        shape.workload(),
-        shape.rounds());
+    return with(shape, shape.ratePerSecond(), length, shape.rounds());
   }
 
   /** The same at another rate. */
   public static Shape withRate(Shape shape, double ratePerSecond) {
-    return new Shape(
-        ratePerSecond,
-        shape.warmUp(),
-        shape.measured(),
-        shape.saturation(),
-        shape.resumeMax(),
-        shape.lossRecords(),
-        shape.linkDelay(),
-        shape.warmUpMax(),
-        shape.workload(),
-        shape.rounds());
+    return with(shape, ratePerSecond, shape.measured(), shape.rounds());
   }
 
   /** The same in another number of rounds. */
   public static Shape withRounds(Shape shape, int rounds) {
+    return with(shape, shape.ratePerSecond(), shape.measured(), rounds);
+  }
+
+  private static Shape with(Shape shape, double rate, Duration measured, @Nullable Integer rounds) {
     return new Shape(
-        shape.ratePerSecond(),
+        rate,
         shape.warmUp(),
-        shape.measured(),
+        measured,
         shape.saturation(),
         shape.resumeMax(),
         shape.lossRecords(),
