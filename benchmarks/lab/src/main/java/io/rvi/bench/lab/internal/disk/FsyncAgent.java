@@ -28,16 +28,17 @@ public final class FsyncAgent {
   private static final int SAMPLES_MAX = 2_000;
   private static final long CALIBRATION_NS = 2_000_000_000L;
   private static final long LAST_STEP_NS = 100_000;
-  private static final boolean HAS_EXACT_TIMERS = "Linux".equals(System.getProperty("os.name"));
 
   private static volatile LongBuffer delaysNs = LongBuffer.allocate(0);
   private static volatile long lastDelayNs;
+  private static volatile boolean hasExactTimers;
 
   private FsyncAgent() {}
 
   /** A failure here ends the JVM, so no server can run without its delay. */
-  public static void premain(String unused, Instrumentation jvm)
+  public static void premain(String isLinux, Instrumentation jvm)
       throws IOException, ClassNotFoundException, UnmodifiableClassException {
+    hasExactTimers = Boolean.parseBoolean(isLinux);
     delaysNs = ByteBuffer.wrap(read(TABLE)).asLongBuffer();
     jvm.redefineClasses(new ClassDefinition(Class.forName(CHANNEL), read(PATCH)));
   }
@@ -57,7 +58,7 @@ public final class FsyncAgent {
       long leftNs = endNs - System.nanoTime();
       // These are the steps of TimedWaits, which is not on this class path.
       LockSupport.parkNanos(
-          HAS_EXACT_TIMERS || leftNs <= LAST_STEP_NS ? leftNs : leftNs - leftNs / 5);
+          hasExactTimers || leftNs <= LAST_STEP_NS ? leftNs : leftNs - leftNs / 5);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.rvi.bench.lab.internal.disk;
 
 import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.lab.internal.host.Linux;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,8 @@ public final class SimulatedDisk {
 
   /** The options that a server's JVM needs; none on the real disk. */
   public static synchronized List<String> jvmFlags() {
-    return JARS.containsKey(current) ? List.of("-javaagent:" + JARS.get(current)) : List.of();
+    Path jar = JARS.get(current);
+    return jar == null ? List.of() : List.of("-javaagent:" + jar + "=" + Linux.isAvailable());
   }
 
   /**
