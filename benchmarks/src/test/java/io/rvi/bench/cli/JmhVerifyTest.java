@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.analysis.internal.engine.Analyses;
 import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.judgements.RunVerdict;
 import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.internal.engine.BundleCloser;
@@ -89,6 +90,20 @@ final class JmhVerifyTest {
     assertThat(sealAndVerify(copy)).singleElement().asString().contains("histogram");
   }
 
+  @Test
+  void shouldRefuseAValidBundleFromWhichAForkWasRemoved() throws IOException {
+    BundleWriter copy = copy(Checkout.RESULTS.resolve(LATENCY));
+    RunVerdict ofAllForks = Analyses.judge(data(copy), "jmh", false);
+    JsonNode results = Json.parse(Files.readString(copy.raw("jmh.json")));
+    results.findValues("rawData").forEach(forks -> ((ArrayNode) forks).remove(0));
+    copy.add(Section.RAW, "jmh.json", Json.text(results));
+
+    assertThat(sealAndVerify(copy, ofAllForks))
+        .singleElement()
+        .asString()
+        .contains("lacks a planned fork");
+  }
+
   /** Raises the first value of some results, and expects complaints about exactly those. */
   private void assertRefusesRaised(Path bundle, String... labels) throws IOException {
     BundleWriter copy = copy(bundle);
@@ -117,15 +132,22 @@ final class JmhVerifyTest {
     return copy;
   }
 
+  private static RunData data(BundleWriter copy) throws IOException {
+    return new RunData(
+        RunFiles.plan(Files.readString(copy.directory().resolve(RunFiles.PLAN))),
+        new Findings(List.of(), List.of(), List.of(), true),
+        copy.directory());
+  }
+
   private static List<String> sealAndVerify(BundleWriter copy) throws IOException {
+    return sealAndVerify(copy, Analyses.judge(data(copy), "jmh", false));
+  }
+
+  private static List<String> sealAndVerify(BundleWriter copy, RunVerdict verdict)
+      throws IOException {
     Path directory = copy.directory();
-    RunData run =
-        new RunData(
-            RunFiles.plan(Files.readString(directory.resolve(RunFiles.PLAN))),
-            new Findings(List.of(), List.of(), List.of(), true),
-            directory);
-    BundleCloser.close(
-        copy, BundleCloser.seal(copy, run), run, Analyses.judge(run, "jmh", false), List.of());
+    RunData run = data(copy);
+    BundleCloser.close(copy, BundleCloser.seal(copy, run), run, verdict, List.of());
     Bundle sealed = Bundle.open(directory);
     assertThat(sealed.verify()).as("hashes").isEmpty();
     assertThat(Typed.rvi("verify", directory.toString()).code()).isNotZero();

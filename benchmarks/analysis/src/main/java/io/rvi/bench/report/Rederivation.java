@@ -1,6 +1,7 @@
 package io.rvi.bench.report;
 
 import io.rvi.bench.analysis.internal.engine.RunReport;
+import io.rvi.bench.analysis.internal.experiments.jmh.JmhAnalysis;
 import io.rvi.bench.analysis.internal.judgements.StoredValues;
 import io.rvi.bench.analysis.internal.stored.MeaningFiles;
 import io.rvi.bench.analysis.internal.stored.meaning.Basis;
@@ -14,6 +15,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureFiles;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Validity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -64,6 +66,10 @@ public final class Rederivation {
     try {
       RunReport report = RunReport.of(bundle);
       complaints.addAll(report.check());
+      // The samples of a fork that was removed from the results look like those of a warm-up.
+      if (bundle.validity() != Validity.INVALID && JmhAnalysis.lacksForks(report.run())) {
+        complaints.add("raw/jmh.json: lacks a planned fork, although the bundle is not INVALID");
+      }
       if (complaints.isEmpty()) {
         complaints.addAll(compare(report.derive()));
         compareMeanings(report, complaints);

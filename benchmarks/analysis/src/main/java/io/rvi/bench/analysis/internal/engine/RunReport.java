@@ -98,6 +98,11 @@ public final class RunReport {
     return check.complaints();
   }
 
+  /** The run that it reports on. */
+  public RunData run() {
+    return run;
+  }
+
   /** The figures and tables of {@code derived/}. */
   public Derived derive() throws IOException {
     return new Derived(run.table(), stored(headline()), stored(others()), files());

@@ -38,12 +38,23 @@ public final class JmhAnalysis implements ExperimentAnalysis {
         verdict);
   }
 
+  /** Whether JMH's results lack a planned fork, which makes a run INVALID. */
+  public static boolean lacksForks(RunData run) {
+    JmhResults results = JmhResults.of(run);
+    return results.planned().stream().anyMatch(one -> failedForks(results, one) > 0);
+  }
+
+  private static int failedForks(JmhResults results, Combination one) {
+    return one.forks()
+        - results.entriesOf(one).stream().mapToInt(JmhEntry::completeForks).min().orElse(0);
+  }
+
   /** Adds the problems of a command's results to a verdict, whether or not it has a bundle. */
   public static void judge(JmhResults results, Losses losses, RunVerdict verdict) {
     Set<String> unplanned = new HashSet<>(losses.cells());
     for (Combination one : results.planned()) {
       List<JmhEntry> entries = results.entriesOf(one);
-      int failed = one.forks() - entries.stream().mapToInt(JmhEntry::completeForks).min().orElse(0);
+      int failed = failedForks(results, one);
       for (Cell cell : one.cells()) {
         CellVerdict judged = of(verdict, cell, one.name() + results.variant(one));
         judged.addIf(
