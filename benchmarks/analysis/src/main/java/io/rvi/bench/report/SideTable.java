@@ -63,7 +63,7 @@ public record SideTable(
     for (int i : IntStream.range(0, header.size()).toArray()) {
       boolean isNumber = ids.stream().anyMatch(row -> !row.get(i).isEmpty());
 
-      headings.add(new Table.Heading(header.get(i), isNumber, 0));
+      headings.add(new Table.Heading(header.get(i), isNumber, false));
     }
     List<Table.Row> lines = IntStream.range(0, rows.size()).mapToObj(this::line).toList();
     return Section.of(title, new Table(finding, headings, lines), Items.of(notes));
@@ -94,10 +94,7 @@ public record SideTable(
         table.caption(),
         headings.stream().map(Table.Heading::title).toList(),
         cells(table, Table.Cell::text),
-        IntStream.range(0, headings.size())
-            .filter(i -> headings.get(i).dropOrder() != Table.NOT_IN_TERMINAL)
-            .boxed()
-            .toList(),
+        IntStream.range(0, headings.size()).filter(i -> !headings.get(i).isWide()).boxed().toList(),
         blocks(section, Items.class)
             .flatMap(list -> list.items().stream())
             .map(Sentence::text)

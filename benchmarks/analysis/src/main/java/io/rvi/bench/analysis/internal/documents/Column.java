@@ -1,6 +1,5 @@
 package io.rvi.bench.analysis.internal.documents;
 
-import io.rvi.bench.analysis.internal.documents.render.Table;
 import io.rvi.bench.analysis.internal.figures.description.Measurement;
 import io.rvi.bench.analysis.internal.stored.csv.Csv;
 import io.rvi.bench.experiment.Figure;
@@ -35,7 +34,7 @@ public final class Column<R> {
   boolean isShown = true;
   boolean isNumber;
   boolean showsInterval;
-  int dropOrder;
+  boolean isWide;
 
   Column(String title, Csv.Field<R> value) {
     this.title = title;
@@ -131,12 +130,7 @@ public final class Column<R> {
 
   /** Leaves it out in a terminal. */
   public Column<R> wide() {
-    return dropOrder(Table.NOT_IN_TERMINAL);
-  }
-
-  /** Lets a narrow terminal drop it, before the columns of a lower order. */
-  public Column<R> dropOrder(int order) {
-    dropOrder = order;
+    isWide = true;
     return this;
   }
 }

@@ -131,7 +131,7 @@ public final class Columns<R> {
 
     return new Table(
         caption,
-        shown().map(one -> new Table.Heading(one.title, one.isNumber, one.dropOrder)).toList(),
+        shown().map(one -> new Table.Heading(one.title, one.isNumber, one.isWide)).toList(),
         rows.stream().map(row -> new Table.Row("", cells(row))).toList());
   }
 

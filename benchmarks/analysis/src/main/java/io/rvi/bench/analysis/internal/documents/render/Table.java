@@ -6,15 +6,9 @@ import java.util.List;
 
 /** A table whose cells know the ids of their figures. The caption may be empty. */
 public record Table(String caption, List<Heading> headings, List<Row> rows) implements Block {
-  /** The {@link Heading#dropOrder} of a column that no terminal shows. */
-  public static final int NOT_IN_TERMINAL = -1;
 
-  /**
-   * The head of a column.
-   *
-   * @param dropOrder a narrow terminal drops the highest first, and never drops 0
-   */
-  public record Heading(String title, boolean isNumber, int dropOrder) {}
+  /** The head of a column. A terminal leaves out the wide ones. */
+  public record Heading(String title, boolean isNumber, boolean isWide) {}
 
   /**
    * One row.
@@ -45,11 +39,11 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
   public static Table ofFigures(String caption, List<CitedFigure> figures) {
     List<Heading> headings =
         List.of(
-            new Heading("id", false, 0),
-            new Heading("value", true, 0),
-            new Heading("interval", false, 0),
-            new Heading("n", true, 0),
-            new Heading("note", false, 1));
+            new Heading("id", false, false),
+            new Heading("value", true, false),
+            new Heading("interval", false, false),
+            new Heading("n", true, false),
+            new Heading("note", false, false));
     return new Table(caption, headings, figures.stream().map(Table::row).toList());
   }
 

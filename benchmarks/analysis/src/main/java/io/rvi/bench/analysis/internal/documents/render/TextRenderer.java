@@ -23,7 +23,7 @@ public final class TextRenderer extends Renderer {
     this.width = width;
   }
 
-  /** The lines. Only a long word, a command or a table with no column to drop exceeds the width. */
+  /** The lines. Only a long word, a command or a table with many columns exceeds the width. */
   public static List<String> render(List<? extends Block> blocks, int width) {
     TextRenderer renderer = new TextRenderer(width);
     renderer.add(blocks);
@@ -70,25 +70,13 @@ public final class TextRenderer extends Renderer {
     }
     List<Table.Heading> headings = table.headings();
     List<Integer> shown = new ArrayList<>(IntStream.range(0, headings.size()).boxed().toList());
-    shown.removeIf(column -> headings.get(column).dropOrder() == Table.NOT_IN_TERMINAL);
+    shown.removeIf(column -> headings.get(column).isWide());
     List<String> detailed = layout(withDetails(table), shown);
     if (fits(detailed)) {
       lines.addAll(detailed);
       return;
     }
-    List<String> dropped = new ArrayList<>();
-    while (!fits(layout(table, shown))) {
-      Integer next = Collections.max(shown, Comparator.comparing(i -> headings.get(i).dropOrder()));
-      if (headings.get(next).dropOrder() == 0) {
-        break;
-      }
-      shown.remove(next);
-      dropped.add(headings.get(next).title());
-    }
     lines.addAll(fits(layout(table, shown)) ? layout(table, shown) : folded(table, shown));
-    if (!dropped.isEmpty()) {
-      print("Left out for width: " + String.join(", ", dropped) + "; the report has them.");
-    }
   }
 
   /** Narrows the widest column until the table fits, and wraps the cells. */

@@ -91,13 +91,13 @@ public final class Summary {
     List<List<Design>> columns = Groups.by(run.designs(), one -> one.name(run.designs()));
     boolean showsSizes = Design.varies(run.designs(), Design::replicas);
     List<Table.Heading> headings = new ArrayList<>();
-    headings.add(new Table.Heading(showsSizes ? "" : run.designs().get(0).size(), false, 0));
+    headings.add(new Table.Heading(showsSizes ? "" : run.designs().get(0).size(), false, false));
     if (showsSizes) {
-      headings.add(new Table.Heading("Replicas", true, 0));
+      headings.add(new Table.Heading("Replicas", true, false));
     }
     columns.forEach(
-        column -> headings.add(new Table.Heading(column.get(0).name(run.designs()), true, 0)));
-    headings.add(new Table.Heading("Sample", false, Table.NOT_IN_TERMINAL));
+        column -> headings.add(new Table.Heading(column.get(0).name(run.designs()), true, false)));
+    headings.add(new Table.Heading("Sample", false, true));
     List<Table.Row> rows = new ArrayList<>();
     for (List<Reading> metric : Groups.by(shown, one -> List.of(one.metric(), one.name()))) {
       String name = metric.get(0).name();

@@ -57,8 +57,7 @@ public final class DeploymentReporter implements ExperimentReport {
         .measured((row, how) -> how.pooledOver(row.pooledPauses(Victim::partitions)))
         .cite("pauses.all.p99")
         .means(
-            "The p99 of append latency while a node pauses again and again, on all of its partitions.")
-        .dropOrder(2);
+            "The p99 of append latency while a node pauses again and again, on all of its partitions.");
     c.show("servers", row -> row.traffic(CrossZoneBytes::servers))
         .cite("cross-zone.servers")
         .means("Bytes between servers in different zones per byte of payload.")
@@ -66,8 +65,7 @@ public final class DeploymentReporter implements ExperimentReport {
     c.show("clients", row -> row.traffic(CrossZoneBytes::clients))
         .cite("cross-zone.clients")
         .means("Bytes between clients and other zones per byte of payload.")
-        .measured((row, how) -> how.without(Basis.Trait.SPEED))
-        .dropOrder(1);
+        .measured((row, how) -> how.without(Basis.Trait.SPEED));
     return c;
   }
 

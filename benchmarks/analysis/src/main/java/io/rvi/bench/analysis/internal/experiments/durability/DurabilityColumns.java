@@ -120,8 +120,8 @@ final class DurabilityColumns {
     c.show("erased", row -> overErased(run, row, LongStream::sum))
         .csv("erased")
         .cite("erased", "records")
-        .means("Acknowledged records that the power loss erased from its victims' disks, at least.")
-        .dropOrder(1);
+        .means(
+            "Acknowledged records that the power loss erased from its victims' disks, at least.");
     c.csv("erasing_trials", row -> overErased(run, row, all -> all.filter(n -> n > 0).count()))
         .cite("erasing", "trials")
         .means("Trials in which the power loss erased acknowledged records from a victim's disk.");

@@ -56,8 +56,7 @@ final class HighRateSection {
             "achieved",
             row -> figures.median(row.loads(), LoadFinding::achievedPerSecond, "records/s"))
         .cite(LEVEL.prefix() + "append.achieved")
-        .means("Appends committed per second under the open loop.")
-        .dropOrder(1);
+        .means("Appends committed per second under the open loop.");
     c.show("busy", this::busyCores)
         .cite(LEVEL.prefix() + "cpu.cores")
         .means("CPU cores that the replicas and the client kept busy under the open loop.");

@@ -84,7 +84,7 @@ public final class OutageColumns {
     c.show("event", row -> row.event().label()).csv("event");
     addMean(c, "mean", "Mean of the longest gap in writes.", Overheads.Row::mean);
     c.csv("at_least", row -> row.mean().atLeast());
-    c.show("waits for", Overheads.Row::timerName).csv("timer").dropOrder(1);
+    c.show("waits for", Overheads.Row::timerName).csv("timer");
     c.show("timer", Overheads.Row::timer)
         .csv("timer_ms")
         .cite("timer")

@@ -94,9 +94,8 @@ public final class SweepReporter implements ExperimentReport {
         .wide();
     addWithInterval(c, "stall", "ms", SweepRow::pauseStall)
         .means("Mean of the longest gap in writes around a pause.")
-        .total()
-        .dropOrder(2);
-    c.show("kills", SweepRow::kills).csv("kills").number().dropOrder(3);
+        .total();
+    c.show("kills", SweepRow::kills).csv("kills").number();
     addWithInterval(c, "outage", "ms", SweepRow::outage)
         .means("Mean of the longest gap in writes after a kill.")
         .total()
@@ -107,8 +106,7 @@ public final class SweepReporter implements ExperimentReport {
         .cite("timer")
         .means(
             "Mean time until the detector that writes wait for fires, computed from the settings.")
-        .measured((row, pauses) -> how(row, row.kills()))
-        .dropOrder(1);
+        .measured((row, pauses) -> how(row, row.kills()));
     return c;
   }
 
