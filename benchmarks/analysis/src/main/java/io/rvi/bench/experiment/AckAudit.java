@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checker's findings on a trial's history. The full history is kept as a raw file.
  *
- * @param acked appends that were acknowledged
  * @param lost acknowledged records that are gone
  * @param unavailable acknowledged records that were unreadable when the trial ended
  * @param duplicated records that are in the log more than once

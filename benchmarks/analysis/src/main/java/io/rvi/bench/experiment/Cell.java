@@ -24,7 +24,6 @@ import java.util.TreeMap;
  * @param replicas replicas of each partition, and nodes of the cluster, 1 or more
  * @param flush whether a replica fsyncs its copy before it counts
  * @param recordBytes payload bytes of a record, {@value #RECORD_BYTES_MIN} or more
- * @param topology where the nodes run
  * @param settings the backend's settings, except {@code flush}
  * @param crashes whether replicas are killed and restarted after the latency part
  * @param declaration what the backend declared; stored so that a bundle opens without the backend

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of one repetition of a cell.
  *
- * @param cell the cell's name
  * @param fork repetition, from 0
  * @param load the load test; null if it failed
  * @param crash the crash trial; null if the cell has none or it failed

@@ -37,7 +37,6 @@ public record Claims(List<Claim> claims) {
    * One claim.
    *
    * @param id such as C01
-   * @param expected what theory predicts
    * @param seen the observation with its numbers; if the claim was not tested, why not or how to
    *     test it
    * @param trials the number of trials behind the observation

@@ -33,7 +33,6 @@ public record DecisionTable(String stamp, List<String> notes, List<Row> rows) {
    * @param flush the flush class: none, group or each
    * @param recordBytes payload bytes of a record
    * @param topology embedded or processes
-   * @param load latency and throughput
    * @param faults the results of the failure trials
    * @param marks the row's warnings, such as {@code SATURATED}
    */

@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of one durability trial.
  *
- * @param cell the cell's name
  * @param fork the index among the cell's trials of this event, from 0
- * @param seed decides all random choices
  * @param trial null if the trial failed
  * @param failure one line that says why it failed; otherwise null
  */

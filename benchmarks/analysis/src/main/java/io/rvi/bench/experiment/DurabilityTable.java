@@ -19,7 +19,6 @@ public record DurabilityTable(List<Row> rows) {
   /**
    * One event in one cell, over its trials.
    *
-   * @param cell the cell's name
    * @param trials completed trials
    * @param voids trials that did not complete
    * @param acked records acknowledged before the fault, in all trials

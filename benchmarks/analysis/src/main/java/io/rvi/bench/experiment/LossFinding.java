@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * another while only the fewest replicas that may acknowledge are up. It then stops all replicas,
  * wipes their directories one at a time, and reads what is left after each loss.
  *
- * @param seed decides all random choices
  * @param ackSet the replicas that acknowledged the second topic, leader first
  * @param cutOff the replicas that were down at that time
  * @param order in which directories were emptied, the acknowledging set first

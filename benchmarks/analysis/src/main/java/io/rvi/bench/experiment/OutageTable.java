@@ -19,7 +19,6 @@ public record OutageTable(List<Row> rows) {
   /**
    * One class of events in one cell. Times are in milliseconds.
    *
-   * @param cell the cell's name
    * @param detectionMs the backend's configured failure detection time
    * @param trials valid trials
    * @param voids trials that do not count

@@ -3,7 +3,6 @@ package io.rvi.bench.experiment;
 /**
  * What theory expects of a cell, written down before the run.
  *
- * @param cell the cell's name
  * @param metric such as {@code W}, {@code lost}, {@code outage}
  * @param basis the formula and its inputs
  */

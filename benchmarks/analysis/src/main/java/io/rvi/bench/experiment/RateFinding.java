@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of a rate sweep on one cluster.
  *
- * @param cell the cell's name
  * @param fork the index of the cluster, from 0
  * @param rungs the rates in the order in which they were offered
  * @param failure why rates are missing; null if the sweep finished

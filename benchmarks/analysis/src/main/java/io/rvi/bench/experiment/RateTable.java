@@ -27,7 +27,6 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
    * One rate in one cell, over its clusters. Times are medians in milliseconds, from the intended
    * start of an append to its acknowledgement, over every intended append.
    *
-   * @param cell the cell's name
    * @param rate the offered appends per second
    * @param step whether it lies between planned rates
    * @param trials clusters that it was offered to
@@ -75,7 +74,6 @@ public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sus
    * The highest rate that a cell sustained in every repetition. Each cluster either sustained this
    * rate, or was not offered it and sustained a higher one.
    *
-   * @param cell the cell's name
    * @param rate missing if no rate was sustained or it has too few appends for a p99; a lower bound
    *     if no higher rate failed
    * @param next the next higher rate that was tried, which a cluster did not hold

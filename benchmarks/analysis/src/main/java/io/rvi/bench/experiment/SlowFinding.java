@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of the slowdowns on one cluster.
  *
- * @param cell the cell's name
  * @param fork the index of the cluster, from 0
- * @param seed decides all random choices
  * @param detectionMs the backend's configured failure detection time
  * @param levels the slowdowns in order, all under the same load
  * @param audit the checker's verdict on every append of the load; null when the load did not end

@@ -20,7 +20,6 @@ public record SlowTable(List<Row> rows) {
    * One slowdown in one cell, over its clusters. Times are medians in milliseconds, from an
    * append's intended start to its acknowledgement. Counts cover the slowdown in all trials.
    *
-   * @param cell the cell's name
    * @param trials valid trials
    * @param voids trials that do not count
    * @param addedRoundTripMs the delay injected into a round trip to a slow follower

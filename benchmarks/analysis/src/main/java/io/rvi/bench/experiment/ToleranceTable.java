@@ -17,7 +17,6 @@ public record ToleranceTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param replicas n
    * @param minInSync m; 1 where the backend has no such setting
    * @param ackSet the fewest replicas that may acknowledge a record
    * @param writesResume the crashes survived (W)
@@ -26,7 +25,6 @@ public record ToleranceTable(List<Row> rows) {
    * @param writesPlusLoss W + L as measured; null unless both are
    * @param identity whether that is n - 1; null unless both are measured
    * @param crashTrials crash-and-restart trials, which must not lose records
-   * @param lossTrials disk-loss trials
    * @param lost acked records lost in crash-and-restart trials
    * @param brokenTrials trials of either kind that violated a guarantee
    * @param brokenShareMax95 the upper 95% bound on their share if there were none; otherwise null

@@ -10,23 +10,18 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures a floor in two ways: one operation after the other, to stand beside a closed loop; and
- * at a rate, to stand beside an open loop, whose pauses let caches cool and cores sleep.
+ * Measures a baseline in a closed and in an open loop. They differ because the pauses of an open
+ * loop let caches cool and cores sleep.
  */
 public final class Floor {
-  /** More than any stall of a healthy machine; past it the floor's processes are killed. */
+  /** This exceeds any stall of a healthy machine. The baseline's processes are then killed. */
   static final Duration STALL_MAX = Duration.ofSeconds(30);
 
   private Floor() {}
 
   /**
-   * Measures.
-   *
-   * @param spec which floor
-   * @param base an existing directory on the file system that the cells' data lies on
-   * @param timing how long each part takes
-   * @throws IOException naming what failed; nothing is left running
-   * @throws InterruptedException when the thread is interrupted; nothing is left running
+   * Measures a baseline in {@code base}, an existing directory on the same file system as the
+   * cells' data. No process is left running, even after a failure or an interrupt.
    */
   public static Result measure(FloorSpec spec, Path base, Timing timing)
       throws IOException, InterruptedException {
@@ -39,21 +34,9 @@ public final class Floor {
     }
   }
 
-  /**
-   * How long each part takes.
-   *
-   * @param warmUp one operation after the other, not counted
-   * @param closed the same, counted
-   * @param paced at a rate
-   * @param ratePerSecond the rate, above 0
-   */
+  /** The lengths of the warm-up, the closed loop and the open loop, and the open loop's rate. */
   public record Timing(Duration warmUp, Duration closed, Duration paced, double ratePerSecond) {}
 
-  /**
-   * A floor as measured.
-   *
-   * @param closed times in nanoseconds, one operation after the other
-   * @param paced the open loop
-   */
+  /** The closed loop's latencies in nanoseconds, and the result of the open loop. */
   public record Result(Histogram closed, LoadResult paced) {}
 }

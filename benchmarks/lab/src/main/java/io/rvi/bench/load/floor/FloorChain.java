@@ -59,7 +59,7 @@ final class FloorChain implements AutoCloseable {
   }
 
   /**
-   * Starts the processes of a floor and connects to its leader.
+   * Starts the processes of a baseline and connects to its leader.
    *
    * @param places where its nodes run in turn, the leader first
    * @throws IOException naming the process at fault; nothing is left running
@@ -69,12 +69,7 @@ final class FloorChain implements AutoCloseable {
     return new FloorChain(spec, places, FloorMain.LEADER, route);
   }
 
-  /**
-   * The same, with the leader for throughput, which blocks when a follower falls behind.
-   *
-   * @param spec which floor; its leader waits for all followers and nobody fsyncs
-   * @throws IOException as above
-   */
+  /** The same with the leader for throughput, which blocks when a follower falls behind. */
   static FloorChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
     if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
       throw new IllegalArgumentException(
@@ -160,12 +155,7 @@ final class FloorChain implements AutoCloseable {
     answered++;
   }
 
-  /**
-   * Kills the processes after a time, so that nobody waits for ever for a floor that hangs.
-   *
-   * @param longest from now
-   * @return complete it to call that off
-   */
+  /** Kills a baseline that hangs, unless the caller completes the returned future in time. */
   CompletableFuture<Void> killAfter(Duration longest) {
     CompletableFuture<Void> watchdog = new CompletableFuture<>();
     var unused =

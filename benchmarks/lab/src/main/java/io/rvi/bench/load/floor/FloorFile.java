@@ -8,12 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The file that a node of a floor writes each payload to. It has no name on disk once it is open:
- * nothing is left of it, however the process ends.
+ * The file to which a baseline's node writes. It is unlinked once it is open, so that no crash
+ * leaves it behind.
  *
- * <p>It is emptied whenever it has reached the size of a few log files, as a log with retention
- * deletes its oldest. Else a fast floor would soon measure how fast the machine finds memory that
- * was not used before: on a virtual machine several times slower than the memory itself.
+ * <p>It is emptied at a fixed size, like a log with retention. Otherwise, a fast baseline would
+ * measure the allocation of unused memory, which is slow on a virtual machine.
  */
 final class FloorFile implements AutoCloseable {
   private static final long BYTES_MAX = 512L << 20;
@@ -27,12 +26,7 @@ final class FloorFile implements AutoCloseable {
     this.sync = sync;
   }
 
-  /**
-   * Creates the file.
-   *
-   * @param path a name that is free
-   * @param sync whether each write is followed by an fsync
-   */
+  /** Creates the file, which must not exist. With {@code sync}, each append waits for an fsync. */
   static FloorFile open(Path path, boolean sync) throws IOException {
     FileChannel channel =
         FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);

@@ -5,16 +5,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Takes each payload from the leader, writes it, and answers with its number. */
-final class FloorFollower {
-  private final int recordBytes;
-  private final FloorFile file;
+record FloorFollower(int recordBytes, FloorFile file) {
 
-  FloorFollower(int recordBytes, FloorFile file) {
-    this.recordBytes = recordBytes;
-    this.file = file;
-  }
-
-  /** Serves one leader until it goes. */
+  /** Serves one leader until it disconnects. */
   void run(String address) throws IOException {
     ByteBuffer record = ByteBuffer.allocateDirect(recordBytes);
     ByteBuffer ack = ByteBuffer.allocateDirect(Long.BYTES);

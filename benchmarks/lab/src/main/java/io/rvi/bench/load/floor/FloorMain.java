@@ -1,6 +1,7 @@
 package io.rvi.bench.load.floor;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -25,11 +26,7 @@ public final class FloorMain {
 
   private FloorMain() {}
 
-  /**
-   * Runs a node.
-   *
-   * @throws IOException when a socket or the file fails; the trace tells which
-   */
+  /** Runs a node, and fails if a socket or the file does. */
   public static void main(String[] args) throws IOException {
     endWithStandardInput();
     int recordBytes = Integer.parseInt(args[1]);
@@ -59,9 +56,7 @@ public final class FloorMain {
         new Thread(
             () -> {
               try {
-                while (System.in.read() >= 0) {
-                  // Nothing is ever said; only the end counts.
-                }
+                System.in.transferTo(OutputStream.nullOutputStream());
               } catch (IOException e) {
                 // An input that cannot be read has ended as well.
               }

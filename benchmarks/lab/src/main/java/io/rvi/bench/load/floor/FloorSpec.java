@@ -4,14 +4,12 @@ import io.rvi.api.Flush;
 import java.util.Locale;
 
 /**
- * A floor to measure.
+ * A baseline to measure.
  *
- * @param replicas nodes of the chain, 1 or more: a leader and its followers
- * @param acks followers that the leader waits for, 0 to {@code replicas - 1}
- * @param flush {@link Flush#NONE}: each node writes the payload; otherwise it also waits for an
- *     fsync of it, all nodes at the same time. With {@code GROUP}, records that arrive during an
- *     fsync share the next one
- * @param recordBytes of the payload, 8 to 16 MiB
+ * @param replicas the leader and its followers, at least 1
+ * @param acks the followers that the leader waits for, from 0 to {@code replicas - 1}
+ * @param flush with {@code GROUP}, records that arrive during an fsync share the next one
+ * @param recordBytes from 8 B to 16 MiB
  */
 public record FloorSpec(int replicas, int acks, Flush flush, int recordBytes) {
   private static final int RECORD_BYTES_MAX = 16 << 20;

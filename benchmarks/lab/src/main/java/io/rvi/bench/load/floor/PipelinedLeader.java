@@ -24,11 +24,7 @@ final class PipelinedLeader {
     this.file = file;
   }
 
-  /**
-   * Serves one client until it goes.
-   *
-   * @param endpoints of the followers
-   */
+  /** Connects to the followers at these endpoints, and serves one client until it disconnects. */
   void run(String address, List<String> endpoints) throws IOException {
     for (String endpoint : endpoints) {
       followers.add(FloorSocket.connect(endpoint));

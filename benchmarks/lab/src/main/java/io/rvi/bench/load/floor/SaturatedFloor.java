@@ -8,25 +8,16 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
-/**
- * Measures how many payloads a second a floor passes on when several are always under way: the
- * bytes of a batch, through the same sockets to the same files, without a protocol, without
- * records, and without anybody who waits for a single one.
- */
+/** Measures a baseline's throughput with a full pipeline. Each payload stands for a batch. */
 public final class SaturatedFloor {
   private SaturatedFloor() {}
 
   /**
-   * Measures.
+   * Returns the payloads acknowledged per second. No process is left running, even after a failure.
    *
-   * @param spec which floor; a payload is a whole batch. All followers are waited for, without
-   *     fsync
-   * @param underWay payloads under way, 1 or more
-   * @param base an existing directory on the file system that the cells' data lies on
-   * @param warmUp not counted
-   * @param measured counted, above 0
-   * @return payloads answered in a second
-   * @throws IOException naming what failed; nothing is left running
+   * @param spec must wait for all followers, without fsync
+   * @param underWay the number of payloads in flight, at least 1
+   * @param base an existing directory on the same file system as the cells' data
    */
   public static double perSecond(
       FloorSpec spec, int underWay, Path base, Duration warmUp, Duration measured)
