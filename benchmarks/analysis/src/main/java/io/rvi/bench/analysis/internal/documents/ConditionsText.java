@@ -12,6 +12,7 @@ import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.spi.CommonSettings;
+import io.rvi.spi.SettingType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -88,7 +89,11 @@ public record ConditionsText(ReportData data) {
 
   /** The length of pauses that a configuration key sets; may be empty. */
   public String pauses(String key) {
-    return data.conditions().value(key).map(length -> "pauses of " + length).orElse("");
+    return data.conditions()
+        .value(key)
+        .filter(length -> !SettingType.DURATION.parse(length).isZero())
+        .map(length -> "pauses of " + length)
+        .orElse("");
   }
 
   /** The setting of these cells; where it varies, the one that labels and cell names may omit. */
