@@ -53,6 +53,9 @@ final class StoredReportsTest {
     assertThat(page(id).select("details h3:not(#ids)").eachText())
         .isNotEmpty()
         .allMatch(title -> markdown.contains("### " + title));
+    assertThat(markdown.substring(0, markdown.indexOf("\n## Reference")).split("\\s+", -1))
+        .as("words before the reference sections")
+        .hasSizeLessThan(3_100);
     assertThat(markdown).doesNotContain("### All figures");
     assertThat(markdown).contains("(../derived/figures.csv)", "(figures/tolerance.csv)");
   }
