@@ -88,11 +88,16 @@ final class ReviewAnswersTest {
           --survive crashes=2           | measured: 2 crashes, 2 disk losses by theory
           --survive crashes=2           | 5, which may share the machines
           --survive crashes=2,disks=0   | a record may have one copy
-          --survive zone                | measured on rvi's ISR: a zone
-          --survive power=one           | Kafka without fsync lost 3425 records
-          --survive power=one           | when all replicas were down and one lost power
+          --survive zone                | measured on Kafka: a zone (coordinators spared)
+          --survive power=one           | Kafka without fsync lost 585 of 1738 records
+          --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
-          --survive crashes=1           | rvi's ISR without fsync lost 3317 records
+          --survive crashes=1           | rvi's ISR without fsync lost 2937 of 4070 records and stayed offline
+          --survive crashes=1           | Kafka 4.4.0 with KRaft, unmodified (linger 0ms, -XX:+UseSerialGC)
+          --survive zone                | Kafka's was 9.80 ms in another run
+          --survive zone --stall 2s     | Kafka stalled for up to 1218 ms
+          --survive crashes=2,power=one | durabilityEvents=acker-last
+          --fsync 2ms                   | simulated fsync
           --stall 2s                    | broker.session.timeout.ms=500, broker.heartbeat.interval.ms=100
           --stall 2s                    | (controllers spared)
           --stall 2s                    | risks false failovers
@@ -110,7 +115,7 @@ final class ReviewAnswersTest {
           --stall 100ms                 | leader's crash can stall writes for 400 ms
           --p99 10ms                    | 7.06 ms at 100 appends/s and 32.6 ms
           --p99 10ms                    | fsync 0.36 ms
-          --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1
+          --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1 gave 61.5 ms
           """)
   void shouldNameTheConditionThatDecides(String options, String words) throws IOException {
     assertThat(String.join(" ", lines(answer(options), 1_000)).replaceAll(" +", " "))

@@ -52,7 +52,10 @@ final class PublishedReviewTest {
         .isNotEmpty()
         .allMatch(cell -> cell.is(":has(.fails)"));
     assertThat(page.select(".table th").text())
-        .contains("Machines", "Cross-zone traffic", "slow follower", "leader falls silent");
+        .contains("Machines", "Cross-zone traffic", "slow follower", "leader falls silent")
+        .contains("rolling restart", "pauses of 500ms", "p99 on a slower disk", "simulated");
+    assertThat(page.select(".table td").text())
+        .contains("and stayed offline", "one request in flight", "15 trials on 1 cluster");
     assertThat(page.expectFirst(".table").text()).contains("no fsync", "min ISR 1");
   }
 

@@ -99,14 +99,25 @@ public final class Answer {
     blocks.addAll(sizes());
     blocks.addAll(List.of(blank, choice(), new Items(lines.subList(own, lines.size()))));
     List<Sentence> notes =
-        new ArrayList<>(
-            List.of(all.isEmpty() ? new Sentence() : Loss.summary(library.losses), ownRuns()));
+        new ArrayList<>(List.of(all.isEmpty() ? new Sentence() : losses(), ownRuns()));
     for (Recommendation one : left()) {
       Advice.of(one, timing(one)).ifPresent(advice -> notes.add(advice.sentence(duration)));
     }
     notes.removeIf(Sentence::isEmpty);
     blocks.add(new Items(notes));
     return blocks;
+  }
+
+  /** What Kafka loses depends on its version. */
+  private Sentence losses() {
+    Sentence text = Loss.summary(library.losses);
+    library.losses.stream()
+        .map(Loss::reading)
+        .filter(one -> Family.ISR.isProduct(one.cell()))
+        .flatMap(one -> one.source().implementation(Family.ISR.product).stream())
+        .distinct()
+        .forEach(one -> text.say(" " + one));
+    return text;
   }
 
   private Sentence ownRuns() {
@@ -166,7 +177,7 @@ public final class Answer {
     }
     root.put("conclusion", conclusion());
     ArrayNode notes = root.putArray("notes");
-    Stream.concat(times().items().stream(), Stream.of(Loss.summary(library.losses), ownRuns()))
+    Stream.concat(times().items().stream(), Stream.of(losses(), ownRuns()))
         .filter(one -> !one.isEmpty())
         .forEach(one -> notes.add(one.text()));
     return root;

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The controls of a page. It holds an answer for each choice, so it offers a few values, among them
@@ -29,15 +31,9 @@ record Controls(Requirements wanted) {
           for (int disks : counts(wanted.survival().disks())) {
             for (PowerLoss power : PowerLoss.values()) {
               all.put(
-                  zones
-                      + "/"
-                      + zone.ordinal()
-                      + "/"
-                      + crashes
-                      + "/"
-                      + disks
-                      + "/"
-                      + power.ordinal(),
+                  Stream.of(zones, zone.ordinal(), crashes, disks, power.ordinal())
+                      .map(String::valueOf)
+                      .collect(Collectors.joining("/")),
                   new Survival(crashes, disks, zones, zone, power));
             }
           }
@@ -124,6 +120,6 @@ record Controls(Requirements wanted) {
   }
 
   private Set<Double> fsyncs() {
-    return new TreeSet<>(List.of(0.0, 1.0, 5.0, wanted.fsyncMs()));
+    return new TreeSet<>(List.of(0.0, 1.0, 2.0, 5.0, wanted.fsyncMs()));
   }
 }

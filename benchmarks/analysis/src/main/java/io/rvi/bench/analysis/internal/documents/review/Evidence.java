@@ -63,10 +63,10 @@ final class Evidence {
     }
   }
 
-  /** The trial of a required power loss. That of one machine needs three replicas. */
+  /** The hardest trial of a required power loss. That of one machine needs three replicas. */
   static DurabilityEvent event(Sizing sizing, Survival wanted) {
     return wanted.powerLoss() == PowerLoss.ONE && sizing.replicas() >= 3
-        ? DurabilityEvent.ACKER_WITH_LAGGARDS
+        ? DurabilityEvent.ACKER_LAST
         : DurabilityEvent.ALL;
   }
 

@@ -9,6 +9,7 @@ import io.rvi.bench.analysis.internal.figures.Groups;
 import io.rvi.bench.analysis.internal.figures.description.Deployments;
 import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.analysis.internal.figures.model.Design;
+import io.rvi.bench.analysis.internal.stored.meaning.Sample;
 import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
@@ -22,12 +23,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The measurements of each backend and flush class, at the size nearest to the usual one. A row or
  * chart of times comes from a single run, because the times of different runs must not be compared.
+ * A time of {@link Library#ofKafkaAlone Kafka alone} names its own run.
  */
 final class FigureTable {
   private final Library library;
@@ -87,24 +88,33 @@ final class FigureTable {
     return new Matrix("Figures by design", head, rows);
   }
 
-  private void addFailures() {
-    for (DurabilityEvent event : DurabilityEvent.values()) {
-      // A run that lost nothing does not cancel one that lost records, whichever is preferred.
-      Stream<Reading> trials =
-          library
-              .read(Subject.POWER_LOSSES, event.label() + ".lost")
-              .sorted(Comparator.comparing(one -> one.count() == 0));
-      row(
-          "When " + Words.event(event),
-          "",
-          shown(trials),
-          one ->
-              note(
-                  powerLoss(one, event),
-                  one.sibling(event.label() + ".trials")
-                      .map(all -> Figures.count(all.count(), "trial", "trials"))
-                      .orElse("")));
+  private void addPowerLoss(DurabilityEvent event) {
+    List<Reading> all = library.read(Subject.POWER_LOSSES, event.label() + ".lost").toList();
+    for (List<Reading> trials : Groups.by(all, one -> Words.event(event, one.source()))) {
+      // The published trials of both orders replace those in which the failures raced.
+      boolean isReplaced =
+          trials.size() < all.size()
+              && trials.stream()
+                  .map(Reading::source)
+                  .allMatch(run -> run.isPublished() && !run.data().rules().ordersFailures());
+      if (!isReplaced) {
+        // A run that lost nothing does not cancel one that lost records, whichever is preferred.
+        row(
+            "When " + Words.event(event, trials.get(0).source()),
+            "",
+            shown(trials.stream().sorted(Comparator.comparing(one -> one.count() == 0))),
+            one ->
+                note(
+                    powerLoss(one, event),
+                    one.sibling(event.label() + ".trials")
+                        .map(made -> Figures.count(made.count(), "trial", "trials"))
+                        .orElse("")));
+      }
     }
+  }
+
+  private void addFailures() {
+    Stream.of(DurabilityEvent.values()).forEach(this::addPowerLoss);
     row("Crashes survived", "coordinators spared", shown(library.crashes()), FigureTable::count);
     row(
         "Disk losses survived",
@@ -127,15 +137,13 @@ final class FigureTable {
   }
 
   private static Sentence powerLoss(Reading lost, DurabilityEvent event) {
-    Predicate<String> happened =
-        name -> lost.sibling(event.label() + name).filter(one -> one.count() > 0).isPresent();
     if (lost.count() > 0) {
-      return note(Loss.count(lost), happened.test(".unavailable") ? "stayed offline" : "");
+      return Loss.inPowerLoss(lost, event);
     }
+    int waited = lost.sibling(event.label() + ".resumed.with-intact").map(Reading::count).orElse(0);
     return note(
         lost.cite("lost nothing"),
-        lost.flaw(event)
-            .orElse(happened.test(".resumed.with-intact") ? "waited for the leader" : ""));
+        lost.flaw(event).orElse(waited > 0 ? "waited for the leader" : ""));
   }
 
   private void addStalls() {
@@ -153,6 +161,23 @@ final class FigureTable {
     // A reader would otherwise expect such stalls from a cluster with default timers.
     addLongest("crashes", "leader-kill.max");
     addLongest("falls silent", "leader-paused.max");
+    times(
+        "Median stall in a rolling restart",
+        "",
+        run(library.read(Subject.STALLS, "rolling-restart.p50")));
+    List.of("leader", "follower").forEach(this::addFalseAlarms);
+  }
+
+  private void addFalseAlarms(String role) {
+    List<Reading> shares =
+        run(library.read(Subject.FALSE_ALARMS, "600ms." + role + ".false-alarms"));
+    if (!shares.isEmpty()) {
+      String pauses = new ConditionsText(shares.get(0).source().data()).pauses("detectionPause");
+      times(
+          "Paused " + role + "s taken for dead",
+          ConditionsText.join(pauses, "failure detection 600ms"),
+          shares);
+    }
   }
 
   private void addLongest(String failure, String metric) {
@@ -192,6 +217,16 @@ final class FigureTable {
     groups.put("p99 at the higher rate", shown(network.atHighRate().stream()));
     groups.forEach((title, readings) -> times(title, network.words(), readings));
     chart("append-latency", "Append latency", "cluster", groups, network.words());
+    if (!network.source().hasSimulatedDisk()) {
+      library.networks.stream()
+          .filter(one -> one.source().hasSimulatedDisk())
+          .findFirst()
+          .ifPresent(
+              slow -> {
+                times("Median on a slower disk", slow.words(), shown(slow.read("p50").stream()));
+                times("p99 on a slower disk", slow.words(), shown(slow.read("p99").stream()));
+              });
+    }
   }
 
   private static boolean isOf(Reading reading, Cell design) {
@@ -217,19 +252,23 @@ final class FigureTable {
   }
 
   private void times(String title, String conditions, List<Reading> readings) {
-    readings.stream()
-        .findFirst()
-        .ifPresent(
-            first ->
-                row(
-                    title,
-                    ConditionsText.join(
-                        conditions,
-                        first.load(),
-                        new ConditionsText(first.source().data()).simulatedDisk(),
-                        "run " + first.source().name()),
-                    readings,
-                    FigureTable::time));
+    if (readings.isEmpty()) {
+      return;
+    }
+    Reading first = readings.get(0);
+    Source run = first.source();
+    String disk = new ConditionsText(run.data()).simulatedDisk();
+    row(
+        title,
+        ConditionsText.join(conditions, first.load(), disk, "run " + run.name()),
+        Stream.concat(readings.stream(), library.ofKafkaAlone(first).stream()).toList(),
+        one -> one.source().equals(run) ? time(one) : note(time(one), otherRun(one)));
+  }
+
+  private static String otherRun(Reading kafka) {
+    return ConditionsText.join(
+        kafka.hasOneRequestInFlight() ? "one request in flight" : "",
+        "run " + kafka.source().name());
   }
 
   private void row(
@@ -237,12 +276,11 @@ final class FigureTable {
     if (!readings.isEmpty()) {
       List<Sentence> cells = new ArrayList<>(List.of(note(Sentence.of(title), conditions)));
       for (Cell design : designs) {
-        cells.add(
-            readings.stream()
-                .filter(one -> isOf(one, design))
-                .findFirst()
-                .map(text)
-                .orElseGet(FigureTable::missing));
+        Sentence cell = new Sentence();
+        readings.stream()
+            .filter(one -> isOf(one, design))
+            .forEach(one -> cell.separate("; ").append(text.apply(one)));
+        cells.add(cell.isEmpty() ? missing() : cell);
       }
       rows.add(cells);
     }
@@ -288,7 +326,8 @@ final class FigureTable {
       notes.add("pooled");
     }
     if (reading.hasValue() && figure.forks() < Source.SAMPLE_MIN) {
-      notes.add("sample of " + figure.forks());
+      Sample sample = reading.source().data().meanings().basis(figure).sample();
+      notes.add(sample == null ? "sample of " + figure.forks() : sample.words());
     }
     return note(
         reading.cite().label(Figures.hasInterval(figure) ? figure.shortInterval() : "", ""),

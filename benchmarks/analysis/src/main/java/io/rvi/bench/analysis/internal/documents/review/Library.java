@@ -4,11 +4,13 @@ import io.rvi.bench.analysis.internal.documents.render.Sentence;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.ResultId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The sources of a review, with the preferred ones first. */
@@ -56,6 +58,21 @@ final class Library {
 
   Stream<Reading> read(Subject subject, String metric) {
     return sources.stream().flatMap(source -> source.read(subject, metric).stream());
+  }
+
+  /**
+   * The same figure from a published run that measured only Kafka. Such a run repeats the zones or
+   * distances of another published run, in which Kafka was absent or had its default producer.
+   */
+  Optional<Reading> ofKafkaAlone(Reading beside) {
+    FigureId id = beside.figure().id();
+    return Stream.of(Subject.ZONES, Subject.ROUND_TRIPS)
+        .filter(subject -> experiment(subject).equals(id.experiment()))
+        .flatMap(subject -> read(subject, id.metric()))
+        .filter(one -> one.source().isPublished() && beside.source().isPublished())
+        .filter(one -> one.hasValue() && !one.source().equals(beside.source()))
+        .filter(one -> one.source().data().cells().stream().allMatch(Family.ISR::isProduct))
+        .findFirst();
   }
 
   /** The crashes of replicas after which writes resumed. */

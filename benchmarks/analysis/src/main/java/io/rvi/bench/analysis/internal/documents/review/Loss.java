@@ -8,16 +8,33 @@ import io.rvi.bench.experiment.DurabilityEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Acknowledged records that some trial lost.
  *
+ * @param outcome such as {@code lost 12 of 300 records}, which a page colours
  * @param when the failure, in words
  * @param isExcused whether its design does not promise to keep records through that failure
  */
-record Loss(Reading reading, String when, boolean isExcused) {
+record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
+  /** The mildest failure that loses records says most about a design, so these come first. */
+  private static final List<DurabilityEvent> OF_ONE_MACHINE =
+      List.of(
+          DurabilityEvent.FOLLOWER,
+          DurabilityEvent.LEADER,
+          DurabilityEvent.ACKER_LAST,
+          DurabilityEvent.ACKER_WITH_LAGGARDS);
+
+  private Loss(Reading reading, String when) {
+    this(reading, count(reading, Optional.empty()), when, false);
+  }
+
   static List<Loss> of(Source source) {
     List<Loss> all = new ArrayList<>();
     Stream.of(
@@ -25,19 +42,22 @@ record Loss(Reading reading, String when, boolean isExcused) {
             source.read(Subject.FAILURE_COUNTS, "colocated.lost.measured"),
             source.read(Subject.JMH, "FailuresTolerated.lost"))
         .flatMap(List::stream)
-        .forEach(one -> all.add(new Loss(one, "in crash trials", false)));
+        .forEach(one -> all.add(new Loss(one, "in crash trials")));
     Stream.of("permanent-loss.lost", "permanent-loss-full.lost")
         .flatMap(metric -> source.read(Subject.FAILURE_COUNTS, metric).stream())
-        .forEach(one -> all.add(new Loss(one, "when it restarted after a disk loss", false)));
+        .forEach(one -> all.add(new Loss(one, "when it restarted after a disk loss")));
     source
         .read(Subject.ZONES, "records.lost")
-        .forEach(one -> all.add(new Loss(one, "in zone trials", false)));
-    for (DurabilityEvent event : DurabilityEvent.values()) {
+        .forEach(one -> all.add(new Loss(one, "in zone trials")));
+    Set<DurabilityEvent> events = new LinkedHashSet<>(OF_ONE_MACHINE);
+    Collections.addAll(events, DurabilityEvent.values());
+    for (DurabilityEvent event : events) {
       for (Reading one : source.read(Subject.POWER_LOSSES, event.label() + ".lost")) {
         all.add(
             new Loss(
                 one,
-                "when " + Words.event(event),
+                inPowerLoss(one, event),
+                "when " + Words.event(event, source),
                 !event.takesPower() || !Family.syncs(one.cell())));
       }
     }
@@ -77,14 +97,21 @@ record Loss(Reading reading, String when, boolean isExcused) {
             reading.source().isPublished() ? "" : "run " + reading.source().key());
     return Sentence.of(
             Words.design(reading.cell()) + (details.isEmpty() ? " " : " (" + details + ") "))
-        .append(count(reading));
+        .append(outcome);
   }
 
-  /** Such as {@code lost 12 records}, which a page colours. */
-  static Sentence count(Reading lost) {
-    return new Sentence()
-        .tag("lost", "fails")
-        .say(" ")
-        .append(lost.cite(Words.records((int) Math.ceil(Figures.value(lost.figure())))));
+  /** The records lost in all trials of an event, and whether a log then stayed offline. */
+  static Sentence inPowerLoss(Reading lost, DurabilityEvent event) {
+    Function<String, Optional<Integer>> total =
+        name -> lost.sibling(event.label() + name).map(Reading::count);
+    return count(lost, total.apply(".acked"))
+        .say(total.apply(".unavailable").orElse(0) > 0 ? " and stayed offline" : "");
+  }
+
+  private static Sentence count(Reading lost, Optional<Integer> acknowledged) {
+    int count = (int) Math.ceil(Figures.value(lost.figure()));
+    String words =
+        acknowledged.map(all -> count + " of " + Words.records(all)).orElse(Words.records(count));
+    return new Sentence().tag("lost", "fails").say(" ").append(lost.cite(words));
   }
 }

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.CommonSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -91,5 +92,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return event.promise(cell) == DurabilityEvent.Promise.KEPT
         ? Optional.empty()
         : Optional.of("can lose in theory");
+  }
+
+  boolean hasOneRequestInFlight() {
+    return "1".equals(cell.settings().get(CommonSettings.IN_FLIGHT.key()));
   }
 }

@@ -161,18 +161,17 @@ record Recommendation(Sizing sizing, Evidence evidence) {
     Sizing isr = left.get(1).sizing;
     List<String> reasons = new ArrayList<>();
     if (!isr.fsync()) {
-      reasons.add("writes must not wait for a disk");
+      reasons.add("avoid fsync");
     }
     if (isr.replicas() < raft.replicas()) {
-      reasons.add(
-          "storing " + isr.replicas() + " copies instead of " + raft.replicas() + " matters");
+      reasons.add("store " + isr.replicas() + " copies instead of " + raft.replicas());
     }
     return "Choose Raft if "
         + (raft.machineFailures() == 0
             ? "there should be no coordinator to operate"
             : "a dead or slow follower must not stall a partition")
-        + (". Choose ISR "
-            + (reasons.isEmpty() ? "to use Kafka" : "if " + String.join(", or if ", reasons)))
+        + ", and ISR to "
+        + (reasons.isEmpty() ? "use Kafka" : String.join(" or to ", reasons))
         + ". A leader crash stalls both.";
   }
 

@@ -53,7 +53,7 @@ public record Requirements(
     if (survival.powerLoss() != PowerLoss.NONE) {
       lost.add(
           survival.powerLoss() == PowerLoss.ALL
-              ? "all machines lose power"
+              ? "all power fails"
               : "one machine loses power while the others are down");
     }
     String writes = down.isEmpty() ? "no machine" : String.join(" or ", down);

@@ -13,7 +13,6 @@ import io.rvi.bench.analysis.internal.documents.render.HtmlRenderer;
 import io.rvi.bench.analysis.internal.documents.render.MarkdownRenderer;
 import io.rvi.bench.analysis.internal.documents.render.Section;
 import io.rvi.bench.analysis.internal.documents.render.Sentence;
-import io.rvi.bench.analysis.internal.stored.meaning.Implementations;
 import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.model.internal.Survival;
@@ -44,9 +43,9 @@ public final class Review {
       List.of(
           "Sizes follow from quorum arithmetic and hold on any hardware. Each failure is judged on its own: writes from a healthy cluster, and records in the worst case.",
           "ISR assumes acks=all and no unclean leader election. Kafka's documentation advises separate machines for the controllers of a critical cluster.",
-          "Times hold only for the implementation, load and hardware of their run. This review does not size for throughput.",
+          "Times hold only for their run's implementation, load and hardware. This review does not size for throughput.",
           "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.",
-          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. With spread leaders, every crash stalls some partitions under Raft too.");
+          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. Kafka's request timeout follows it, and its controllers are spared. With spread leaders, every crash stalls some partitions under Raft too.");
 
   private final Library library;
 
@@ -184,16 +183,9 @@ public final class Review {
         .flatMap(
             backend ->
                 library.sources.stream()
-                    .flatMap(source -> source.data().parity().stream())
-                    .flatMap(row -> Stream.ofNullable(row.implementations().get(backend)))
-                    .limit(1)
-                    .map(
-                        text ->
-                            "The backend "
-                                + backend
-                                + " is "
-                                + Implementations.name(backend, text)
-                                + "."));
+                    .flatMap(source -> source.implementation(backend).stream())
+                    .limit(1))
+        .map(text -> "The backend " + text);
   }
 
   private static Sentence describe(Source source, Sentence name) {
@@ -202,7 +194,7 @@ public final class Review {
         .say(
             ": "
                 + ConditionsText.join(
-                    source.isPublished() ? "published" : "own run",
+                    source.isPublished() ? "" : "own run",
                     source.validity(),
                     source.hardware(),
                     new ConditionsText(source.data()).workload())

@@ -4,6 +4,7 @@ import io.rvi.bench.analysis.internal.documents.ConditionsText;
 import io.rvi.bench.analysis.internal.documents.ReportData;
 import io.rvi.bench.analysis.internal.documents.render.Sentence;
 import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.analysis.internal.stored.meaning.Implementations;
 import io.rvi.bench.analysis.internal.stored.meaning.Problem;
 import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import io.rvi.bench.experiment.Cell;
@@ -13,6 +14,7 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ParityItem;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -200,10 +202,29 @@ public final class Source {
 
   /** The failure detection time that was in effect for a backend, such as {@code 600ms}. */
   Optional<String> detection(String backend) {
-    return data.parity().stream()
-        .filter(row -> row.key().equals("failureDetection"))
-        .flatMap(row -> Optional.ofNullable(row.byBackend().get(backend)).stream())
-        .findFirst()
+    return stated("failureDetection", backend)
         .or(() -> data.conditions().value("failureDetection"));
+  }
+
+  /** A backend's value in the parity sheet. */
+  Optional<String> stated(String key, String backend) {
+    return data.parity().stream()
+        .filter(row -> row.key().equals(key))
+        .flatMap(row -> Stream.ofNullable(row.byBackend().get(backend)))
+        .findFirst();
+  }
+
+  /** What a backend is, and for Kafka also the settings that its times depend on. */
+  Optional<String> implementation(String backend) {
+    String settings =
+        ConditionsText.join(
+            stated(ParityItem.LINGER.key(), backend).map(time -> "linger " + time).orElse(""),
+            stated("collector", backend).orElse(""));
+    String end =
+        backend.equals(Family.ISR.product) && !settings.isEmpty() ? " (" + settings + ")." : ".";
+    return stated(ParityItem.IMPLEMENTATION.key(), backend)
+        .map(text -> Implementations.name(backend, text))
+        .filter(text -> !text.isEmpty())
+        .map(text -> backend + " is " + text + end);
   }
 }

@@ -10,6 +10,8 @@ public enum Subject {
   ZONES,
   /** Write stalls after a crash. */
   STALLS,
+  /** Pauses that are mistaken for crashes. */
+  FALSE_ALARMS,
   /** How many crashes and disk losses a design survives. */
   FAILURE_COUNTS,
   /** Records lost to a power loss. */

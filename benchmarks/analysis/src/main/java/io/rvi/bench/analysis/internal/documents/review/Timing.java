@@ -7,7 +7,6 @@ import io.rvi.bench.analysis.internal.documents.review.Limit.Verdict;
 import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
-import io.rvi.spi.CommonSettings;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -94,6 +93,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         .flatMap(stalls -> closest(stalls, sizing.fsync()).stream())
         .findFirst()
         .map(
+            one -> closest(library.ofKafkaAlone(one).stream().toList(), sizing.fsync()).orElse(one))
+        .map(
             one ->
                 withTimer(longest(one))
                     .between(Words.backend(one.cell()) + " stalled for up to ", ""))
@@ -148,21 +149,29 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
                 network.words(),
                 p99.source().hardware())
             + ").");
-    boolean isQueued =
-        Family.ISR.isProduct(p99.cell())
-            && network.roundTripMs() >= Network.DISTANT_MS
-            && !"1".equals(p99.cell().settings().get(CommonSettings.IN_FLIGHT.key()));
-    return text.say(
-        isQueued
-            ? " One producer's requests queue; more producers or"
-                + " max.in.flight.requests.per.connection=1 can help."
-            : "");
+    Optional<Reading> kafka =
+        library.ofKafkaAlone(p99).filter(one -> Family.of(sizing) == Family.ISR);
+    if (!Family.ISR.isProduct(p99.cell())) {
+      kafka
+          .filter(one -> one.cell().flush() == p99.cell().flush())
+          .ifPresent(one -> text.append(flagged(one).between(" Kafka's was ", " in another run.")));
+    } else if (network.roundTripMs() >= Network.DISTANT_MS && !p99.hasOneRequestInFlight()) {
+      text.say(" One producer's requests queue; max.in.flight.requests.per.connection=1 ")
+          .append(
+              kafka
+                  .filter(Reading::hasOneRequestInFlight)
+                  .map(one -> flagged(one).between("gave ", "."))
+                  .orElseGet(() -> Sentence.of("or more producers can help.")));
+    }
+    return text;
+  }
+
+  private static Sentence flagged(Reading time) {
+    return time.cite().say(time.doubts().isEmpty() ? "" : " (unreliable)");
   }
 
   private static Sentence atRate(Reading p99) {
-    return p99.cite()
-        .say(p99.doubts().isEmpty() ? "" : " (unreliable)")
-        .say(p99.load().isEmpty() ? "" : " at " + p99.load());
+    return flagged(p99).say(p99.load().isEmpty() ? "" : " at " + p99.load());
   }
 
   private Stream<Measured> ownLatencies(Network network) {

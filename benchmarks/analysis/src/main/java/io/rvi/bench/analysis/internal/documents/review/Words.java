@@ -61,13 +61,16 @@ final class Words {
   }
 
   /** Completes "when". */
-  static String event(DurabilityEvent event) {
+  static String event(DurabilityEvent event, Source run) {
     return switch (event) {
       case FOLLOWER -> "a follower lost power";
       case LEADER -> "the leader lost power";
       case ACK_SET -> "all acknowledging replicas lost power";
       case ALL -> "all replicas lost power";
-      case ACKER_WITH_LAGGARDS -> "all replicas were down and one lost power";
+      case ACKER_WITH_LAGGARDS ->
+          run.data().rules().ordersFailures()
+              ? "all replicas were down and one lost power before the leader crashed"
+              : "all replicas were down and one lost power";
       case ACKER_LAST -> "all replicas were down and the last to fail lost power";
       case LAST_STANDING -> "the last in-sync replica lost power";
       case UNCLEAN_ELECTION -> "unclean leader election was enabled";

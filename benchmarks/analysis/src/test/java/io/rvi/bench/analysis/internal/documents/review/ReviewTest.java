@@ -352,6 +352,33 @@ final class ReviewTest {
   }
 
   @Test
+  void shouldNameTheRunOfKafkaAloneAndKeepItOutOfTheReadersOwnTimes() {
+    run.time(RAFT, "deployment", "zone-loss.led", 900)
+        .time(ISR, "deployment", "zone-loss.led", 800);
+    Source kafka =
+        new MadeUpRun('b')
+            .setting("preset", "alone")
+            .time(KAFKA, "deployment", "zone-loss.led", 700)
+            .published();
+
+    assertThat(files(run.published(), kafka).get(Review.MARKDOWN))
+        .contains("| 800 ms | 700 ms (run alone) |");
+    assertThat(files(run.own(), kafka).get(Review.MARKDOWN)).contains("| 800 ms | not measured |");
+  }
+
+  @Test
+  void shouldNotAttributeTheLossOfARaceToOneOrder() {
+    String lost = "acker-with-laggards.lost";
+    run.rules(13).total(KAFKA, "durability", lost, 12, "records");
+    Source ordered = new MadeUpRun('b').total(KAFKA, "durability", lost, 0, "records").published();
+
+    assertThat(files(run.own(), ordered).get(Review.MARKDOWN))
+        .containsPattern("one lost power \\S+ \\| lost 12 records")
+        .containsPattern("before the leader crashed \\S+ \\| lost nothing");
+    assertThat(files(run.published(), ordered).get(Review.MARKDOWN)).doesNotContain("| lost 12");
+  }
+
+  @Test
   void shouldKeepUserTextAsText() {
     String text = "</script><!--\"><img src=x><b>bold";
     List.of("preset", "placement", "failureDetection").forEach(key -> run.setting(key, text));

@@ -1,12 +1,14 @@
 package io.rvi.bench.analysis.internal.experiments.outage.sweep;
 
 import io.rvi.bench.analysis.internal.documents.ExperimentReport;
+import io.rvi.bench.analysis.internal.documents.review.Subject;
 import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.analysis.internal.judgements.RunVerdict;
 import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import io.rvi.bench.experiment.Claims.Claim;
 import java.util.List;
+import java.util.Optional;
 
 /** Judges the trials at each detection time. */
 public final class DetectionAnalysis implements ExperimentAnalysis {
@@ -17,6 +19,11 @@ public final class DetectionAnalysis implements ExperimentAnalysis {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.FALSE_ALARMS);
   }
 
   @Override
