@@ -15,29 +15,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Runs the trials that a journal lacks, and records and reports each. */
-final class TrialLoop {
-  private final TrialRunner runner;
-  private final RunProgress progress;
-  private final Plan plan;
-  private final Journal journal;
-  private final boolean printsEarlyTable;
-
-  /**
-   * The early table gives the failure results before the loads, or the reverse if nodes are halted.
-   */
-  TrialLoop(
-      TrialRunner runner,
-      RunProgress progress,
-      Plan plan,
-      Journal journal,
-      boolean printsEarlyTable) {
-    this.printsEarlyTable = printsEarlyTable;
-    this.runner = runner;
-    this.progress = progress;
-    this.plan = plan;
-    this.journal = journal;
-  }
+/**
+ * Runs the trials that a journal lacks, and records and reports each. The early table gives the
+ * failure results before the loads, or the reverse if nodes are halted.
+ */
+record TrialLoop(
+    TrialRunner runner,
+    RunProgress progress,
+    Plan plan,
+    Journal journal,
+    boolean printsEarlyTable) {
 
   /** Returns the findings, which are incomplete if a host was lost or the process is ending. */
   Findings run(List<Trial> trials) throws InterruptedException {

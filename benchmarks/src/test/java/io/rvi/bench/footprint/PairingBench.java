@@ -226,7 +226,7 @@ public final class PairingBench {
 
   private static double slice(OpenLoopPlan plan, Operation append) throws InterruptedException {
     try (RunningLoad load = RunningLoad.start(plan, append)) {
-      return (double) SliceMarks.slice(load.await()).p50Ns();
+      return (double) SliceMarks.parts(load.await(), 1).get(0).p50Ns();
     }
   }
 

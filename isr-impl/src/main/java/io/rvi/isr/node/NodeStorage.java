@@ -89,13 +89,6 @@ final class NodeStorage {
    * @throws LogFailure if the directory or a file in it is unusable; the message gives the path
    */
   static NodeStorage open(
-      Disk disk, NodeSpec spec, NodeSettings settings, Executor owner, Executor pool)
-      throws LogFailure {
-    return open(disk, spec, settings, BootToken.read(settings.bootToken()), owner, pool);
-  }
-
-  /** Opens the directory with a boot token that was read earlier in this process. */
-  static NodeStorage open(
       Disk disk,
       NodeSpec spec,
       NodeSettings settings,

@@ -65,7 +65,8 @@ class NodeStorageTest {
         new NodeSpec(
             "c", NODE, endpoint, Map.of(NODE, endpoint), directory, Map.of(), Settings.defaults());
     NodeSettings settings = LoneReplica.settings(flush, Optional.of(bootToken));
-    return NodeStorage.open(disk, spec, settings, Runnable::run, Runnable::run);
+    return NodeStorage.open(
+        disk, spec, settings, BootToken.read(settings.bootToken()), Runnable::run, Runnable::run);
   }
 
   /** The storage id that a start ends up with; killed then. */

@@ -43,12 +43,7 @@ final class EmbeddedLauncher implements Launcher {
   }
 
   /** A node in this JVM. */
-  private static final class EmbeddedNode implements Server {
-    private final LogNode node;
-
-    EmbeddedNode(LogNode node) {
-      this.node = node;
-    }
+  private record EmbeddedNode(LogNode node) implements InThisJvm {
 
     @Override
     public boolean alive() {
@@ -69,28 +64,10 @@ final class EmbeddedLauncher implements Launcher {
     public void kill() {
       node.halt();
     }
-
-    @Override
-    public void pause() {
-      throw noProcess("pause");
-    }
-
-    @Override
-    public void resume() {}
-
-    @Override
-    public OptionalLong pid() {
-      return OptionalLong.empty();
-    }
   }
 
   /** A ZooKeeper server in this JVM. Killing it is the same as stopping it. */
-  private static final class EmbeddedService implements Server {
-    private final ZooKeeperHost zooKeeper;
-
-    EmbeddedService(ZooKeeperHost zooKeeper) {
-      this.zooKeeper = zooKeeper;
-    }
+  private record EmbeddedService(ZooKeeperHost zooKeeper) implements InThisJvm {
 
     @Override
     public boolean alive() {
@@ -112,17 +89,20 @@ final class EmbeddedLauncher implements Launcher {
     public void kill() {
       zooKeeper.close();
     }
+  }
 
+  /** A server without a process of its own. */
+  private interface InThisJvm extends Server {
     @Override
-    public void pause() {
+    default void pause() {
       throw noProcess("pause");
     }
 
     @Override
-    public void resume() {}
+    default void resume() {}
 
     @Override
-    public OptionalLong pid() {
+    default OptionalLong pid() {
       return OptionalLong.empty();
     }
   }

@@ -173,15 +173,10 @@ public record ReportData(
         backends().stream().map(this::service).filter(name -> !name.isEmpty()).sorted());
   }
 
-  /** The protocol that a backend declared. */
-  public ReplicationProtocol protocol(String backend) {
-    Cell.Declaration declared = declarations.get(backend);
-    return declared == null ? ReplicationProtocol.UNDECLARED : declared.protocol();
-  }
-
   /** Whether a backend waits for an in-sync set. */
   public boolean usesInSyncSet(String backend) {
-    return protocol(backend) == ReplicationProtocol.IN_SYNC_SET;
+    Cell.Declaration declared = declarations.get(backend);
+    return declared != null && declared.protocol() == ReplicationProtocol.IN_SYNC_SET;
   }
 
   /** Such as {@code min ISR 2}; empty for a backend without that setting. */

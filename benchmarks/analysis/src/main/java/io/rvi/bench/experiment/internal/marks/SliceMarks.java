@@ -52,11 +52,6 @@ public final class SliceMarks {
         sorted.length, sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2], slowest);
   }
 
-  /** Summarizes the counted part of one round. */
-  public static Slice slice(LoadResult round) {
-    return parts(round, 1).get(0);
-  }
-
   /** Summarizes the counted part of one round as consecutive slices of equal size. */
   public static List<Slice> parts(LoadResult round, int count) {
     OperationLog log = round.operations();

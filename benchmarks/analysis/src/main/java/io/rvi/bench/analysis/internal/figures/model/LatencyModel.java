@@ -27,19 +27,12 @@ import java.util.Optional;
  * </ul>
  *
  * <p>On short links, the p99 can be far too low; {@code docs/reference/predict.md} gives the
- * errors. No published run varies the disk, so the dependence on the fsync time is unchecked
- * theory.
+ * errors. The dependence on the fsync time is unchecked theory.
+ *
+ * @param ratePerSecond at which the overheads were measured, and for which estimates hold
+ * @param overheads one for each cell that the bundle measured
  */
-public final class LatencyModel {
-  private final Bundle bundle;
-  private final double ratePerSecond;
-  private final List<Overhead> overheads;
-
-  private LatencyModel(Bundle bundle, double ratePerSecond, List<Overhead> overheads) {
-    this.bundle = bundle;
-    this.ratePerSecond = ratePerSecond;
-    this.overheads = overheads;
-  }
+public record LatencyModel(Bundle bundle, double ratePerSecond, List<Overhead> overheads) {
 
   /**
    * Fits the model to a bundle's stored figures. The caller judges the bundle's validity.
@@ -63,21 +56,6 @@ public final class LatencyModel {
     } catch (IllegalArgumentException e) {
       throw BundleException.damaged("bundle " + bundle.directory() + ": " + e.getMessage(), e);
     }
-  }
-
-  /** The bundle that it was fitted to. */
-  public Bundle bundle() {
-    return bundle;
-  }
-
-  /** The rate at which the overheads were measured, and for which estimates hold. */
-  public double ratePerSecond() {
-    return ratePerSecond;
-  }
-
-  /** One for each cell that the bundle measured. */
-  public List<Overhead> overheads() {
-    return overheads;
   }
 
   /**
