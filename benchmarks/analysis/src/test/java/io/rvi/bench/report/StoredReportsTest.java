@@ -84,6 +84,15 @@ final class StoredReportsTest {
   }
 
   @Test
+  void shouldSayBesideTheTableThatKafkaWouldNotStayOffline() throws IOException {
+    String policy = "Kafka would serve the shortened log";
+
+    assertThat(SharedRuns.rendered(SharedRuns.STANDARD, ReportFiles.DECISION_RECORD))
+        .contains(policy);
+    assertThat(page(SharedRuns.DEFAULT).text()).doesNotContain(policy);
+  }
+
+  @Test
   void shouldShowLargeRatesWithThreeDigitsAndBreakIdsAtASlash() throws IOException {
     Element answer = page(SharedRuns.STANDARD).expectFirst(".answer:has(#throughput-by-replicas)");
 

@@ -1,9 +1,13 @@
 package io.rvi.bench.analysis.internal.experiments.durability;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.analysis.internal.documents.ExperimentReport;
+import io.rvi.bench.analysis.internal.documents.ReportData;
+import io.rvi.bench.analysis.internal.documents.render.Block;
 import io.rvi.bench.analysis.internal.documents.render.Section;
 import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
+import io.rvi.bench.analysis.internal.figures.description.FigureIndex;
 import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.analysis.internal.figures.description.Measurement;
 import io.rvi.bench.analysis.internal.judgements.RawCheck;
@@ -21,6 +25,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reports which acknowledged records power losses and unsafe settings took. */
 public final class DurabilityReporter implements ExperimentReport {
@@ -96,17 +102,6 @@ public final class DurabilityReporter implements ExperimentReport {
               + DurabilityTables.writeBackInWords(plan.writeBack())
               + ").");
     }
-    if (rows.stream()
-        .anyMatch(
-            row ->
-                row.served() < row.trials()
-                    && staysOffline(DurabilityTables.cell(run.plan(), row))
-                    && hitsAllInSync(row.flush(), row.event()))) {
-      notes.add(
-          "Staying offline is the backend's own policy; Kafka would serve the shortened log. To"
-              + " recover isr, restart with unclean.leader.election.enable=true"
-              + " (docs/internals/isr-protocol.md).");
-    }
     return rows.isEmpty()
         ? List.of()
         : List.of(
@@ -114,16 +109,27 @@ public final class DurabilityReporter implements ExperimentReport {
                 .section("Power loss", "Records lost, by event", rows, notes));
   }
 
-  /** Whether the event can take acknowledged records from every in-sync replica. */
-  private static boolean hitsAllInSync(String flush, DurabilityEvent event) {
-    return flush.equals("none")
-        && List.of(DurabilityEvent.ACK_SET, DurabilityEvent.ALL, DurabilityEvent.LAST_STANDING)
-            .contains(event);
+  /** A reader would otherwise attribute the outage to ISR in general, and so to Kafka. */
+  @Override
+  public List<Block> summary(ReportData data) {
+    String policy =
+        "If all in-sync replicas lose records, rvi's ISR stays offline by its own policy, whereas Kafka would serve the shortened log. To recover, restart with unclean.leader.election.enable=true.";
+    return data.cells().stream().anyMatch(cell -> stayedOfflineByPolicy(cell, data.book()))
+        ? List.of(new Block.Paragraph(policy))
+        : List.of();
   }
 
-  private static boolean staysOffline(Cell cell) {
+  /** Only these events can take acknowledged records from every in-sync replica. */
+  private static boolean stayedOfflineByPolicy(Cell cell, FigureIndex book) {
+    Function<String, Double> count =
+        metric ->
+            book.measured("durability", cell.name(), metric).map(Figures::value).orElse(Double.NaN);
     return Replication.of(cell) == Replication.IN_SYNC_SET
-        && !cell.has(Cell.Trait.ELECTS_LAST_LEADER);
+        && !cell.has(Cell.Trait.ELECTS_LAST_LEADER)
+        && cell.flush() == Flush.NONE
+        && Stream.of(DurabilityEvent.ACK_SET, DurabilityEvent.ALL, DurabilityEvent.LAST_STANDING)
+            .map(DurabilityEvent::label)
+            .anyMatch(id -> count.apply(id + ".served") < count.apply(id + ".trials"));
   }
 
   @Override
