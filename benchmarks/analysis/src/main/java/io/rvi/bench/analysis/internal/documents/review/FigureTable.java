@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -90,13 +91,12 @@ final class FigureTable {
 
   private void addPowerLoss(DurabilityEvent event) {
     List<Reading> all = library.read(Subject.POWER_LOSSES, event.label() + ".lost").toList();
-    for (List<Reading> trials : Groups.by(all, one -> Words.event(event, one.source()))) {
+    Predicate<Reading> raced = one -> one.source().leftOrderToChance(event);
+    for (List<Reading> trials : Groups.by(all, raced::test)) {
       // The published trials of both orders replace those in which the failures raced.
       boolean isReplaced =
           trials.size() < all.size()
-              && trials.stream()
-                  .map(Reading::source)
-                  .allMatch(run -> run.isPublished() && !run.data().rules().ordersFailures());
+              && trials.stream().allMatch(raced.and(one -> one.source().isPublished()));
       if (!isReplaced) {
         // A run that lost nothing does not cancel one that lost records, whichever is preferred.
         row(

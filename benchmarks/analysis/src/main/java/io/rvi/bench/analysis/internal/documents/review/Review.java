@@ -45,7 +45,7 @@ public final class Review {
           "ISR assumes acks=all and no unclean leader election. Kafka's documentation advises separate machines for the controllers of a critical cluster.",
           "Times hold only for their run's implementation, load and hardware. This review does not size for throughput.",
           "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.",
-          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. Kafka's request timeout follows it, and its controllers are spared. With spread leaders, every crash stalls some partitions under Raft too.");
+          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. rvi scales Kafka's request timeout with it, and spares the controllers. With spread leaders, every crash stalls some partitions under Raft too.");
 
   private final Library library;
 
@@ -184,8 +184,7 @@ public final class Review {
             backend ->
                 library.sources.stream()
                     .flatMap(source -> source.implementation(backend).stream())
-                    .limit(1))
-        .map(text -> "The backend " + text);
+                    .limit(1));
   }
 
   private static Sentence describe(Source source, Sentence name) {

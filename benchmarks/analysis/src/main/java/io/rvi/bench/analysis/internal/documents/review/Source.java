@@ -9,6 +9,7 @@ import io.rvi.bench.analysis.internal.stored.meaning.Problem;
 import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
@@ -98,6 +99,10 @@ public final class Source {
 
   boolean isPublished() {
     return isPublished;
+  }
+
+  boolean leftOrderToChance(DurabilityEvent event) {
+    return event == DurabilityEvent.ACKER_WITH_LAGGARDS && !data.rules().ordersFailures();
   }
 
   /** Such as {@code rvi:831fa4dd2a93}. */
@@ -225,6 +230,6 @@ public final class Source {
     return stated(ParityItem.IMPLEMENTATION.key(), backend)
         .map(text -> Implementations.name(backend, text))
         .filter(text -> !text.isEmpty())
-        .map(text -> backend + " is " + text + end);
+        .map(text -> "The backend " + backend + " is " + text + end);
   }
 }

@@ -68,9 +68,8 @@ final class Words {
       case ACK_SET -> "all acknowledging replicas lost power";
       case ALL -> "all replicas lost power";
       case ACKER_WITH_LAGGARDS ->
-          run.data().rules().ordersFailures()
-              ? "all replicas were down and one lost power before the leader crashed"
-              : "all replicas were down and one lost power";
+          "all replicas were down and one lost power"
+              + (run.leftOrderToChance(event) ? "" : " before the leader crashed");
       case ACKER_LAST -> "all replicas were down and the last to fail lost power";
       case LAST_STANDING -> "the last in-sync replica lost power";
       case UNCLEAN_ELECTION -> "unclean leader election was enabled";
