@@ -71,6 +71,8 @@ final class Attach {
             ProcessHandle.current().info().command().orElse("java"),
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
+            // Suggested commands would otherwise put the names of all jars into the output.
+            "-Drvi.launcher=rvi",
             "-cp",
             classPath,
             Main.class.getName());
