@@ -165,7 +165,8 @@ final class RunSession {
             Instant.now(),
             planned.withoutDirectories(RunJson.write(plan)).getBytes(StandardCharsets.UTF_8));
     bundle = writer.directory();
-    context.terminal().say(trials.size() + " steps; bundle " + writer.directory());
+    String steps = Figures.count(trials.size(), "step", "steps");
+    context.terminal().say(steps + "; bundle " + writer.directory());
     if (Pairing.haltsNodes(plan)) {
       context
           .terminal()

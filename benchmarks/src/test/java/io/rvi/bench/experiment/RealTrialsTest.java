@@ -13,6 +13,7 @@ import io.rvi.bench.internal.experiments.tolerance.LossTrial;
 import io.rvi.bench.internal.experiments.tolerance.Machines;
 import io.rvi.bench.internal.experiments.tolerance.Variants;
 import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Lab;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -179,7 +181,8 @@ class RealTrialsTest {
     SlowFinding finding;
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Step.SlowStep step = new Step.SlowStep(cell, 0, levels);
-      finding = new SlowRun(context(lab, raw), step, plan, WarmUpLimits.fixed(Duration.ZERO)).run();
+      SlowRun run = new SlowRun(context(lab, raw), step, plan, WarmUpLimits.fixed(Duration.ZERO));
+      finding = SlowRun.run(List.of(run), MemoryBudget.here(), new Random(1)).get(0);
     }
 
     assertThat(finding.failure()).isNull();

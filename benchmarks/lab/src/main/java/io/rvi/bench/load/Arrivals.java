@@ -32,15 +32,7 @@ public sealed interface Arrivals {
 
     @Override
     public Schedule schedule() {
-      return new Schedule() {
-        // Times are computed from the index, so that rounding errors do not accumulate.
-        private long index;
-
-        @Override
-        public long nextNs() {
-          return Math.round(index++ * 1e9 / ratePerSecond);
-        }
-      };
+      return new Bursts(ratePerSecond, 1).schedule();
     }
   }
 
@@ -87,6 +79,7 @@ public sealed interface Arrivals {
     @Override
     public Schedule schedule() {
       return new Schedule() {
+        // Times are computed from the index, so that rounding errors do not accumulate.
         private long index;
 
         @Override

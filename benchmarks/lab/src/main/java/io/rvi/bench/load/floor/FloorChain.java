@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A running floor: its processes, and the client's connection to the leader. */
+/** A running baseline: its processes, and the client's connection to the leader. */
 final class FloorChain implements AutoCloseable {
   /** Several ticks of the kernel's CPU time accounting. */
   private static final long IDLE_MS = 40;
@@ -141,12 +141,12 @@ final class FloorChain implements AutoCloseable {
     receive();
   }
 
-  /** Sends the next payload; one thread sends. */
+  /** Sends the next payload. Only one thread may send. */
   void send() throws IOException {
     client.write(record.clear().put(0, payloads.stamped(sent++)).put(0, spared));
   }
 
-  /** Waits for the answer to the oldest payload without one; one thread receives. */
+  /** Waits for the oldest outstanding answer. Only one thread may receive. */
   void receive() throws IOException {
     client.fill(answer.clear());
     if (answer.getLong(0) != answered) {
@@ -170,7 +170,7 @@ final class FloorChain implements AutoCloseable {
     return watchdog;
   }
 
-  /** Ends the processes; an append under way fails. */
+  /** Ends the processes; an append in flight fails. */
   private void kill() {
     processes.forEach(Child::close);
   }
@@ -191,7 +191,7 @@ final class FloorChain implements AutoCloseable {
     }
   }
 
-  /** From now on the leader waits for so many followers fewer than its spec says. */
+  /** From now on the leader waits for this many fewer followers than its spec says. */
   void spare(int followers) {
     spared = (byte) followers;
   }

@@ -6,14 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * One node of a floor, a process of its own. It uses the JDK alone, so that its class path is one
- * entry and its start is quick.
+ * Runs a baseline's node. It uses only the JDK, for a short class path and a quick start.
  *
  * <p>Arguments: {@code follower RECORD_BYTES SYNC FILE ADDRESS}, or {@code leader RECORD_BYTES SYNC
  * FILE ADDRESS ACKS FOLLOWER...}, or the same with {@code pipelined-leader}, where SYNC is {@code
- * true}, {@code false} or {@code group}. The node listens on a free port of ADDRESS, says {@code
+ * true}, {@code false} or {@code group}. The node listens on a free port of ADDRESS, prints {@code
  * ready PORT} on standard output, serves one connection, and ends with it or with its standard
- * input, whichever ends first: so it never outlives the process that started it.
+ * input, whichever ends first. It thus never outlives the process that started it.
  */
 public final class FloorMain {
   static final String READY = "ready ";

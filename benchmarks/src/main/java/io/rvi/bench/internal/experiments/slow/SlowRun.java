@@ -120,16 +120,11 @@ public final class SlowRun implements PairedGroup.Member {
     }
   }
 
-  /** Runs the step; whatever fails is in the finding, beside the levels made before. */
-  public SlowFinding run() throws InterruptedException {
-    return run(List.of(this), MemoryBudget.here(), new Random(context.seed())).get(0);
-  }
-
   /**
    * Runs steps on clusters that are alive together. Each level is applied to one after the other,
    * while the others are idle, so that it meets about the same host on all of them.
    */
-  static List<SlowFinding> run(List<SlowRun> runs, MemoryBudget memory, Random order)
+  public static List<SlowFinding> run(List<SlowRun> runs, MemoryBudget memory, Random order)
       throws InterruptedException {
     List<SlowLevel> levels =
         runs.stream().flatMap(run -> run.step.levels().stream()).distinct().toList();
