@@ -63,6 +63,21 @@ final class SummaryTest {
   }
 
   @Test
+  void shouldWarnOfTimesWithoutIntervalsEvenInAValidRun() {
+    FigureId id = FigureId.parse("outage/" + RAFT + "leader-kill.p50");
+
+    assertThat(quotation(new CitedFigure(id, 900.0, null, null, false, 1, "ms", "")))
+        .contains("VALID", "may be chance");
+    assertThat(quotation(new CitedFigure(id, 900.0, 800.0, 950.0, false, 9, "ms", "")))
+        .doesNotContain("may be chance");
+  }
+
+  private static String quotation(CitedFigure figure) {
+    ReportData data = Samples.data(data().table(), List.of(figure), data().conditions());
+    return new FirstScreen(List.of(), data).quotation("");
+  }
+
+  @Test
   void shouldKeepTheVariantsOfAJmhCommandApart() {
     String id = "jmh/" + ISR + "LatencyByReplicas.p99.ratePerSecond=";
     ReportData data = data(figure(id + "100", 1), figure(id + "900", 9));

@@ -138,8 +138,11 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   private String intervals() {
-    return summary.readings().stream().anyMatch(one -> Figures.hasInterval(one.figure()))
-        ? " Unlabelled intervals are 95% confidence intervals; below five clusters, those of trials cover only the clusters measured."
+    if (summary.readings().stream().anyMatch(one -> Figures.hasInterval(one.figure()))) {
+      return " Unlabelled intervals are 95% confidence intervals; below five clusters, those of trials cover only the clusters measured.";
+    }
+    return summary.readings().stream().anyMatch(one -> one.figure().unit().equals("ms"))
+        ? " The times have no intervals, so a difference between them may be chance."
         : "";
   }
 

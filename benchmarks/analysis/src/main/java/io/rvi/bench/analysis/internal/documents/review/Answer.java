@@ -155,7 +155,7 @@ public final class Answer {
                 + " times decide nothing";
     return hasFailures
         ? "used for failures only, as " + reason
-        : "not used, as no failure trial fits and " + reason;
+        : "not used for sizing, as no failure trial fits and " + reason;
   }
 
   /** The output of {@code --json}. */
