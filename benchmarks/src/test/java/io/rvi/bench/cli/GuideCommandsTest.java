@@ -56,15 +56,13 @@ final class GuideCommandsTest {
         .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
   }
 
+  /** {@code .ci/install readme} checks the sample that needs clusters. */
   @Test
   void shouldPrintWhatTheReadmeShows() throws IOException {
     String readme = Files.readString(Page.ROOT.resolve("README.md"));
-    Path question = temp.resolve("mine.yaml");
-    Files.writeString(question, readme.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1"));
 
     String printed =
         new Shell(Map.of()).run(0, "show", "rvi:f0c7fde4ae63")
-            + new Shell(Map.of()).run(0, "plan", "--preset", "brief", "-c", question)
             + new Shell(Map.of()).run(0, "cite", "rvi:4fcbba6911e9");
 
     assertThat(SAMPLE_OUTPUT.matcher(readme).results().map(block -> block.group(1)))
