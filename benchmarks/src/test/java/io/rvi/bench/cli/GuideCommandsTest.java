@@ -70,6 +70,16 @@ final class GuideCommandsTest {
         .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
   }
 
+  @Test
+  void shouldPlanTheReadmesQuestion() throws IOException {
+    String readme = Files.readString(Page.ROOT.resolve("README.md"));
+    Path question = temp.resolve("mine.yaml");
+    Files.writeString(question, readme.replaceFirst("(?s).*?```yaml\n(.*?)```.*", "$1"));
+
+    assertThat(new Shell().run(0, "plan", "--preset", "brief", "-c", question))
+        .contains("survived can be cited", "Its times cannot be cited", "--preset standard");
+  }
+
   static Stream<DocumentedCommand> otherCommands() throws IOException {
     return guide()
         .filter(page -> !page.file().equals(DESIGN_REVIEW))
