@@ -116,7 +116,7 @@ public final class Answer {
         .filter(one -> Family.ISR.isProduct(one.cell()))
         .flatMap(one -> one.source().implementation(Family.ISR.product).stream())
         .distinct()
-        .forEach(one -> text.say(" " + one));
+        .forEach(one -> text.say(" rvi ran " + one));
     return text;
   }
 

@@ -184,6 +184,7 @@ public final class Review {
             backend ->
                 library.sources.stream()
                     .flatMap(source -> source.implementation(backend).stream())
+                    .map(text -> "The backend " + backend + " is " + text)
                     .limit(1));
   }
 

@@ -225,11 +225,10 @@ public final class Source {
         ConditionsText.join(
             stated(ParityItem.LINGER.key(), backend).map(time -> "linger " + time).orElse(""),
             stated("collector", backend).orElse(""));
-    String end =
-        backend.equals(Family.ISR.product) && !settings.isEmpty() ? " (" + settings + ")." : ".";
+    boolean showsSettings = backend.equals(Family.ISR.product) && !settings.isEmpty();
     return stated(ParityItem.IMPLEMENTATION.key(), backend)
         .map(text -> Implementations.name(backend, text))
         .filter(text -> !text.isEmpty())
-        .map(text -> "The backend " + backend + " is " + text + end);
+        .map(text -> text + (showsSettings ? " (" + settings + ")." : "."));
   }
 }
