@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ final class LeaderTracker {
   private final Links links;
   private final Clock clock;
   private final Turns turns;
+  private final Consumer<Consumer<RequestFailedException>> groupCheck;
   private final Mailbox mailbox = new Mailbox();
 
   private volatile @Nullable Leader known;
@@ -77,12 +79,16 @@ final class LeaderTracker {
   /** Nodes with a search query in flight, so that queries do not pile up on a silent node. */
   private final Set<NodeId> asked = new HashSet<>();
 
+  /** Leaders with a stale term that are being asked whether a majority confirms them. */
+  private final Set<NodeId> confirming = new HashSet<>();
+
   /**
    * Creates a tracker with no known leader.
    *
    * @param catalog the catalog's group, through which any node can be queried about other groups
    * @param replicas the nodes that may hold a replica of {@code group}
    * @param turns rate-limits the repeated queries of all the client's trackers
+   * @param groupCheck passes an error to its argument if it finds that the group no longer exists
    */
   LeaderTracker(
       RaftGroupId catalog,
@@ -90,13 +96,15 @@ final class LeaderTracker {
       List<NodeId> replicas,
       Links links,
       Clock clock,
-      Turns turns) {
+      Turns turns,
+      Consumer<Consumer<RequestFailedException>> groupCheck) {
     this.catalog = catalog;
     this.group = group;
     this.replicas = List.copyOf(replicas);
     this.links = links;
     this.clock = clock;
     this.turns = turns;
+    this.groupCheck = groupCheck;
     this.nextQueryAt = clock.now();
   }
 
@@ -219,6 +227,7 @@ final class LeaderTracker {
   /** Asks the nodes why there is no leader. */
   private void queryNodes() {
     obstacle = obstacle().orElseGet(this::silence);
+    groupCheck.accept(gone -> mailbox.execute(() -> failSearch(gone)));
     for (NodeId node : replicas) {
       Futures.onEnd(
           links.shared(node).ask(catalog, new Query.Obstacle(group.getUuid()).encode()),
@@ -260,8 +269,7 @@ final class LeaderTracker {
       return;
     }
     if (clock.now() - searchUntil >= 0) {
-      search = null;
-      running.completeExceptionally(
+      failSearch(
           new RequestFailedException(ErrorCode.NO_LEADER, obstacle().orElseGet(this::silence)));
       return;
     }
@@ -289,6 +297,44 @@ final class LeaderTracker {
         () -> mailbox.execute(() -> askAgain(running)));
   }
 
+  /**
+   * A leader with a stale term has usually just been deposed. If a majority still confirms it, that
+   * majority has forgotten the later term, and no search would ever end.
+   */
+  private void checkForRollback(NodeId node) {
+    if (search == null || !confirming.add(node)) {
+      return;
+    }
+    long seen = termSeen;
+    Futures.onEnd(
+        links
+            .shared(node)
+            .read(group, new Query.Linearizable(new Query.Status(group.getUuid())).encode()),
+        (reply, failure) ->
+            mailbox.execute(
+                () -> {
+                  confirming.remove(node);
+                  status(reply)
+                      .filter(confirmed -> confirmed.term() < seen)
+                      .map(old -> node + " leads in term " + old.term() + " after term " + seen)
+                      .ifPresent(evidence -> failSearch(Rollback.provenBy(evidence)));
+                }));
+  }
+
+  private void failSearch(RequestFailedException failure) {
+    CompletableFuture<Leader> running = search;
+    search = null;
+    if (running != null) {
+      running.completeExceptionally(failure);
+    }
+  }
+
+  private static Optional<ReplicaStatus> status(@Nullable RaftClientReply reply) {
+    return reply == null || !reply.isSuccess() || reply.getMessage().getContent().isEmpty()
+        ? Optional.empty()
+        : Optional.of(ReplicaStatus.parse(reply.getMessage().getContent()));
+  }
+
   private void askAgain(CompletableFuture<Leader> running) {
     if (search == running) {
       inTurn(() -> askAll(running));
@@ -300,17 +346,18 @@ final class LeaderTracker {
    * with a stale term, and one that timed out recently; see {@link #ROUNDS_OF_DOUBT}.
    */
   private boolean heard(@Nullable RaftClientReply reply) {
-    if (reply == null || !reply.isSuccess() || reply.getMessage().getContent().isEmpty()) {
-      return false;
-    }
-    ReplicaStatus status = ReplicaStatus.parse(reply.getMessage().getContent());
-    if (!status.leading()) {
+    ReplicaStatus status = status(reply).orElse(null);
+    if (status == null || !status.leading()) {
       return false;
     }
     Leader claimed = new Leader(status.node(), status.term(), status.highWatermark());
     Leader now = known;
     Leader suspect = doubted;
-    boolean stale = claimed.term() < termSeen || (now != null && now.term() >= claimed.term());
+    if (claimed.term() < termSeen) {
+      checkForRollback(claimed.node());
+      return false;
+    }
+    boolean stale = now != null && now.term() >= claimed.term();
     boolean tooSoon = suspect != null && suspect.isSameAs(claimed) && round <= ROUNDS_OF_DOUBT;
     if (stale || tooSoon) {
       return false;

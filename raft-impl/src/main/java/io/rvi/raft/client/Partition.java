@@ -11,8 +11,10 @@ import io.rvi.raft.wire.ReadReply;
 import io.rvi.raft.wire.ReplicaStatus;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -61,35 +63,68 @@ final class Partition implements ReplicatedLog {
               ErrorCode.INVALID_ARGUMENT,
               name() + ": maxBytes must be 1 or more, not " + maxBytes));
     }
-    // Read the highest seen high watermark once, not on each retry. Otherwise concurrent reads
-    // could keep raising it and make every reply look stale.
-    long seenBefore = seen.get();
     return ask(
         "read of " + name(),
         new Query.Read(fromOffset, maxBytes),
         consistency,
-        content -> batch(fromOffset, seenBefore, content));
+        ReadReply::parse,
+        ReadReply::highWatermark,
+        reply -> batch(fromOffset, reply));
   }
 
   @Override
   public CompletableFuture<Long> highWatermark(Consistency consistency) {
     return ask(
-            "high watermark of " + name(),
-            new Query.Status(NO_GROUP),
-            consistency,
-            content -> content.isEmpty() ? null : ReplicaStatus.parse(content).highWatermark())
-        .thenApply(mark -> seen.accumulateAndGet(mark, Math::max));
+        "high watermark of " + name(),
+        new Query.Status(NO_GROUP),
+        consistency,
+        ReplicaStatus::parse,
+        ReplicaStatus::highWatermark,
+        status -> seen.get());
   }
 
   void close() {
     appender.close();
   }
 
-  private <T> CompletableFuture<T> ask(
-      String what, Query query, Consistency consistency, Function<ByteString, @Nullable T> accept) {
+  /**
+   * Retries until a reply is neither empty nor stale. A reply is stale if its high watermark is
+   * below the one that this client had seen when the read began. It usually comes from a deposed
+   * leader, so the retries are linearizable; a stale reply to one of those proves a rollback.
+   */
+  private <R, T> CompletableFuture<T> ask(
+      String what,
+      Query query,
+      Consistency consistency,
+      Function<ByteString, R> parse,
+      ToLongFunction<R> highWatermark,
+      Function<R, T> result) {
     long deadline = calls.deadline();
-    ByteString content =
-        (consistency == Consistency.LINEARIZABLE ? new Query.Linearizable(query) : query).encode();
+    // Read this once, not on each retry. Otherwise concurrent reads could keep raising it and make
+    // every reply look stale.
+    long seenBefore = seen.get();
+    AtomicBoolean linearizable = new AtomicBoolean(consistency == Consistency.LINEARIZABLE);
+    Function<ByteString, @Nullable T> accept =
+        content -> {
+          if (content.isEmpty()) {
+            return null;
+          }
+          R reply = parse.apply(content);
+          long mark = highWatermark.applyAsLong(reply);
+          if (mark >= seenBefore) {
+            seen.accumulateAndGet(mark, Math::max);
+            return result.apply(reply);
+          }
+          if (linearizable.getAndSet(true)) {
+            throw Rollback.provenBy(
+                name() + " ends at offset " + mark + " after it had reached " + seenBefore);
+          }
+          return null;
+        };
+    GroupCalls.Attempt attempt =
+        (link, to) ->
+            link.read(
+                to.group(), (linearizable.get() ? new Query.Linearizable(query) : query).encode());
     return calls.bounded(
         what,
         deadline,
@@ -97,28 +132,10 @@ final class Partition implements ReplicatedLog {
         () ->
             topics
                 .leaders(topic, number, deadline)
-                .thenCompose(
-                    leaders ->
-                        calls.untilAnswered(
-                            leaders,
-                            deadline,
-                            (link, to) -> link.read(to.group(), content),
-                            accept)));
+                .thenCompose(leaders -> calls.untilAnswered(leaders, deadline, attempt, accept)));
   }
 
-  /**
-   * Parses a reply. Returns null, which causes a retry, if the reply is empty or stale. A reply is
-   * stale if its high watermark is below the one that this client had seen when the read began.
-   */
-  private @Nullable Batch batch(long fromOffset, long seenBefore, ByteString content) {
-    if (content.isEmpty()) {
-      return null;
-    }
-    ReadReply reply = ReadReply.parse(content);
-    if (reply.highWatermark() < seenBefore) {
-      return null;
-    }
-    seen.accumulateAndGet(reply.highWatermark(), Math::max);
+  private Batch batch(long fromOffset, ReadReply reply) {
     return switch (reply.verdict()) {
       case OK -> new Batch(fromOffset, reply.records(fromOffset), reply.highWatermark());
       case OUT_OF_RANGE ->

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -62,7 +63,7 @@ final class Topics {
     this.calls = calls;
     this.queries = new Turns(QUERY_SPACING, QUERY_BURST, clock.now());
     RaftGroupId group = Names.catalog(cluster);
-    this.catalog = new LeaderTracker(group, group, nodes, links, clock, queries);
+    this.catalog = new LeaderTracker(group, group, nodes, links, clock, queries, onGone -> {});
   }
 
   /**
@@ -267,7 +268,31 @@ final class Topics {
     return trackers.computeIfAbsent(
         Names.partition(cluster, topic.name(), partition),
         // Track all nodes, because a reassignment can make any of them the leader.
-        group -> new LeaderTracker(catalog.group(), group, nodes, links, clock, queries));
+        group ->
+            new LeaderTracker(
+                catalog.group(),
+                group,
+                nodes,
+                links,
+                clock,
+                queries,
+                onGone -> checkExists(topic.name(), onGone)));
+  }
+
+  /**
+   * Topics are never deleted, so a catalog that lacks a known one was rolled back. The read goes to
+   * every node, because a rolled-back catalog's leader may have a term that this client rejects.
+   */
+  private void checkExists(String name, Consumer<RequestFailedException> onGone) {
+    for (NodeId node : nodes) {
+      Futures.onEnd(
+          links.shared(node).read(catalog.group(), lookup(name)),
+          (reply, failure) -> {
+            if (reply != null && reply.isSuccess() && reply.getMessage().getContent().isEmpty()) {
+              onGone.accept(Rollback.provenBy("topic " + name + " no longer exists"));
+            }
+          });
+    }
   }
 
   private static Optional<Topic> heard(@Nullable RaftClientReply reply) {
