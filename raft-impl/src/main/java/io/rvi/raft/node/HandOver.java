@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Once a transfer starts, Ratis rejects all writes until there is a new leader or the transfer
  * times out. This class therefore first waits, for a limited time, until a follower is caught up.
- * If that follower fails to take over, the next one is tried.
+ * If that follower fails to take over, the next one is tried. A transfer ends only when the
+ * successor serves, because its first commit may need this node's replica.
  *
  * <p>Ratis refuses every transfer during a voter change, and until the leader has applied the first
  * entry of its term. Neither ends while the leader's disk hangs, so a leader that is still refused
@@ -54,14 +55,17 @@ final class HandOver {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private final RaftServer server;
-  private final Supplier<? extends Applied> applied;
+  private final Supplier<? extends Peers> peers;
   private final BooleanSupplier hurried;
   private final long silenceMaxMs;
 
-  /** Queries other nodes for the last applied index of a group. */
-  interface Applied extends AutoCloseable {
+  /** Queries other nodes about their replicas of a group. */
+  interface Peers extends AutoCloseable {
     /** The last index that a node has applied in a group; fails if the node does not report it. */
-    CompletableFuture<Long> ask(RaftPeerId node, RaftGroupId group);
+    CompletableFuture<Long> applied(RaftPeerId node, RaftGroupId group);
+
+    /** Whether a node leads a group and has committed in its term; fails if it does not answer. */
+    CompletableFuture<Boolean> serves(RaftPeerId node, RaftGroupId group);
 
     @Override
     void close();
@@ -70,13 +74,13 @@ final class HandOver {
   /**
    * Creates an instance for one server's groups.
    *
-   * @param applied opens connections to other nodes; each call of {@link #all} or {@link
-   *     #ifCaughtUp} opens and closes its own connections
+   * @param peers opens connections to other nodes; each call of {@link #all} or {@link #ifCaughtUp}
+   *     opens and closes its own connections
    * @param hurried whether to abandon transfers now
    */
-  HandOver(RaftServer server, Supplier<? extends Applied> applied, BooleanSupplier hurried) {
+  HandOver(RaftServer server, Supplier<? extends Peers> peers, BooleanSupplier hurried) {
     this.server = server;
-    this.applied = applied;
+    this.peers = peers;
     this.hurried = hurried;
     this.silenceMaxMs =
         RaftServerConfigKeys.Rpc.timeoutMax(server.getProperties()).toLong(TimeUnit.MILLISECONDS);
@@ -91,7 +95,7 @@ final class HandOver {
     if (led.isEmpty()) {
       return;
     }
-    try (Applied asking = applied.get()) {
+    try (Peers asking = peers.get()) {
       List<Transfer> left = new ArrayList<>();
       led.forEach(division -> left.add(new Transfer(division, asking)));
       long startNanos = System.nanoTime();
@@ -101,9 +105,7 @@ final class HandOver {
         if (left.isEmpty()) {
           return;
         }
-        if (waited.compareTo(WAIT_MAX) > 0
-            || hurried.getAsBoolean()
-            || Thread.currentThread().isInterrupted()) {
+        if (!mayWait(startNanos, WAIT_MAX)) {
           LOG.info("{}: leadership of {} groups was not transferred", server.getId(), left.size());
           return;
         }
@@ -116,24 +118,33 @@ final class HandOver {
    * Transfers a group's leadership to {@code target} if that follower catches up within a second.
    */
   void ifCaughtUp(RaftServer.Division division, RaftPeerId target) {
-    try (Applied asking = applied.get()) {
+    try (Peers asking = peers.get()) {
       Successors successors = new Successors(division, asking, silenceMaxMs);
       long startNanos = System.nanoTime();
-      while (division.getInfo().isLeader()
-          && System.nanoTime() - startNanos < CATCH_UP_MAX.toNanos()
-          && !hurried.getAsBoolean()
-          && !Thread.currentThread().isInterrupted()) {
+      while (division.getInfo().isLeader() && mayWait(startNanos, CATCH_UP_MAX)) {
         Optional<Successors.Candidate> candidate = successors.of(target);
         if (candidate.isEmpty()) {
           return;
         }
         if (candidate.get().caughtUp()) {
+          long attemptNanos = System.nanoTime();
           await(to(server, division, target, ATTEMPT_MAX));
+          while (!division.getInfo().isLeader()
+              && successors.isTakeOverPending()
+              && mayWait(attemptNanos, WAIT_MAX)) {
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+          }
           return;
         }
         LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }
+  }
+
+  private boolean mayWait(long startNanos, Duration limit) {
+    return System.nanoTime() - startNanos <= limit.toNanos()
+        && !hurried.getAsBoolean()
+        && !Thread.currentThread().isInterrupted();
   }
 
   private static void await(CompletableFuture<RaftClientReply> attempt) {
@@ -153,18 +164,18 @@ final class HandOver {
     private @Nullable CompletableFuture<RaftClientReply> attempt;
     private boolean steppingDown;
 
-    Transfer(RaftServer.Division division, Applied asking) {
+    Transfer(RaftServer.Division division, Peers asking) {
       this.division = division;
       this.successors = new Successors(division, asking, silenceMaxMs);
     }
 
     /**
-     * Starts the next attempt if one is due. Returns true once this node no longer leads or no
-     * follower is responsive.
+     * Starts the next attempt if one is due. Returns true once a successor serves or no follower is
+     * responsive.
      */
     boolean isOver(Duration waited) {
       if (!division.getInfo().isLeader()) {
-        return true;
+        return !successors.isTakeOverPending();
       }
       if (steppingDown || (attempt != null && !attempt.isDone())) {
         return false;

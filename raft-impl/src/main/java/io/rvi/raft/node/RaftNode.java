@@ -99,7 +99,7 @@ public final class RaftNode implements LogNode {
     this.server = buildServer(properties);
     this.commits = new CommitPoints(spec.id());
     this.localReplicas = new LocalReplicas(spec, directory, registry, server, commits);
-    this.handOver = new HandOver(server, () -> new AppliedCalls(spec), shutdown::isHurried);
+    this.handOver = new HandOver(server, () -> new SuccessorCalls(spec), shutdown::isHurried);
     this.failedGroups =
         new FailedGroups(localReplicas::division, handOver::all, closer()::closeAll);
     this.heap = new LogHeap(spec.id(), Runtime.getRuntime().maxMemory());

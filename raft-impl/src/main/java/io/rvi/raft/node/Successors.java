@@ -25,13 +25,15 @@ final class Successors {
   private static final long UNKNOWN = -1;
 
   private final RaftServer.Division division;
-  private final HandOver.Applied applied;
+  private final HandOver.Peers peers;
   private final long silenceMaxMs;
   private final long committedIndex;
   private final long appliedIndex;
   private final Set<RaftPeerId> tried = new HashSet<>();
   private final Map<RaftPeerId, CompletableFuture<Long>> asked = new HashMap<>();
   private final Map<RaftPeerId, Long> heard = new HashMap<>();
+  private final List<RaftPeerId> followers;
+  private final Map<RaftPeerId, CompletableFuture<Boolean>> serving = new HashMap<>();
 
   /**
    * A snapshot of a follower's progress.
@@ -46,12 +48,39 @@ final class Successors {
    *
    * @param silenceMaxMs a follower that has been silent for longer is not a candidate
    */
-  Successors(RaftServer.Division division, HandOver.Applied applied, long silenceMaxMs) {
+  Successors(RaftServer.Division division, HandOver.Peers peers, long silenceMaxMs) {
     this.division = division;
-    this.applied = applied;
+    this.peers = peers;
     this.silenceMaxMs = silenceMaxMs;
     this.committedIndex = division.getRaftLog().getLastCommittedIndex();
     this.appliedIndex = division.getInfo().getLastAppliedIndex();
+    this.followers =
+        FollowerProgress.of(division.getInfo()).stream()
+            .filter(follower -> follower.silentMs() <= silenceMaxMs)
+            .map(FollowerProgress::id)
+            .toList();
+  }
+
+  /**
+   * Whether no follower serves yet, although one still may. Each call asks the followers again,
+   * except those that have yet to answer or have failed to.
+   */
+  boolean isTakeOverPending() {
+    boolean pending = false;
+    for (RaftPeerId id : followers) {
+      CompletableFuture<Boolean> answer =
+          serving.computeIfAbsent(id, it -> peers.serves(it, division.getMemberId().getGroupId()));
+      if (!answer.isDone()) {
+        pending = true;
+      } else if (!answer.isCompletedExceptionally()) {
+        if (answer.join()) {
+          return false;
+        }
+        serving.remove(id);
+        pending = true;
+      }
+    }
+    return pending;
   }
 
   /**
@@ -124,7 +153,7 @@ final class Successors {
   private long appliedBy(RaftPeerId id) {
     if (heard.getOrDefault(id, UNKNOWN) < appliedIndex) {
       CompletableFuture<Long> answer =
-          asked.computeIfAbsent(id, it -> applied.ask(it, division.getMemberId().getGroupId()));
+          asked.computeIfAbsent(id, it -> peers.applied(it, division.getMemberId().getGroupId()));
       if (answer.isDone() && !answer.isCompletedExceptionally()) {
         heard.put(id, answer.join());
         asked.remove(id);

@@ -3,12 +3,16 @@ package io.rvi.raft.node;
 import static io.rvi.raft.Fakes.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LeaderInfoProto;
@@ -26,6 +30,8 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class HandOverTest {
   private static final RaftPeerId SELF = RaftPeerId.valueOf("n1");
@@ -43,6 +49,8 @@ final class HandOverTest {
   private final List<RaftPeerId> targets = new ArrayList<>();
   private int stepDowns;
   private boolean ready = true;
+  private Function<RaftPeerId, CompletableFuture<Boolean>> serves =
+      node -> CompletableFuture.completedFuture(true);
   private long configurationIndex;
   private List<RaftPeerId> voters = List.of(SELF, TWO, THREE);
 
@@ -86,6 +94,38 @@ final class HandOverTest {
 
     // then
     assertThat(targets).containsExactly(TWO, THREE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldEndOnlyWhenTheSuccessorServes(boolean namesTheSuccessor) {
+    Deque<Boolean> answers = new ArrayDeque<>(List.of(false, false, true));
+    serves = node -> CompletableFuture.completedFuture(node.equals(TWO) && answers.remove());
+    HandOver handOver = handOver(Map.of(TWO, COMMITTED, THREE, 3L), FOLLOWERS);
+    RaftServer.Division division = division(new long[] {0, 0}, new long[] {LAST, 3});
+
+    if (namesTheSuccessor) {
+      handOver.ifCaughtUp(division, TWO);
+    } else {
+      handOver.all(List.of(division));
+    }
+
+    assertThat(answers).isEmpty();
+  }
+
+  @Test
+  void shouldNotWaitForSuccessorsThatHaveStopped() {
+    List<RaftPeerId> asked = new ArrayList<>();
+    serves =
+        node -> {
+          asked.add(node);
+          return CompletableFuture.failedFuture(new IOException("connection refused"));
+        };
+
+    handOver(Map.of(TWO, COMMITTED, THREE, COMMITTED), FOLLOWERS)
+        .all(List.of(division(new long[] {0, 0}, new long[] {LAST, LAST})));
+
+    assertThat(asked).isEqualTo(FOLLOWERS);
   }
 
   @Test
@@ -170,11 +210,16 @@ final class HandOverTest {
                           transfer((TransferLeadershipRequest) arguments[0], willing);
                       default -> throw new UnsupportedOperationException(method.toString());
                     });
-    HandOver.Applied asking =
-        new HandOver.Applied() {
+    HandOver.Peers asking =
+        new HandOver.Peers() {
           @Override
-          public CompletableFuture<Long> ask(RaftPeerId node, RaftGroupId group) {
+          public CompletableFuture<Long> applied(RaftPeerId node, RaftGroupId group) {
             return CompletableFuture.completedFuture(applied.get(node));
+          }
+
+          @Override
+          public CompletableFuture<Boolean> serves(RaftPeerId node, RaftGroupId group) {
+            return serves.apply(node);
           }
 
           @Override

@@ -14,17 +14,27 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/** Queries other nodes for the last applied index of a group. Not thread-safe. */
-final class AppliedCalls implements HandOver.Applied {
+/** Queries the nodes that could take over the leadership of a group. Not thread-safe. */
+final class SuccessorCalls implements HandOver.Peers {
   private final NodeSpec spec;
   private final Map<NodeId, NodeLink> links = new HashMap<>();
 
-  AppliedCalls(NodeSpec spec) {
+  SuccessorCalls(NodeSpec spec) {
     this.spec = spec;
   }
 
   @Override
-  public CompletableFuture<Long> ask(RaftPeerId peer, RaftGroupId group) {
+  public CompletableFuture<Long> applied(RaftPeerId peer, RaftGroupId group) {
+    return ask(peer, new Query.Applied(group.getUuid())).thenApply(SuccessorCalls::index);
+  }
+
+  @Override
+  public CompletableFuture<Boolean> serves(RaftPeerId peer, RaftGroupId group) {
+    return ask(peer, new Query.Leading(group.getUuid()))
+        .thenApply(reply -> reply.isSuccess() && !reply.getMessage().getContent().isEmpty());
+  }
+
+  private CompletableFuture<RaftClientReply> ask(RaftPeerId peer, Query query) {
     NodeId node = Names.node(peer);
     Endpoint endpoint = spec.peers().get(node);
     if (endpoint == null) {
@@ -38,8 +48,7 @@ final class AppliedCalls implements HandOver.Applied {
       link = NodeLink.to(node, endpoint, RatisProperties.client(spec.settings()));
       links.put(node, link);
     }
-    return link.ask(Names.catalog(spec.cluster()), new Query.Applied(group.getUuid()).encode())
-        .thenApply(AppliedCalls::index);
+    return link.ask(Names.catalog(spec.cluster()), query.encode());
   }
 
   private static long index(RaftClientReply reply) {
