@@ -9,17 +9,27 @@ import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
+import io.rvi.raft.config.RatisProperties;
+import io.rvi.raft.link.NodeLink;
 import io.rvi.raft.node.StoredGroups;
 import io.rvi.raft.storage.StoredLog;
 import io.rvi.raft.tuning.VoteFile;
+import io.rvi.raft.wire.Query;
+import io.rvi.raft.wire.Standing;
 import io.rvi.spi.NodeStatus;
+import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -131,7 +141,10 @@ final class CommittedRecordsTest {
     await("the owner to stop", () -> cluster.status(OWNER).state() == NodeStatus.State.FAILED);
     Path file = StoredGroups.commitFile(cluster.dataDir(OWNER), "t");
     assertThat(cluster.status(OWNER).detail())
-        .contains("t/0", "committed records would be lost", file.toString());
+        .contains(
+            "t/0",
+            "committed records would be lost",
+            cluster.dataDir(OWNER).resolve("groups/*/current/committed-1").toString());
     assertThat(append()).isEqualTo(2);
     cluster.stop(OWNER);
     assertThat(log.lastEntry()).contains(last);
@@ -139,6 +152,45 @@ final class CommittedRecordsTest {
     Files.delete(file);
     cluster.start(OWNER);
     awaitOnAll(3);
+  }
+
+  @Test
+  void shouldAnswerThatItIsOpeningWhileItReadsItsLogs() throws Exception {
+    // given a disk that holds up the first read of a replica's files
+    cluster.kill(OWNER);
+    Path file = StoredGroups.commitFile(cluster.dataDir(OWNER), "t");
+    byte[] stored = Files.readAllBytes(file);
+    Files.delete(file);
+    assertThat(new ProcessBuilder("mkfifo", file.toString()).start().waitFor()).isZero();
+    UUID group = UUID.fromString(StoredGroups.home(cluster.dataDir(OWNER), "t").toFile().getName());
+    FutureTask<Boolean> start =
+        new FutureTask<>(
+            () -> {
+              cluster.start(OWNER);
+              return true;
+            });
+    new Thread(start).start();
+
+    // when that read has begun
+    try (OutputStream disk = Files.newOutputStream(file)) {
+      NodeLink link =
+          NodeLink.to(OWNER, toOwner.listen(), RatisProperties.client(Settings.defaults()));
+      try {
+        ByteString query = Query.Standings.withCommits(List.of(group)).encode();
+        ByteString answer = link.ask(RaftGroupId.randomId(), query).get().getMessage().getContent();
+        assertThat(Standing.parse(answer, 1)).containsExactly(Standing.OPENING);
+      } finally {
+        link.close();
+        Files.delete(file);
+        disk.write(stored);
+      }
+    } finally {
+      start.get();
+    }
+
+    // then
+    startTheOthers();
+    assertThat(append()).isEqualTo(RECORDS);
   }
 
   private void startTheOthers() throws StartException {

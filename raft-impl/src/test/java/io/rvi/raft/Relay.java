@@ -72,6 +72,10 @@ final class Relay implements AutoCloseable {
         spec.settings());
   }
 
+  Endpoint listen() {
+    return listen;
+  }
+
   /** Limits each direction of each connection. */
   void limit(long bytesPerSecond) {
     this.bytesPerSecond = bytesPerSecond;

@@ -87,9 +87,13 @@ final class LocalReplicas {
   }
 
   /** Must precede the node's first answer, which would otherwise deny that it holds any records. */
-  void prepare() throws StartException {
+  void markAllOpening() {
+    created().forEach(entry -> opening.add(entry.id(spec.cluster())));
+  }
+
+  /** Reads every commit point first, so that no report of one waits until other logs are open. */
+  void loadCommitPoints() throws StartException {
     for (GroupEntry entry : created()) {
-      opening.add(entry.id(spec.cluster()));
       var unused = loadCommitPoint(entry);
     }
   }

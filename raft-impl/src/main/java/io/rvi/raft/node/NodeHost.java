@@ -10,7 +10,6 @@ import io.rvi.raft.wire.Standing;
 import io.rvi.raft.wire.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -23,15 +22,19 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The services that a node provides to its state machines and its transport. */
 final class NodeHost implements ReplicaHost, ReplicaChecks {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeHost.class);
+
   private final Executor readers;
   private final LeadershipChecks leadership;
   private final Supplier<Parts> parts;
   private final Path groups;
 
-  /** Closes a replica for good, and puts the reason into the node's status. */
+  /** Closes a replica for good, and puts the cause into the node's status. */
   private final BiConsumer<RaftGroupId, String> abandon;
 
   /** The parts that need the Ratis server, which in turn is built with this host. */
@@ -77,7 +80,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   public void logFailed(RaftGroupId group, Throwable cause) {
     abandon.accept(
         group,
-        "can't write the log of group "
+        "this node can't write the log of group "
             + group.getUuid()
             + " in "
             + groups
@@ -103,18 +106,20 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
       }
       parts.get().commits().withdrawFrom(group, conflict.getAsLong());
     } else if (conflict.isPresent()) {
+      LOG.error(
+          "{}: its log is committed up to index {}, but that of the leader {} differs at index {}",
+          replica.getMemberId(),
+          committed,
+          RaftPeerId.valueOf(request.getServerRequest().getRequestorId()),
+          conflict.getAsLong());
+      // The remedy covers all replicas, because others may be closed before a leader reaches them.
       throw stop(
           group,
-          String.format(
-              Locale.ROOT,
-              "committed records would be lost: its log is"
-                  + " committed up to index %d, but the log of the leader %s differs at index %d;"
-                  + " stop this node and copy its data directory to keep those records, and then"
-                  + " delete %s and start the node to give them up",
-              committed,
-              RaftPeerId.valueOf(request.getServerRequest().getRequestorId()),
-              conflict.getAsLong(),
-              CommitPoint.fileIn(parts.get().groups().home(group))));
+          "committed records would be lost: the leader's log lacks entries that this node knows to"
+              + " be committed; stop this node and copy its data directory to keep those records,"
+              + " and then delete the files "
+              + CommitPoint.fileIn(groups.resolve("*"))
+              + " and start the node to give them up");
     }
     Optional<String> refusal = parts.get().heap().refusalAsFollower();
     if (refusal.isPresent() && addsRecords(replica, request)) {
@@ -123,10 +128,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   private IOException stop(RaftGroupId group, String cause) {
-    String reason =
-        "the replica of " + parts.get().groups().name(group) + " has stopped, because " + cause;
-    abandon.accept(group, reason);
-    return new IOException(reason);
+    abandon.accept(group, cause);
+    return new IOException(
+        "the replica of " + parts.get().groups().name(group) + " has stopped, because " + cause);
   }
 
   /**

@@ -123,7 +123,10 @@ final class PeerLogs {
   synchronized void heard(NodeId peer, Standing standing, long nowNanos) {
     reports.put(peer, new Report(standing, nowNanos, false));
     crashed.remove(peer);
-    committed(peer, standing.committed());
+    // A peer that is still opening its log may have yet to read its commit point.
+    if (standing.role() != Role.OPENING || !standing.committed().equals(Standing.NO_ENTRY)) {
+      committed(peer, standing.committed());
+    }
     if (standing.role() == Role.OPENING) {
       openingSinceNanos.putIfAbsent(peer, nowNanos);
     } else if (standing.last().compareTo(standing.committed()) >= 0) {

@@ -40,8 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements LogNode {
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-  private static final NodeStatus RUNNING = new NodeStatus(NodeStatus.State.RUNNING, "");
-
   /** The number of log reader threads. There are two because a cold read blocks on the disk. */
   private static final int READERS = 2;
 
@@ -83,7 +81,8 @@ public final class RaftNode implements LogNode {
   private final SoleVoters soleVoters;
   private final Reconnector reconnector;
   private final NodeHost host;
-  private volatile NodeStatus status = RUNNING;
+  private final Failures failures = new Failures();
+  private volatile boolean stopped;
 
   private RaftNode(NodeSpec spec, NodeDirectory directory, GroupRegistry registry)
       throws IOException {
@@ -212,7 +211,7 @@ public final class RaftNode implements LogNode {
   }
 
   private void serve() throws StartException {
-    localReplicas.prepare();
+    localReplicas.markAllOpening();
     try {
       server.start();
     } catch (IOException | RuntimeException e) {
@@ -227,6 +226,8 @@ public final class RaftNode implements LogNode {
     }
     heartbeats.start();
     localReplicas.introduceAll();
+    // Only now does the node read its logs. Its peers wait longer for one that answers.
+    localReplicas.loadCommitPoints();
     reconnector.start();
     commits.start();
     elections.start();
@@ -303,7 +304,10 @@ public final class RaftNode implements LogNode {
 
   @Override
   public NodeStatus status() {
-    if (status.state() == NodeStatus.State.RUNNING && !shutdown.isBegun()) {
+    if (stopped) {
+      return new NodeStatus(NodeStatus.State.STOPPED, "");
+    }
+    if (failures.isEmpty() && !shutdown.isBegun()) {
       List<String> ended =
           localReplicas.ended().stream()
               .filter(replicaReconciler::isFaultToEnd)
@@ -313,7 +317,9 @@ public final class RaftNode implements LogNode {
         fail("groups " + ended + " stopped unexpectedly; see the log, and restart the node");
       }
     }
-    NodeStatus now = status;
+    if (!failures.isEmpty()) {
+      return new NodeStatus(NodeStatus.State.FAILED, failures.summary());
+    }
     String detail =
         Stream.concat(
                 unreadable.details(),
@@ -321,7 +327,7 @@ public final class RaftNode implements LogNode {
                     heap.refusalAsLeader().orElse(""), repairs.overdue(), elections.skippedLogs()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "));
-    return now.equals(RUNNING) ? new NodeStatus(now.state(), detail) : now;
+    return new NodeStatus(NodeStatus.State.RUNNING, detail);
   }
 
   boolean isInDoubt() {
@@ -368,7 +374,7 @@ public final class RaftNode implements LogNode {
     heap.update(List.of());
     readers.shutdownNow();
     directory.close();
-    status = new NodeStatus(NodeStatus.State.STOPPED, "");
+    stopped = true;
   }
 
   private boolean isCatalog(RaftServer.Division division) {
@@ -387,11 +393,7 @@ public final class RaftNode implements LogNode {
 
   private void fail(String detail) {
     LOG.error("{}: {}", spec.id(), detail);
-    synchronized (this) {
-      if (status.state() == NodeStatus.State.RUNNING) {
-        status = new NodeStatus(NodeStatus.State.FAILED, detail);
-      }
-    }
+    failures.add(detail);
   }
 
   private void change(Runnable task) {
@@ -410,8 +412,10 @@ public final class RaftNode implements LogNode {
     }
   }
 
-  private void abandon(RaftGroupId group, String reason) {
-    fail(reason);
+  private void abandon(RaftGroupId group, String cause) {
+    String name = localReplicas.name(group);
+    LOG.error("{}: the replica of {} has stopped, because {}", spec.id(), name, cause);
+    failures.addStopped(name, cause);
     localReplicas.giveUp(group);
     failedGroups.add(group);
     if (group.equals(Names.catalog(spec.cluster()))) {

@@ -48,6 +48,16 @@ final class PeerLogsTest {
   }
 
   @Test
+  void shouldKeepTheCommitsOfAPeerThatRestartsAndNeverOpensItsLog() {
+    long stuck = 2 * PeerLogs.OPENING_MAX.toNanos();
+    peerLogs.heard(A, OLD, 0);
+    peerLogs.heard(B, NEW.withCommitted(NEW.last()), 0);
+    peerLogs.heard(B, Standing.OPENING, 1);
+    peerLogs.heard(B, Standing.OPENING, stuck);
+    assertThat(supportsOld(stuck)).isFalse();
+  }
+
+  @Test
   void shouldDeferToAnUncommittedTailOnlyUntilTheLimit() {
     peerLogs.heard(A, OLD, 0);
     peerLogs.heard(B, NEW, 0);
