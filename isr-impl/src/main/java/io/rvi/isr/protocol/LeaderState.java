@@ -359,10 +359,13 @@ final class LeaderState {
     }
     boolean endsEligibility = next.size() >= required() && !stored.elr().isEmpty();
     boolean writeDue = prefix.isWriteDue(isr.state(), required()) || mustAnnounce(stored, nowMs);
+    List<Member> elr = EligibleReplicas.beside(stored, next, required());
+    long inAll = elr.isEmpty() ? HighWatermark.over(next, this::counted) : -1;
+    CommonPrefix held = prefix.next(stored, Math.max(log.highWatermark(), inAll));
+    // Without a prefix, a log comparison cannot tell given-up records from committed ones (R26).
+    writeDue |= stored.prefix() == null && held != null;
     if (!next.equals(now) || endsEligibility || writeDue || isr.isUnresolved()) {
-      List<Member> elr = EligibleReplicas.beside(stored, next, required());
-      long inAll = elr.isEmpty() ? HighWatermark.over(next, this::counted) : -1;
-      isr.propose(next, elr, prefix.next(stored, Math.max(log.highWatermark(), inAll)), out);
+      isr.propose(next, elr, held, out);
     }
   }
 

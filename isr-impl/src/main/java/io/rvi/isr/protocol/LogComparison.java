@@ -202,11 +202,15 @@ final class LogComparison {
         (node, fetch) ->
             reports.computeIfPresent(
                 node, (same, report) -> reaches(fetch, report) ? report : null));
-    // A later leader has kept all that remains of earlier epochs. The rest was given up while
-    // nobody
-    // reported it, and its holder halts.
+    // A later leader has kept all that remains of earlier epochs. The rest was given up, and its
+    // holder halts.
     long firstEpoch = Math.max(log.lastEpoch(), prefix == null ? 0 : prefix.leaderEpoch());
     reports.values().removeIf(report -> report.epoch() < firstEpoch);
+    // Unclean elections erase the prefix, in the same write that lets them give up records. Until a
+    // new prefix is stored, only the electable replicas are known to have taken part in that.
+    if (prefix == null) {
+      reports.keySet().retainAll(state.electable().map(Member::node).toList());
+    }
     return reports;
   }
 
@@ -312,7 +316,22 @@ final class LogComparison {
   }
 
   private boolean isCandidate(FetchRequest fetch) {
-    return isMoreComplete(fetch) && reaches(fetch, committed());
+    return isMoreComplete(fetch) && reaches(fetch, committed()) && !mayHoldGivenUp(fetch);
+  }
+
+  /**
+   * Whether a longer log is not needed, and may be longer only by records that were given up. As
+   * leader, its replica would call them committed again while it has the only copy, and its crash
+   * would then stop all the others. Without a prefix, such a log is needed if no other electable
+   * replica could expose a loss in this one.
+   */
+  private boolean mayHoldGivenUp(FetchRequest fetch) {
+    if (!PrefixRule.appliesTo(config) || state.isElectable(fetch.follower()) || lacksCommitted()) {
+      return false;
+    }
+    return prefix == null
+        ? state.electable().count() > 1
+        : fetch.lastFetchedEpoch() < prefix.leaderEpoch();
   }
 
   /**

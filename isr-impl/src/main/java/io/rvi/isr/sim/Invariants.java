@@ -40,6 +40,7 @@ final class Invariants {
   private final Set<Long> acknowledgedRecords = new HashSet<>();
   private @Nullable PartitionState lastStored;
   private long uncleanElections;
+  private boolean givenUp;
 
   Invariants(boolean cleanMode, boolean countsDurable, int required) {
     this.required = required;
@@ -163,6 +164,11 @@ final class Invariants {
         && !after.elr().contains(before.leaderMember());
   }
 
+  /** Notes that an operator has accepted a loss, which may then need no unclean election. */
+  void givenUp() {
+    givenUp = true;
+  }
+
   long uncleanElections() {
     return uncleanElections;
   }
@@ -182,7 +188,7 @@ final class Invariants {
         }
       }
     }
-    if (!lost.isEmpty() && uncleanElections == 0) {
+    if (!lost.isEmpty() && uncleanElections == 0 && !givenUp) {
       throw new InvariantViolation(
           "G8 NoGlobalLoss", lost.size() + " acknowledged records are lost at " + node);
     }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param partitions how many, each with a replica on each node
  * @param config of the replicas
  * @param controllerConfig of the controllers
- * @param overlaps whether an {@link OverlappingRollback} follows the planned faults
+ * @param ending what follows the planned faults
  */
 record Scenario(
     long seed,
@@ -21,7 +21,7 @@ record Scenario(
     ReplicaConfig config,
     ControllerConfig controllerConfig,
     FaultPlan plan,
-    boolean overlaps) {
+    Ending ending) {
   /** How long a walk has faults. */
   static final long FAULTS_MS = 1_200;
 
@@ -35,6 +35,19 @@ record Scenario(
   private static final long LONG_WAIT_MS = FAULTS_MS + 600;
   // Tells the chances of the plan from those of the configuration.
   private static final long PLAN = 0x5851F42D4C957F2DL;
+
+  /** What follows the planned faults. */
+  enum Ending {
+    NONE(""),
+    OVERLAPPING_ROLLBACK(", ending in a rollback that overlaps other faults"),
+    OPERATOR_RECOVERY(", ending in an operator's recovery");
+
+    private final String description;
+
+    Ending(String description) {
+      this.description = description;
+    }
+  }
 
   /** The scenario of a seed. */
   static Scenario draw(long seed, int replicas, Simulation.Options options) {
@@ -78,16 +91,19 @@ record Scenario(
     ControllerConfig controllerConfig =
         new ControllerConfig(
             minInsyncReplicas, unclean, 20, preferredMs, 0, 10, options.rules(), waitMs);
-
-    return new Scenario(seed, replicas, partitions, config, controllerConfig, plan, overlaps);
+    Ending ending = overlaps ? Ending.OVERLAPPING_ROLLBACK : Ending.NONE;
+    if (unclean && partitions == 1 && options.faults().contains(Fault.ROLLBACK)) {
+      ending = Ending.OPERATOR_RECOVERY;
+    }
+    return new Scenario(seed, replicas, partitions, config, controllerConfig, plan, ending);
   }
 
   Scenario with(FaultPlan other) {
-    return new Scenario(seed, replicas, partitions, config, controllerConfig, other, overlaps);
+    return new Scenario(seed, replicas, partitions, config, controllerConfig, other, ending);
   }
 
   Scenario withSeed(long other) {
-    return new Scenario(other, replicas, partitions, config, controllerConfig, plan, overlaps);
+    return new Scenario(other, replicas, partitions, config, controllerConfig, plan, ending);
   }
 
   /** The setting in one line, without the faults. */
@@ -104,7 +120,7 @@ record Scenario(
         + ", fetches in flight "
         + config.fetchesInFlight()
         + (config.uncleanElection() ? ", unclean elections allowed" : "")
-        + (overlaps ? ", ending in a rollback that overlaps other faults" : "")
+        + ending.description
         + ", "
         + quality.lossPercent()
         + " % of messages lost, "

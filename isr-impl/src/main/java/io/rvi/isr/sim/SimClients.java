@@ -22,6 +22,7 @@ final class SimClients {
 
   private static final int PRODUCERS = 3;
   private static final long REQUEST_TIMEOUT_MS = 60;
+  private static final long REQUEST_EVERY_MS = 8;
   private static final int BATCH_RECORDS_MAX = 2;
 
   private final SimCluster cluster;
@@ -129,14 +130,19 @@ final class SimClients {
     return from;
   }
 
-  /** Goes on producing and reading, on and on. */
-  void begin(long everyMs) {
+  /** Produces and reads until {@link #stop} is called. */
+  void begin() {
+    stopped = false;
+    planRequest();
+  }
+
+  private void planRequest() {
     world.after(
-        world.random().between(1, 2 * everyMs),
+        world.random().between(1, 2 * REQUEST_EVERY_MS),
         () -> {
           if (!stopped) {
             act();
-            begin(everyMs);
+            planRequest();
           }
         });
   }

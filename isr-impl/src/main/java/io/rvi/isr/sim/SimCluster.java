@@ -41,6 +41,8 @@ final class SimCluster {
   private final SimClients clients;
   private final SimController simController;
   private long lastRequestId;
+  // The setting for the nodes that start from now on.
+  private boolean uncleanElection;
 
   private record PendingFetch(SimReplica from, int life, SimReplica servedBy, int servingLife) {}
 
@@ -48,6 +50,7 @@ final class SimCluster {
     this.world = world;
     config = scenario.config();
     controllerConfig = scenario.controllerConfig();
+    uncleanElection = config.uncleanElection();
     network = new SimNetwork(world);
     zooKeeper = new SimZooKeeper(world, network);
     topicId = SimDisk.uuid(world.random());
@@ -210,7 +213,39 @@ final class SimCluster {
       return;
     }
     Member member = zooKeeper.register(node.id(), node.storageId());
-    node.start(member, config, controllerConfig);
+    node.start(member, replicaConfigAtStart(), controllerConfigAtStart());
+  }
+
+  /** Changes the setting for the nodes that start from now on. */
+  void allowUncleanElections(boolean allowed) {
+    uncleanElection = allowed;
+  }
+
+  private ReplicaConfig replicaConfigAtStart() {
+    return new ReplicaConfig(
+        config.minInsyncReplicas(),
+        config.flush(),
+        uncleanElection,
+        config.truncation(),
+        config.times(),
+        config.fetchBytesMax(),
+        config.fetchesInFlight(),
+        config.dedupBatchesMax(),
+        config.producersMax(),
+        config.pendingRequestsMax(),
+        config.rules());
+  }
+
+  private ControllerConfig controllerConfigAtStart() {
+    return new ControllerConfig(
+        controllerConfig.minInsyncReplicas(),
+        uncleanElection,
+        controllerConfig.metadataRetryMs(),
+        controllerConfig.preferredLeaderMs(),
+        controllerConfig.absenceMs(),
+        controllerConfig.tickMs(),
+        controllerConfig.rules(),
+        controllerConfig.recoveryWaitMs());
   }
 
   /** ZooKeeper ends the session of a node that lives; the node notices, and registers again. */
@@ -341,7 +376,8 @@ final class SimCluster {
     } else if (effect instanceof ReplicaEffect.AnswerRead answer) {
       clients.readAnswered(from, answer);
     } else if (effect instanceof ReplicaEffect.Halted halted) {
-      if (!halted.reason().equals(FaultInjector.DISK_FAILURE)) {
+      if (!halted.reason().equals(FaultInjector.DISK_FAILURE)
+          && !from.node().holdsGivenUpRecords()) {
         throw new InvariantViolation("G11 NoTruncationBelowHighWatermark", halted.reason());
       }
       deregister(from.node());

@@ -33,10 +33,12 @@ final class SimNode {
   private UUID storageId;
   private boolean lostData;
   private boolean keptDown;
+  private boolean holdsGivenUpRecords;
 
   // The process: dead if null. Nothing of it outlives it.
   private @Nullable ControllerCore controller;
   private @Nullable Member self;
+  private @Nullable ReplicaConfig config;
   private final ArrayDeque<ControllerEvent> postponed = new ArrayDeque<>();
   private boolean dying;
   // Counts processes, so that what was meant for one does not reach the next.
@@ -76,6 +78,11 @@ final class SimNode {
 
   Member self() {
     return Objects.requireNonNull(self, "not registered");
+  }
+
+  /** The settings that the latest process started with. */
+  ReplicaConfig config() {
+    return Objects.requireNonNull(config, "not started");
   }
 
   @Nullable Member registeredAs() {
@@ -141,6 +148,16 @@ final class SimNode {
     return keptDown;
   }
 
+  /** Notes that this node knows records to be committed that the others go on without. */
+  void holdGivenUpRecords() {
+    holdsGivenUpRecords = true;
+  }
+
+  /** Whether its replicas may halt rather than truncate (R4). */
+  boolean holdsGivenUpRecords() {
+    return holdsGivenUpRecords;
+  }
+
   boolean hasHalted() {
     return replicas.stream()
         .map(SimReplica::status)
@@ -153,6 +170,7 @@ final class SimNode {
 
   /** The disk goes. */
   void wipe(SimRandom random) {
+    holdsGivenUpRecords = false;
     lostData = true;
     storageId = SimDisk.uuid(random);
     for (SimReplica replica : replicas) {
@@ -168,6 +186,7 @@ final class SimNode {
   /** Starts a process that is registered already. */
   void start(Member registered, ReplicaConfig config, ControllerConfig controllerConfig) {
     self = registered;
+    this.config = config;
     controller = new ControllerCore(controllerConfig, List.of()); // It makes no topics.
     int born = life;
     for (SimReplica replica : replicas) {

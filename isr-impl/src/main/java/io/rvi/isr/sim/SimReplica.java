@@ -216,7 +216,8 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Reads the reports of committed records, and stores its own if the cluster has changed (R26).
+   * Reads the reports of committed records, and stores its own if the cluster has changed (R26). As
+   * on a real node, enabling unclean elections erases all reports instead.
    */
   void exchangeReports() {
     if (core == null || node.isPaused() || cluster.network().isCut(id(), SimNetwork.ZOOKEEPER)) {
@@ -228,7 +229,11 @@ final class SimReplica implements ReplicaView {
     if (reportedVersion != partition.stored().version() || !reportedLive.equals(live)) {
       reportedVersion = partition.stored().version();
       reportedLive = live;
-      reports.put(id(), core.committed());
+      if (node.config().uncleanElection()) {
+        reports.clear();
+      } else {
+        reports.put(id(), core.committed());
+      }
       partition.invariants().reported(id(), disk, core.committed().offset());
     }
   }
@@ -240,7 +245,7 @@ final class SimReplica implements ReplicaView {
         && self.incarnation() == metadata.incarnation()
         && metadata.replicas().contains(id())) {
       disk.host();
-      start(self, cluster.config(), !metadata.isNewTo(self));
+      start(self, node.config(), !metadata.isNewTo(self));
       cluster.simController().look(this);
     }
   }

@@ -17,13 +17,12 @@ final class Walk {
   private static final int RECOVERY_WAITS_MAX = 3;
   private static final long PENDING_RESTART_MAX_MS = 250;
   private static final long REST_STEP_MS = 100;
-  private static final long REQUEST_EVERY_MS = 8;
 
   private final World world;
   private final SimCluster cluster;
   private final FaultInjector faults;
   private final FaultPlan plan;
-  private final boolean overlaps;
+  private final Scenario.Ending ending;
   private long lost;
 
   private Walk(Scenario scenario, boolean traced) {
@@ -31,7 +30,7 @@ final class Walk {
     cluster = new SimCluster(world, scenario);
     faults = new FaultInjector(cluster, world);
     plan = scenario.plan();
-    overlaps = scenario.overlaps();
+    ending = scenario.ending();
   }
 
   /**
@@ -81,7 +80,7 @@ final class Walk {
   private void run() {
     cluster.begin();
     faults.begin(plan);
-    cluster.clients().begin(REQUEST_EVERY_MS);
+    cluster.clients().begin();
     world.runUntil(Scenario.FAULTS_MS, cluster::check);
     world.note(() -> "faults end");
     faults.end();
@@ -89,11 +88,14 @@ final class Walk {
       cluster.partitions().forEach(this::awaitWrites);
       cluster.network().reconnect();
     }
-    if (overlaps) {
+    if (ending == Scenario.Ending.OVERLAPPING_ROLLBACK) {
       overlap(cluster.partitions().get(0));
     }
     cluster.clients().stop();
     await(this::unrest);
+    if (ending == Scenario.Ending.OPERATOR_RECOVERY) {
+      recover(cluster.partitions().get(0));
+    }
     cluster.partitions().forEach(this::checkLogs);
   }
 
@@ -111,6 +113,14 @@ final class Walk {
     }
     cluster.network().reconnect();
     faults.end();
+  }
+
+  private void recover(SimPartition partition) {
+    // Restarts that the planned faults have left pending must not interfere.
+    world.runUntil(world.nowMs() + PENDING_RESTART_MAX_MS, cluster::check);
+    await(this::unrest);
+    new OperatorRecovery(cluster, partition, this::await).run();
+    await(this::unrest);
   }
 
   private void awaitWrites(SimPartition partition) {

@@ -3,6 +3,7 @@ package io.rvi.isr.node;
 import static io.rvi.isr.node.ReportedFaultsTest.append;
 import static io.rvi.isr.node.ReportedFaultsTest.readAll;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes that all crash, and restart with logs that have lost acknowledged records. */
@@ -130,6 +132,61 @@ class LostTailTest {
     }
   }
 
+  /** When the node that missed a recovery returns with the records that were given up. */
+  enum Return {
+    BEFORE_THE_OTHERS_RESTART,
+    AFTER_THE_OTHERS_RESTART
+  }
+
+  @ParameterizedTest
+  @EnumSource(Return.class)
+  void shouldNeverWaitForRecordsThatARecoveryGaveUp(Return when, @TempDir Path machine)
+      throws Exception {
+    Path token = Files.writeString(machine.resolve("boot"), "first");
+    given.putAll(Map.of("flush", "none", "min.insync.replicas", "2"));
+    given.put("replica.recovery.wait.max", "1s");
+    given.put("storage.boot.token", token.toString());
+    try (TestCluster cluster = cluster()) {
+      fill(cluster);
+      Path checkpoint = segment(cluster, N1).resolveSibling("checkpoint");
+      Eventually.until(
+          () -> "a checkpoint", () -> contentOf(checkpoint.toFile()).contains("high-watermark 60"));
+      cluster.killAll();
+      Files.writeString(token, "second");
+      truncate(cluster, N2, 11, 0);
+      truncate(cluster, N3, 11, 0);
+      allowUncleanElections(cluster, "true");
+      cluster.start(N2);
+      cluster.start(N3);
+      cluster.awaitInSync(topic, 0, 2);
+
+      allowUncleanElections(cluster, "false");
+      if (when == Return.BEFORE_THE_OTHERS_RESTART) {
+        cluster.killAll();
+        cluster.start(N1);
+        Eventually.until(() -> "a report", () -> cluster.reportedCommits(N1).contains(60L));
+        cluster.start(N2);
+        cluster.start(N3);
+      } else {
+        restartInTurn(cluster);
+        cluster.start(N1);
+      }
+      awaitDetail(cluster, N1, "committed records would be lost");
+      Eventually.until(() -> "a report", () -> cluster.reportedCommits(N1).contains(60L));
+      restartInTurn(cluster);
+
+      assertContinuesAt(cluster, 11, 2);
+    }
+  }
+
+  private void restartInTurn(TestCluster cluster) throws StartException {
+    for (NodeId node : List.of(N2, N3)) {
+      cluster.stop(node);
+      cluster.start(node);
+      cluster.awaitInSync(topic, 0, 2);
+    }
+  }
+
   @Test
   void shouldNameTheRemedyWhileAPowerLossKeepsThePartitionOffline(@TempDir Path machine)
       throws Exception {
@@ -175,14 +232,23 @@ class LostTailTest {
 
   private void restartAll(TestCluster cluster, String unclean) throws StartException {
     List.copyOf(cluster.running.keySet()).forEach(cluster::stop);
-    given.put("unclean.leader.election.enable", unclean);
-    cluster.configure(ResolvedSettings.of(given));
+    allowUncleanElections(cluster, unclean);
     for (NodeId node : List.of(N1, N2, N3)) {
       cluster.start(node);
     }
   }
 
+  private void allowUncleanElections(TestCluster cluster, String allowed) {
+    given.put("unclean.leader.election.enable", allowed);
+    cluster.configure(ResolvedSettings.of(given));
+  }
+
   private void fillAndCrash(TestCluster cluster) throws Exception {
+    fill(cluster);
+    cluster.killAll();
+  }
+
+  private void fill(TestCluster cluster) throws Exception {
     topic = cluster.client.createTopic("t", 1, 3);
     NodeId leader = cluster.awaitLeader(topic, 0);
     firstCheckpoint = Files.readAllBytes(segment(cluster, leader).resolveSibling("checkpoint"));
@@ -194,7 +260,6 @@ class LostTailTest {
       }
     }
     cluster.awaitInSync(topic, 0, 3);
-    cluster.killAll();
   }
 
   /** The checkpoint goes back too, as if the crash had come before the next periodic one. */

@@ -13,8 +13,11 @@ import static io.rvi.isr.protocol.Fixtures.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.api.NodeId;
 import io.rvi.isr.protocol.Fixtures.Driver;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Node 1 has 50 records of epoch 2, of which it knows 40 to be committed. */
@@ -28,7 +31,7 @@ final class CommonPrefixTest {
   }
 
   /** Node 1 restarts and is elected in epoch 9, with all nodes running. */
-  private static Driver elected(CommonPrefix prefix, Member... isr) {
+  private static Driver elected(@Nullable CommonPrefix prefix, Member... isr) {
     PartitionState state =
         new PartitionState(
             TOPIC_ID, N1, 9, List.of(isr), List.of(), 1, new Nonce("test", 1), null, prefix, null);
@@ -101,6 +104,56 @@ final class CommonPrefixTest {
     replica.fetchedBy(M2, 1, 80, 3).fetchedBy(M3, 1, 60, 5);
 
     assertThat(proposed(replica).leader()).isEqualTo(N3);
+  }
+
+  @Test
+  void shouldStoreAMissingPrefixOnceTheIsrHoldsTheInheritedRecords() {
+    Driver leader = replica(1).leadWithoutPrefix(3, M1, M2);
+    assertThat(leader.all(ReplicaEffect.ProposeIsr.class)).isEmpty();
+
+    PartitionState next = proposed(leader.fetchedBy(M2, 1, 50, 2).pass(1));
+    leader.turn(new ReplicaEvent.ProposalAnswered(next.nonce(), new WriteOutcome.Committed(2)));
+
+    assertThat(next.prefix()).isEqualTo(new CommonPrefix(50, 2, 3));
+    assertThat(leader.pass(1).all(ReplicaEffect.ProposeIsr.class)).isEmpty();
+  }
+
+  @Test
+  void shouldWaitOnlyForTheReportsOfElectableReplicasWhileThereIsNoPrefix() {
+    Map<NodeId, OffsetAndEpoch> report = Map.of(N3, new OffsetAndEpoch(60, 2));
+    Driver late = elected(null, M1, M2);
+    Driver electable = elected(null, M1, M2, M3);
+
+    for (Driver replica : List.of(late, electable)) {
+      replica.core.commitsReported(report);
+      replica.fetchedBy(M2, 1, 50, 2).pass(WAIT_MS);
+    }
+
+    assertThat(late.core.isrState()).isNotNull();
+    assertThat(electable.core.isrState()).isNull();
+  }
+
+  @Test
+  void shouldNotBringBackRecordsThatWereGivenUp() {
+    for (Driver replica :
+        List.of(elected(null, M1, M2), elected(new CommonPrefix(50, 2, 4), M1, M2))) {
+      replica.fetchedBy(M3, 1, 70, 2).fetchedBy(M2, 1, 50, 2);
+
+      assertThat(replica.core.isrState()).isNotNull();
+    }
+  }
+
+  @Test
+  void shouldStillTakeTheLogOfAnOutOfSyncReplicaThatMayHaveCommittedRecords() {
+    for (Driver replica :
+        List.of(
+            elected(null, M1),
+            elected(new CommonPrefix(50, 2, 2), M1, M2),
+            elected(new CommonPrefix(60, 2, 4), M1, M2))) {
+      replica.fetchedBy(M3, 1, 70, 2).fetchedBy(M2, 1, 50, 2);
+
+      assertThat(proposed(replica).leader()).isEqualTo(N3);
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Values that the tests of this package share. */
 final class Fixtures {
@@ -137,9 +138,20 @@ final class Fixtures {
 
     /** Leads an epoch, and serves. */
     Driver lead(long epoch, Member... isr) {
-      turn(
-          new ReplicaEvent.MetadataReceived(
-              metadata(self, new VersionedState(state(self.node(), epoch, isr), 1), isr)));
+      return lead(CommonPrefix.EMPTY, epoch, isr);
+    }
+
+    /** Leads the first epoch after unclean elections were enabled, and serves. */
+    Driver leadWithoutPrefix(long epoch, Member... isr) {
+      return lead(null, epoch, isr);
+    }
+
+    private Driver lead(@Nullable CommonPrefix prefix, long epoch, Member... isr) {
+      Nonce nonce = new Nonce("test", epoch);
+      PartitionState state =
+          new PartitionState(
+              TOPIC_ID, self.node(), epoch, List.of(isr), List.of(), 1, nonce, null, prefix, null);
+      turn(new ReplicaEvent.MetadataReceived(metadata(self, new VersionedState(state, 1), isr)));
       return turn(new ReplicaEvent.EpochStartDurable(epoch));
     }
 

@@ -309,7 +309,17 @@ final class Mutations {
               "P14",
               WALKS,
               "committed records are reported only in answer to probes",
-              edit("protocol/KnownCommits.java", "stored = reports;", "")));
+              edit("protocol/KnownCommits.java", "stored = reports;", "")),
+          Mutation.of(
+              "P15",
+              WALKS,
+              "the report of a node that missed an unclean election binds until a prefix is stored",
+              edit("protocol/LogComparison.java", "if (prefix == null) {", "if (false) {")),
+          Mutation.of(
+              "P16",
+              WALKS,
+              "a log comparison brings back records that were given up",
+              edit("protocol/LogComparison.java", " && !mayHoldGivenUp(fetch)", "")));
 
   /** Faults beside those rules, for the checks that the rules do not exercise. */
   static final List<Mutation> OF_CHECKS =

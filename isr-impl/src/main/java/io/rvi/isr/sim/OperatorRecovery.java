@@ -1,0 +1,216 @@
+package io.rvi.isr.sim;
+
+import io.rvi.isr.protocol.IsrState;
+import io.rvi.isr.protocol.PartitionState;
+import io.rvi.isr.protocol.ReplicaEvent;
+import io.rvi.isr.protocol.ReplicaStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Plays an operator who recovers an offline partition with unclean elections, once or twice, and
+ * then disables them. A minority of <em>late</em> nodes misses each recovery and returns with
+ * records that were given up. Whenever those nodes return or die, and however the others restart,
+ * the others must keep the recovered log and accept writes.
+ */
+final class OperatorRecovery {
+  private static final int RESTARTS_MAX = 5;
+  private static final long RESTARTS_MS = 400;
+  private static final long DOWN_MAX_MS = 60;
+
+  private final SimCluster cluster;
+  private final SimPartition partition;
+  private final Consumer<Supplier<String>> await;
+  private final World world;
+  private final SimRandom random;
+  private final List<SimNode> healthy;
+  private final List<SimNode> late = new ArrayList<>();
+
+  // Whether a log comparison was entitled to take a late node's log, and so undo the loss.
+  private boolean mayReadmit;
+
+  /**
+   * Prepares the recovery.
+   *
+   * @param await runs the cluster until the supplier names no obstacle, or fails the walk
+   */
+  OperatorRecovery(SimCluster cluster, SimPartition partition, Consumer<Supplier<String>> await) {
+    this.cluster = cluster;
+    this.partition = partition;
+    this.await = await;
+    world = cluster.world();
+    random = world.random();
+    healthy = new ArrayList<>(cluster.nodes());
+  }
+
+  /** Runs the recovery. All replicas must be in sync beforehand, and the clients stopped. */
+  void run() {
+    int lateMax = (partition.present().size() - 1) / 2;
+    if (lateMax == 0) {
+      return;
+    }
+    do {
+      cluster.allowUncleanElections(false);
+      restartHealthy();
+      loseRecords(1 + random.below(lateMax - late.size()));
+      cluster.allowUncleanElections(true);
+      restartHealthy();
+    } while (late.size() < lateMax && random.percent(70));
+    if (random.percent(30)) {
+      write();
+    }
+    SimDisk recovered = leader().disk().copy(false);
+
+    cluster.allowUncleanElections(false);
+    restartAtRandom();
+    late.stream().filter(node -> !isReadmitted(node) && random.percent(50)).forEach(cluster::kill);
+    await.accept(this::outOfSync);
+    write();
+    checkKept(recovered);
+
+    for (SimNode node : late) {
+      if (!isReadmitted(node)) {
+        cluster.kill(node);
+        node.wipe(random);
+        node.spare();
+        cluster.restart(node);
+      }
+    }
+  }
+
+  /** Stops the cluster. Only some nodes keep the newest records, and they become late. */
+  private void loseRecords(int keepers) {
+    if (random.percent(70)) {
+      write(); // The late logs will then extend the others within one epoch.
+    }
+    List<List<SimDisk>> copies = healthy.stream().map(node -> node.copyStorage(false)).toList();
+    write();
+    for (int i = 0; i < keepers; i++) {
+      List<SimNode> replicas = healthyReplicas().stream().map(SimReplica::node).toList();
+      SimNode keeper = replicas.get(random.below(replicas.size()));
+      world.note(() -> keeper.id() + " misses the recovery");
+      late.add(keeper);
+      keeper.holdGivenUpRecords();
+      cluster.stop(keeper);
+    }
+    boolean powerLoss = random.percent(50);
+    for (int i = 0; i < healthy.size(); i++) {
+      SimNode node = healthy.get(i);
+      if (!late.contains(node)) {
+        cluster.kill(node);
+        node.restoreStorage(copies.get(i));
+        if (powerLoss) {
+          node.losePower(random, true);
+        }
+      }
+    }
+    healthy.removeAll(late);
+    partition.invariants().givenUp();
+  }
+
+  private void restartHealthy() {
+    healthy.forEach(cluster::stop);
+    healthy.forEach(cluster::restart);
+    await.accept(this::outOfSync);
+  }
+
+  /** Restarts every node at least once, so that all of them end up without unclean elections. */
+  private void restartAtRandom() {
+    if (random.percent(50)) {
+      healthy.forEach(cluster::stop);
+    }
+    long spanMs = random.between(1, RESTARTS_MS);
+    for (SimNode node : cluster.nodes()) {
+      for (int i = random.below(RESTARTS_MAX); i >= 0; i--) {
+        world.after(random.between(0, spanMs), () -> bounce(node));
+      }
+    }
+    world.runUntil(world.nowMs() + spanMs + DOWN_MAX_MS + random.between(1, 100), this::watch);
+    // One more election takes place while the late nodes are in whatever state they have reached.
+    cluster.kill(healthy.get(random.below(healthy.size())));
+    healthy.forEach(cluster::restart);
+  }
+
+  private void bounce(SimNode node) {
+    if (!node.isAlive()) {
+      cluster.restart(node);
+      return;
+    }
+    if (random.percent(50)) {
+      cluster.kill(node);
+    } else {
+      node.receive(new ReplicaEvent.ShutdownStarted());
+      cluster.stop(node);
+    }
+    world.after(random.between(1, DOWN_MAX_MS), () -> cluster.restart(node));
+  }
+
+  private void watch() {
+    cluster.check();
+    PartitionState state = partition.stored().state();
+    SimNode leader = cluster.node(state.leader());
+    mayReadmit |=
+        (state.prefix() == null && state.electable().count() == 1)
+            || (leader.isAlive() && leader.config().uncleanElection());
+    if (!mayReadmit && late.contains(leader) && !leader.isKeptDown()) {
+      // The worst moment to lose a late node is before the others have copied its records.
+      leader.keepDown();
+      world.after(random.between(0, 15), () -> cluster.kill(leader));
+    }
+  }
+
+  private boolean isReadmitted(SimNode node) {
+    return mayReadmit
+        && partition.stored().state().electable().anyMatch(one -> one.node().equals(node.id()));
+  }
+
+  /** Appends at least one batch, and waits until every healthy replica knows it to be committed. */
+  private void write() {
+    long before = partition.acknowledgements();
+    cluster.clients().begin();
+    await.accept(() -> partition.acknowledgements() > before ? "" : obstacle("no writes"));
+    cluster.clients().stop();
+    await.accept(() -> cluster.clients().hasOpen() ? obstacle("open batches") : outOfSync());
+  }
+
+  private String outOfSync() {
+    SimReplica leader = partition.leader();
+    IsrState isr = leader == null ? null : leader.isrState();
+    if (leader == null || !(isr instanceof IsrState.Committed)) {
+      return obstacle("no settled leader");
+    }
+    for (SimReplica replica : healthyReplicas()) {
+      ReplicaStatus status = replica.status();
+      if (status == null
+          || status.highWatermark() != leader.disk().end()
+          || isr.committed().stream().noneMatch(replica.node().self()::sameStorage)) {
+        return obstacle(replica + " is out of sync");
+      }
+    }
+    return "";
+  }
+
+  private String obstacle(String what) {
+    return what + " in an operator's recovery: " + SimZooKeeper.describe(partition.stored());
+  }
+
+  private void checkKept(SimDisk recovered) {
+    SimDisk now = leader().disk();
+    long end = recovered.end();
+    if (now.end() < end || now.prefixHash(end) != recovered.prefixHash(end)) {
+      throw new InvariantViolation(
+          "G8 NoGlobalLoss", "the recovered log " + recovered + " has become " + now);
+    }
+  }
+
+  private List<SimReplica> healthyReplicas() {
+    return partition.present().stream().filter(one -> !late.contains(one.node())).toList();
+  }
+
+  private SimReplica leader() {
+    return Objects.requireNonNull(partition.leader(), "awaited");
+  }
+}
