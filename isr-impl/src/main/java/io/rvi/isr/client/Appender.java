@@ -192,6 +192,7 @@ final class Appender {
     pauseNanos = PAUSE_NANOS_MIN;
     finish(batch);
     batch.committed(reply.baseOffset(), reply.epoch());
+    topic.acknowledgedIn(partition, reply.epoch());
     if (recovering) {
       resendWhenQuiet();
     } else {
@@ -305,8 +306,13 @@ final class Appender {
     pump();
   }
 
-  /** When the topic or the partition certainly does not exist. */
+  /** Fails all appends if no retry can succeed, and returns whether it did. */
   private boolean endForGood() {
+    String restoreError = topic.restoreError();
+    if (restoreError != null) {
+      endAll(ErrorCode.NO_LEADER, restoreError);
+      return true;
+    }
     if (topic.certainlyUnknown()) {
       endAll(ErrorCode.UNKNOWN_TOPIC, "no topic " + topic.topic() + "; create it first");
       return true;

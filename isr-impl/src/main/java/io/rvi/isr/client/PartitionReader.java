@@ -91,6 +91,9 @@ final class PartitionReader {
   }
 
   private void learn(ReadReply reply) {
+    if (reply.highWatermark() < highWatermark) {
+      topic.refresh(() -> {}); // The leader is either catching up, or was restored from a backup.
+    }
     highWatermark = Math.max(highWatermark, reply.highWatermark());
   }
 
@@ -148,7 +151,10 @@ final class PartitionReader {
   private <T> void refreshAndRetry(Operation<T> operation, @Nullable String refusal) {
     topic.refresh(
         () -> {
-          if (topic.certainlyUnknown()) {
+          String restoreError = topic.restoreError();
+          if (restoreError != null) {
+            operation.fail(ErrorCode.NO_LEADER, restoreError);
+          } else if (topic.certainlyUnknown()) {
             operation.fail(
                 ErrorCode.UNKNOWN_TOPIC, "no topic " + topic.topic() + "; create it first");
           } else if (topic.lacks(partition)) {
@@ -209,6 +215,7 @@ final class PartitionReader {
     private void outOfRange(String detail) {
       if (parameters.fromOffset() <= highWatermark) {
         operation.again(ErrorCode.OFFSET_OUT_OF_RANGE, detail);
+        topic.refresh(() -> {}); // It will not catch up if it was restored from a backup.
       } else {
         operation.fail(ErrorCode.OFFSET_OUT_OF_RANGE, detail);
       }

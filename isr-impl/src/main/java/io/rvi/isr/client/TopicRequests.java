@@ -87,9 +87,24 @@ final class TopicRequests {
     return "";
   }
 
+  /** Refreshes the view and continues, unless that fails the operation because of a restore. */
+  private static void refresh(Operation<?> operation, TopicView view, Runnable then) {
+    view.refresh(
+        () -> {
+          String restoreError = view.restoreError();
+          if (restoreError == null) {
+            then.run();
+          } else {
+            operation.fail(ErrorCode.NO_LEADER, restoreError);
+          }
+        });
+  }
+
   /** Looks until every partition has a leader. */
   private void awaitLeaders(Operation<Void> operation, TopicView view) {
-    view.refresh(
+    refresh(
+        operation,
+        view,
         () -> {
           UUID topicId = view.topicId();
           Set<Integer> leaders =
@@ -166,7 +181,9 @@ final class TopicRequests {
    */
   private static void awaitPlaced(
       Operation<Void> operation, TopicView view, int partition, List<Integer> ids) {
-    view.refresh(
+    refresh(
+        operation,
+        view,
         () -> {
           boolean placed =
               view.partitions().stream()
@@ -200,7 +217,9 @@ final class TopicRequests {
 
   private void whenItExists(Operation<Void> operation, String topic, int partition, Runnable then) {
     TopicView view = client.topic(topic);
-    view.refresh(
+    refresh(
+        operation,
+        view,
         () -> {
           if (view.certainlyUnknown()) {
             operation.fail(ErrorCode.UNKNOWN_TOPIC, unknown(view));
@@ -230,7 +249,7 @@ final class TopicRequests {
         "description of topic " + name,
         operation -> {
           TopicView view = client.topic(name);
-          view.refresh(() -> describe(operation, view));
+          refresh(operation, view, () -> describe(operation, view));
         });
   }
 

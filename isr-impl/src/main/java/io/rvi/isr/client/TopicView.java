@@ -25,6 +25,7 @@ final class TopicView {
   private final String topic;
   private final Nodes nodes;
   private final long timeoutNanos;
+  private final RestoreDetector restore;
   private final Map<Integer, Runnable> watchers = new ConcurrentHashMap<>();
   private final List<Runnable> waiting = new ArrayList<>();
   private final TreeMap<Integer, PartitionMetadata> partitions = new TreeMap<>();
@@ -45,6 +46,7 @@ final class TopicView {
     this.topic = topic;
     this.nodes = nodes;
     this.timeoutNanos = timeoutNanos;
+    this.restore = new RestoreDetector(topic, nodes, timeoutNanos);
   }
 
   String topic() {
@@ -65,6 +67,11 @@ final class TopicView {
     return "no leader is known: if no election follows, start one of the in-sync nodes "
         + known.inSync()
         + " with its data intact, or see the status of the nodes for other remedies";
+  }
+
+  /** Why this client can no longer use the topic after a restore, or null if it can. */
+  @Nullable String restoreError() {
+    return restore.error();
   }
 
   /** The topic's identity, null while unknown. */
@@ -92,8 +99,11 @@ final class TopicView {
     return topicId == null && unknownInRow >= 2 * nodes.size();
   }
 
-  /** Where a partition's leader is, null while it is not known. */
+  /** Where a partition's leader is, or null if it is unknown or the cluster has been restored. */
   @Nullable Route route(int partition) {
+    if (restoreError() != null) {
+      return null;
+    }
     PartitionMetadata known = partitions.get(partition);
     UUID id = topicId;
     Link link = known == null ? null : nodes.link(known.leader());
@@ -109,6 +119,15 @@ final class TopicView {
    */
   void watchLeader(int partition, Runnable succeeded) {
     watchers.put(partition, succeeded);
+  }
+
+  /**
+   * Looks for a restore if a leader has acknowledged an append in an epoch that is already over.
+   */
+  void acknowledgedIn(int partition, long leaderEpoch) {
+    if (leaderEpoch < epoch(partition)) {
+      refresh(() -> {});
+    }
   }
 
   private long epoch(int partition) {
@@ -130,32 +149,44 @@ final class TopicView {
     if (refresh == null) {
       MetadataRefresh asked = new MetadataRefresh();
       refresh = asked;
-      nodes
-          .all()
-          .forEach(link -> link.request(new MetadataRequest(topic), null, timeoutNanos, asked));
+      for (Link link : nodes.all()) {
+        link.request(new MetadataRequest(topic), null, timeoutNanos, asked.answerOf(link.node()));
+      }
     }
   }
 
   /** A question to every node. */
-  private final class MetadataRefresh implements ReplyHandler {
+  private final class MetadataRefresh {
     /** Nodes that may still answer. */
     private int open = nodes.size();
 
-    @Override
-    public void replied(Message reply, ByteBuf payload) {
+    ReplyHandler answerOf(int node) {
+      return new ReplyHandler() {
+        @Override
+        public void replied(Message reply, ByteBuf payload) {
+          answered(node, reply);
+        }
+
+        @Override
+        public void lost(String reason) {
+          lastFailure = reason;
+          ended();
+        }
+      };
+    }
+
+    private void answered(int node, Message reply) {
       if (reply instanceof MetadataReply known) {
         learn(known);
+        restore.answered(node, known);
         over(true);
       } else if (reply instanceof Failure failure) {
         unknownInRow = failure.error() == WireError.UNKNOWN_TOPIC ? unknownInRow + 1 : 0;
         lastFailure = failure.error() + " " + failure.detail();
+        if (failure.error() == WireError.UNKNOWN_TOPIC) {
+          restore.unknownTo(node);
+        }
       }
-      ended();
-    }
-
-    @Override
-    public void lost(String reason) {
-      lastFailure = reason;
       ended();
     }
 
@@ -183,6 +214,7 @@ final class TopicView {
     if (!reply.topicId().equals(topicId)) {
       topicId = reply.topicId();
       partitions.clear();
+      restore.topicReplaced();
     }
     lastFailure = "no leader is known";
     for (PartitionMetadata told : reply.partitions()) {

@@ -11,6 +11,7 @@ import io.rvi.api.NotCommittedException;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.api.UnknownOutcomeException;
 import io.rvi.isr.batch.BatchHeader;
+import io.rvi.isr.testkit.Eventually;
 import io.rvi.isr.wire.WireError;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.CommonSettings;
@@ -517,6 +518,78 @@ class IsrLogClientTest {
 
     // then
     assertThat(offset(append)).isZero();
+  }
+
+  @Test
+  void shouldNotTakeANodeThatStillLeadsAnOldEpochForARestore() throws Exception {
+    two.lead(2, 9);
+
+    assertStillAppends(described(patient()), two);
+  }
+
+  @Test
+  void shouldOutliveARestoreOfZooKeeperAloneBecauseNoReplicaLeadsAnOldEpoch() throws Exception {
+    List.of(one, two).forEach(node -> node.lead(1, 9));
+    IsrLogClient client = described(patient());
+
+    one.serve(false);
+    List.of(one, two).forEach(node -> node.lead(1, 3));
+    described(client);
+    List.of(one, two).forEach(node -> node.lead(1, 10));
+    one.serve(true);
+
+    assertStillAppends(client, one);
+  }
+
+  @Test
+  void shouldNoticeARestoreWhenTheSameLeaderAcknowledgesInAnOldEpoch() throws Exception {
+    List.of(one, two).forEach(node -> node.lead(1, 9));
+    ReplicatedLog log = described(patient()).open("t", 0);
+    List.of(one, two).forEach(node -> node.lead(1, 3));
+
+    CompletableFuture<Appended> append = append(log, "a");
+    one.next().commit(0);
+
+    assertThat(offset(append)).isZero();
+    awaitRestoreError(log);
+  }
+
+  @Test
+  void shouldNoticeARestoreWhenTheSameLeaderHasALowerHighWatermark() throws Exception {
+    List.of(one, two).forEach(node -> node.lead(1, 9));
+    one.highWatermark(10);
+    ReplicatedLog log = described(patient()).open("t", 0);
+    log.highWatermark(Consistency.COMMITTED).get(60, TimeUnit.SECONDS);
+
+    List.of(one, two).forEach(node -> node.lead(1, 3));
+    one.highWatermark(4);
+
+    awaitRestoreError(log);
+  }
+
+  /** Each description asks every node twice, and so follows all earlier requests to them. */
+  private static IsrLogClient described(IsrLogClient client) throws Exception {
+    for (int i = 0; i < 3; i++) {
+      client.describe("t").get(60, TimeUnit.SECONDS);
+    }
+    return client;
+  }
+
+  private static void assertStillAppends(IsrLogClient client, ScriptedNode leader)
+      throws Exception {
+    CompletableFuture<Appended> append = append(described(client).open("t", 0), "a");
+    leader.next().commit(0);
+    assertThat(offset(append)).isZero();
+  }
+
+  private static void awaitRestoreError(ReplicatedLog log) {
+    Eventually.until(
+        () -> "an error that names the restore",
+        () ->
+            log.highWatermark(Consistency.COMMITTED)
+                .handle((end, error) -> String.valueOf(error))
+                .join()
+                .contains("fallen from 9 to 3: the cluster has gone back in time"));
   }
 
   @Test

@@ -7,6 +7,8 @@ import io.rvi.isr.batch.BatchBytes;
 import io.rvi.isr.batch.BatchException;
 import io.rvi.isr.batch.BatchHeader;
 import io.rvi.isr.testkit.Eventually;
+import io.rvi.isr.wire.ClientMessage.DescribeReply;
+import io.rvi.isr.wire.ClientMessage.DescribeRequest;
 import io.rvi.isr.wire.ClientMessage.MetadataReply;
 import io.rvi.isr.wire.ClientMessage.MetadataRequest;
 import io.rvi.isr.wire.ClientMessage.ProduceReply;
@@ -16,6 +18,7 @@ import io.rvi.isr.wire.ClientMessage.ReadRequest;
 import io.rvi.isr.wire.Connection;
 import io.rvi.isr.wire.Message;
 import io.rvi.isr.wire.PartitionMetadata;
+import io.rvi.isr.wire.ReplicaReport;
 import io.rvi.isr.wire.RequestHandler;
 import io.rvi.isr.wire.Transport;
 import io.rvi.isr.wire.WireError;
@@ -46,6 +49,7 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
   private volatile @Nullable WireError refusal;
   private volatile Duration refusalDelay = Duration.ZERO;
   private volatile long highWatermark;
+  private volatile boolean serving = true;
 
   ScriptedNode(int id, int leader) throws IOException {
     this.id = id;
@@ -110,6 +114,11 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
     epoch = newEpoch;
   }
 
+  /** Sets whether this node's replica serves while the node names itself as the leader. */
+  void serve(boolean value) {
+    serving = value;
+  }
+
   void partitions(int count) {
     partitions = count;
   }
@@ -157,6 +166,9 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
       produced(connection, correlation, ByteBufUtil.getBytes(payload));
     } else if (request instanceof ReadRequest) {
       connection.reply(correlation, new ReadReply(0, highWatermark));
+    } else if (request instanceof DescribeRequest) {
+      ReplicaReport replica = new ReplicaReport(0, serving && leader == id, epoch, 0, 0, List.of());
+      connection.reply(correlation, new DescribeReply(List.of(replica)));
     } else {
       connection.refuse(correlation, WireError.UNSUPPORTED, 0, "scripted");
     }

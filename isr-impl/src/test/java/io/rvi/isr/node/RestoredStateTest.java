@@ -214,6 +214,94 @@ final class RestoredStateTest {
     }
   }
 
+  /** What distinguishes the restored cluster from the one that the client remembers. */
+  enum Restored {
+    OTHER_LEADER,
+    SAME_LEADER,
+    ONE_NODE_DOWN,
+    NO_TOPIC
+  }
+
+  @ParameterizedTest
+  @EnumSource(Restored.class)
+  void shouldTellAClientThatOutlivedARestoreOfTheWholeClusterToReopen(Restored restored)
+      throws Exception {
+    try (TestCluster cluster = cluster(3);
+        LogClient old = cluster.connect("old", "20s")) {
+      if (restored != Restored.NO_TOPIC) {
+        create(cluster, 3);
+        write(cluster, 5);
+      }
+      List<Backup> all = new ArrayList<>();
+      cluster.killAll();
+      all.add(Backup.of(cluster.zooKeeper.directory(), backups));
+      for (NodeId node : List.of(N1, N2, N3)) {
+        all.add(Backup.of(cluster.directory(node), backups));
+      }
+      start(cluster, N1, N2, N3);
+      if (restored == Restored.NO_TOPIC) {
+        create(cluster, 3);
+      }
+      ReplicatedLog log = old.open("t", 0);
+      for (NodeId leader : List.of(N1, N2, N1, N2, N1, N2, N1, N2, N1, N3)) {
+        append(log, "lost");
+        cluster.awaitInSync(topic, 0, 3);
+        old.transferLeadership("t", 0, leader).join();
+      }
+      append(log, "lost");
+
+      cluster.killAll();
+      cluster.zooKeeper.stop();
+      for (Backup backup : all) {
+        backup.restore();
+      }
+      cluster.zooKeeper.restart();
+      start(cluster, N1, N2);
+      if (restored != Restored.ONE_NODE_DOWN) {
+        cluster.start(N3);
+      }
+      if (restored != Restored.NO_TOPIC) {
+        write(cluster, 1);
+      }
+      if (restored == Restored.SAME_LEADER) {
+        cluster.awaitInSync(topic, 0, 3);
+        with(cluster, client -> client.transferLeadership("t", 0, N3).join());
+        // This leader may commit an append before the client has its proof.
+        Eventually.until(() -> "an error", () -> catchThrowable(() -> append(log, "x")) != null);
+      }
+
+      List<Runnable> requests =
+          List.of(
+              () -> append(log, "x"),
+              () -> readAll(log),
+              () -> old.describe("t").join(),
+              () -> old.transferLeadership("t", 0, N1).join());
+      for (Runnable request : requests) {
+        assertThat(catchThrowable(request::run))
+            .hasMessageEndingWith(
+                "the cluster has gone back in time, as after a restore from a backup;"
+                    + " close this client and open a new one");
+      }
+    }
+  }
+
+  @Test
+  void shouldKeepAClientWorkingAcrossARestoreOfZooKeeperAlone() throws Exception {
+    try (TestCluster cluster = cluster(3);
+        LogClient old = cluster.connect("old", "30s")) {
+      create(cluster, 3);
+      Backup zooKeeper = Backup.of(cluster.zooKeeper.directory(), backups);
+      moveLeadership(cluster);
+      write(old.open("t", 0), 1);
+      restore(cluster, zooKeeper);
+
+      var pending = old.open("t", 0).append(new byte[1]);
+      start(cluster, N1, N2, N3);
+
+      assertThat(pending.join().offset()).isEqualTo(acknowledged.size());
+    }
+  }
+
   @Test
   void shouldNotTakeAMissingOldestSegmentForRetention() throws Exception {
     given.put("log.segment.bytes", "4KiB");
