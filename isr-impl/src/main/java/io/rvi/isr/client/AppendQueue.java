@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Appends that are in no batch yet, oldest first, and the rules by which they become one. */
+/** Holds the appends that are not in a batch yet, oldest first, and decides how to batch them. */
 final class AppendQueue {
-  /** Appends whose ends are further apart than this part of the deadline share no batch. */
+  /** Appends share no batch if their deadlines differ by more than the timeout divided by this. */
   private static final int DEADLINE_SPREAD = 10;
 
-  /** A batch is not made smaller than this for the sake of a further request under way. */
+  /** A batch is never made smaller than this just to put another request in flight. */
   private static final int SHARE_BYTES_MIN = 16 << 10;
 
   private final ClientSettings settings;
   private final ArrayDeque<PendingAppend> queue = new ArrayDeque<>();
 
-  /** Payload bytes of the queue. */
+  /** The total payload size of the queued appends. */
   private long queuedBytes;
 
   AppendQueue(ClientSettings settings) {
@@ -36,10 +36,10 @@ final class AppendQueue {
   }
 
   /**
-   * How long the queue should still wait for company while a request is under way: until its oldest
-   * has waited for {@code linger}, or there is enough for a full batch.
+   * How much longer to wait for more appends while a request is in flight. The wait ends when the
+   * oldest append has waited for {@code linger}, or when there are enough for a full batch.
    *
-   * @return 0 when it should go now
+   * @return 0 if a batch should be sent now
    */
   long lingerNanos(long nowNanos) {
     if (settings.lingerNanos() == 0 || queuedBytes >= settings.batchBytes()) {
@@ -50,9 +50,9 @@ final class AppendQueue {
   }
 
   /**
-   * Takes what goes into the next batch: at least one append, as many as fit.
+   * Removes the appends for the next batch: as many as fit, but at least one.
    *
-   * @param requestsFree how many requests may be sent now, this one included; 1 or more
+   * @param requestsFree how many requests may be sent now, including this one; 1 or more
    */
   List<PendingAppend> takeForBatch(int requestsFree) {
     List<PendingAppend> taken = new ArrayList<>();
@@ -73,9 +73,9 @@ final class AppendQueue {
   }
 
   /**
-   * The queue is spread over the requests that may be sent: if all that waits went in one, client,
-   * leader and followers would work in turn instead of at the same time. Whoever lets records
-   * linger has asked for full batches.
+   * Spreads the queue over the requests that may be sent. With a single large request, the client,
+   * leader and followers would work in turn instead of in parallel. A user who sets {@code linger}
+   * has asked for full batches, so the queue is then not spread.
    */
   private long batchBytesMax(int requestsFree) {
     if (settings.lingerNanos() > 0) {
@@ -91,14 +91,13 @@ final class AppendQueue {
     return first;
   }
 
-  /** Removes what has reached its end. */
+  /** Removes the appends whose deadline has passed. */
   void removeDue(long nowNanos, Consumer<PendingAppend> each) {
     while (!queue.isEmpty() && nowNanos - queue.getFirst().endNanos() >= 0) {
       each.accept(removeFirst());
     }
   }
 
-  /** Removes everything. */
   void removeAll(Consumer<PendingAppend> each) {
     while (!queue.isEmpty()) {
       each.accept(removeFirst());

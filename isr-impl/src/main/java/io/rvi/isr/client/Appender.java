@@ -16,19 +16,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The appends of one client to one partition: from the caller's thread through batches to the
- * leader, in order, each stored at most once.
+ * Batches one client's appends to one partition and sends them to the leader, so that they are
+ * stored in order and at most once. Everything except {@link #append} runs on the event loop.
  *
- * <p>Batches leave in the order of their sequence and are retried in it: after a failure nothing
- * new is sent until every batch under way has ended its attempt, then all are sent again, oldest
- * first, each with the bytes it had. The leader recognises what it has by producer id, epoch and
- * sequence. A batch that may be stored never changes its place; after one before it was given up,
- * those that cannot have been stored move to a new epoch of the producer, and those that can are
- * left to end as they do. They move all together, when no attempt is under way: the leader takes a
- * new epoch at once, so that one that moved later would be stored after those that moved before.
- * All but {@link #append} happens on the event loop.
+ * <p>Batches are sent and retried in sequence order. After a failure, nothing new is sent until
+ * every attempt in flight has ended. All batches are then resent unchanged, oldest first, and the
+ * leader recognises duplicates by producer id, producer epoch and sequence number.
+ *
+ * <p>Giving up a batch leaves a gap in the sequence. Later batches that cannot have been stored
+ * then move to a new producer epoch, while those that may have been stored keep their numbers. The
+ * batches move together, when no attempt is in flight: the leader accepts a new epoch at once, so a
+ * batch that moved later would be stored out of order.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // A planned task runs, or the loop is gone.
+@SuppressWarnings("FutureReturnValueIgnored") // A task runs unless the loop has stopped.
 final class Appender {
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
@@ -44,10 +44,10 @@ final class Appender {
   private final AppendQueue queue;
   private final ArrayDeque<OutgoingBatch> batches = new ArrayDeque<>();
 
-  /** Whether batches wait to be sent again after a failure; nothing new is sent meanwhile. */
+  /** Whether batches are waiting to be resent after a failure. Nothing new is sent meanwhile. */
   private boolean recovering;
 
-  /** Whether a number of the producer's epoch may never arrive; the next send begins another. */
+  /** Whether the sequence may have a gap, so that the next send must start a new producer epoch. */
   private boolean epochBroken;
 
   private boolean resendPlanned;
@@ -78,7 +78,7 @@ final class Appender {
     topic.watchLeader(partition, this::leaderSucceeded);
   }
 
-  /** Takes an append, and ends it. Called by any thread; its bytes are reserved already. */
+  /** Accepts an append whose bytes are already reserved, and later completes it. Thread-safe. */
   void append(PendingAppend append) {
     inbox.put(append);
   }
@@ -97,7 +97,7 @@ final class Appender {
     }
   }
 
-  /** Sends what may be sent now. */
+  /** Sends as many new batches as the limits allow. */
   private void pump() {
     while (!recovering && !queue.isEmpty() && batches.size() < settings.inFlight()) {
       Route route = topic.route(partition);
@@ -146,7 +146,7 @@ final class Appender {
     route.leader().request(request, batch.share(), leftNanos + settings.deadlineNanos(), answer);
   }
 
-  /** The end of one send of one batch. */
+  /** Handles the outcome of one attempt to send a batch. */
   private final class Answer implements ReplyHandler {
     private final OutgoingBatch batch;
     private final int attempt;
@@ -183,10 +183,10 @@ final class Appender {
     }
   }
 
-  /** A leader says that a batch is committed; true of whatever send it answers. */
+  /** Completes a committed batch. The reply is valid even if it answers an earlier attempt. */
   private void committed(OutgoingBatch batch, ProduceReply reply) {
     if (!batches.remove(batch)) {
-      return; // It was ended before; what was said of it, unknown, is still true.
+      return; // It has already failed with an unknown outcome, which remains correct.
     }
     batch.attemptEnded(false);
     pauseNanos = PAUSE_NANOS_MIN;
@@ -229,7 +229,7 @@ final class Appender {
     }
   }
 
-  /** Ends a batch without knowing that it is committed; those behind it can't follow it. */
+  /** Fails a batch that is not known to be committed, which leaves a gap in the sequence. */
   private void giveUp(OutgoingBatch batch, ErrorCode code, String message) {
     batches.remove(batch);
     finish(batch);
@@ -240,9 +240,8 @@ final class Appender {
   }
 
   /**
-   * Moves what cannot have been stored to a new epoch; the rest keeps its place in the old one.
-   * Only while no attempt is under way: what awaits its reply could not move, and would be
-   * overtaken.
+   * Moves the batches that cannot have been stored to a new producer epoch. No attempt may be in
+   * flight, because a batch that awaits its reply cannot move and would be overtaken.
    */
   private void beginEpoch() {
     epochBroken = false;
@@ -254,7 +253,7 @@ final class Appender {
     }
   }
 
-  /** Notes a failure: nothing new is sent until the batches under way have been sent again. */
+  /** Records a failure, and sends nothing new until the pending batches have been resent. */
   private void recover(ErrorCode code, String reason) {
     lastCode = code;
     lastReason = reason;
@@ -297,7 +296,7 @@ final class Appender {
     recovering = false;
     for (OutgoingBatch batch : batches) {
       if (recovering) {
-        return; // A send failed at once; the rest follows with the next attempt.
+        return; // A send failed at once, so the remaining batches wait for the next round.
       }
       if (!batch.awaiting()) {
         send(batch, route);
@@ -333,7 +332,7 @@ final class Appender {
     }
   }
 
-  /** Ends what is due, and suspects a leader that has been silent about a batch for long. */
+  /** Fails overdue appends, and checks on a leader that is slow to respond. */
   private void tick() {
     tickPlanned = false;
     if (closed) {
@@ -358,7 +357,9 @@ final class Appender {
     return "not acknowledged before its deadline" + (recovering ? "; last: " + lastReason : "");
   }
 
-  /** Asks who leads when a batch is unanswered for long; {@link #leaderSucceeded} hears of it. */
+  /**
+   * Looks up the leader if a batch has gone unanswered. A change calls {@link #leaderSucceeded}.
+   */
   private void suspect(long nowNanos) {
     OutgoingBatch oldest = batches.peekFirst();
     if (oldest != null
@@ -368,7 +369,7 @@ final class Appender {
     }
   }
 
-  /** Stops waiting for a leader that has a successor: it can commit nothing any more. */
+  /** Stops waiting for a deposed leader, which can no longer commit anything. */
   private void leaderSucceeded() {
     boolean waited = false;
     for (OutgoingBatch batch : batches) {
@@ -397,7 +398,7 @@ final class Appender {
     recovering = false;
   }
 
-  /** Ends everything. */
+  /** Fails all pending appends. */
   void close() {
     closed = true;
     queue.takeFrom(inbox);

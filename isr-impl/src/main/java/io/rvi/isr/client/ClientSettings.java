@@ -6,15 +6,15 @@ import io.rvi.spi.Settings;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a client goes by.
+ * A client's settings, and the time limits derived from them.
  *
- * @param clientId its name for messages
- * @param recordBytesMax largest payload
- * @param batchBytes payload bytes that one request gathers
- * @param inFlight requests under way to one partition
- * @param pendingBytesMax payload bytes of appends that have not ended
- * @param lingerNanos how long a record waits for company while a request is under way
- * @param deadlineNanos when an operation ends at the latest
+ * @param clientId the client's name in messages
+ * @param recordBytesMax the largest payload of a record
+ * @param batchBytes the payload size of a full batch
+ * @param inFlight the maximum number of requests in flight per partition
+ * @param pendingBytesMax the limit on the total payload size of pending appends
+ * @param lingerNanos how long a record waits for others while a request is in flight
+ * @param deadlineNanos the longest that an operation may take
  * @param detectionNanos how long a node may be silent before it counts as dead
  */
 record ClientSettings(
@@ -26,13 +26,13 @@ record ClientSettings(
     long lingerNanos,
     long deadlineNanos,
     long detectionNanos) {
-  /** A tick is at most this long: ends that depend on it are late by no more. */
+  /** The longest tick, which bounds the delay of anything that is checked on ticks. */
   private static final long TICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** A batch without an answer for this part of the failure detection is a reason to ask around. */
+  /** The client looks up the leader after the failure detection time divided by this. */
   private static final int SUSPICIONS_PER_DETECTION = 4;
 
-  /** A tick is this part of the deadline, so that ending one tick early costs little of it. */
+  /** An operation can fail one tick early, so a tick must be a small fraction of the deadline. */
   private static final int TICKS_PER_DEADLINE = 20;
 
   static ClientSettings of(ClientSpec spec) {
@@ -52,25 +52,25 @@ record ClientSettings(
     return "client " + clientId + " is closed";
   }
 
-  /** How often pending appends are looked at. */
+  /** How often pending appends are checked. */
   long tickNanos() {
     return Math.min(TICK_NANOS_MAX, Math.min(suspicionNanos(), deadlineNanos / TICKS_PER_DEADLINE));
   }
 
-  /** When an operation is ended, so that it has ended at its deadline though looked at by ticks. */
+  /** When to fail an operation: one tick early, so that it never overruns its deadline. */
   long endNanos() {
     return deadlineNanos - tickNanos();
   }
 
   /**
-   * How long a leader may leave a batch without an answer before all nodes are asked who leads:
-   * well below the failure detection, so that a successor is found as soon as there is one.
+   * How long a batch may go unanswered before the client asks all nodes for the leader. It is well
+   * below the failure detection time, so that a successor is found as soon as there is one.
    */
   long suspicionNanos() {
     return detectionNanos / SUSPICIONS_PER_DETECTION;
   }
 
-  /** How long a node that answers pings may leave a read or a request to the controller open. */
+  /** How long to wait for a read or a controller request while the node still answers pings. */
   long patienceNanos() {
     return 2 * detectionNanos;
   }

@@ -9,16 +9,16 @@ import io.rvi.isr.wire.SessionMessage.Done;
 import io.rvi.isr.wire.SessionMessage.Failure;
 import org.jspecify.annotations.Nullable;
 
-/** Takes requests to the controller, which any node knows. */
+/** Sends requests to the controller. Any node can say which node that is. */
 final class ControllerRequests {
   private final IsrLogClient client;
   private final Nodes nodes;
   private final ErrorCode late;
 
   /**
-   * Requests of one kind.
+   * Creates a sender for one kind of request.
    *
-   * @param late how one ends that the controller could not carry out in time
+   * @param late the error code for a request that the controller cannot carry out in time
    */
   ControllerRequests(IsrLogClient client, Nodes nodes, ErrorCode late) {
     this.client = client;
@@ -27,11 +27,11 @@ final class ControllerRequests {
   }
 
   /**
-   * Asks once, following a hint to the controller; what may succeed later makes the operation try
-   * again.
+   * Makes one attempt, following redirections to the controller. A transient failure makes the
+   * operation retry.
    *
-   * @param link whom to ask first
-   * @param done runs when it is done
+   * @param link the node to ask first
+   * @param done runs once the controller has carried out the request
    */
   void ask(Operation<Void> operation, Message request, Link link, Runnable done) {
     link.request(

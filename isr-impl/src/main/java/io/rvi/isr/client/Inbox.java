@@ -8,10 +8,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands appends from any thread to the event loop, in order, allocating nothing.
+ * Passes appends from any thread to the event loop, in order and without allocating.
  *
- * <p>Whoever finds the inbox empty tells the loop, and those behind him rely on it. So if the loop
- * has ended, he ends everything that is in the inbox, not only his own.
+ * <p>Only the thread that finds the inbox empty wakes the loop, and later threads rely on that. If
+ * the loop has stopped, that thread must therefore fail every append in the inbox, not only its
+ * own.
  */
 final class Inbox {
   private final ExecutorService loop;
@@ -22,8 +23,8 @@ final class Inbox {
   /**
    * Creates an empty inbox.
    *
-   * @param drain run on it when there is something new
-   * @param refuse ends an append that the loop will never see; called by any thread
+   * @param drain runs on the loop when there are new appends
+   * @param refuse fails an append that the loop will never see; may be called by any thread
    */
   Inbox(ExecutorService loop, Runnable drain, Consumer<PendingAppend> refuse) {
     this.loop = loop;
@@ -31,7 +32,7 @@ final class Inbox {
     this.refuse = refuse;
   }
 
-  /** Hands an append over, or ends it. */
+  /** Passes an append to the loop, or fails it if the loop has stopped. */
   void put(PendingAppend append) {
     PendingAppend before;
     do {
@@ -45,7 +46,7 @@ final class Inbox {
     }
   }
 
-  /** Whether the loop will drain the inbox; one that ends just now may forget what it accepted. */
+  /** Returns whether the loop will drain the inbox. A stopping loop may drop an accepted task. */
   private boolean tellLoop() {
     try {
       loop.execute(drain);
@@ -56,9 +57,9 @@ final class Inbox {
   }
 
   /**
-   * Moves everything to a queue, oldest first. Called by the event loop.
+   * Moves all appends to a queue, oldest first.
    *
-   * @return the payload bytes moved
+   * @return the total payload size of the moved appends
    */
   long drainTo(ArrayDeque<PendingAppend> queue) {
     PendingAppend append = newest.getAndSet(null);

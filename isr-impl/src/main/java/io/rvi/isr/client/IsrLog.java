@@ -8,7 +8,7 @@ import io.rvi.api.NotCommittedException;
 import io.rvi.api.ReplicatedLog;
 import java.util.concurrent.CompletableFuture;
 
-/** One partition, as a client's user sees it. Safe for use by several threads. */
+/** The user's handle to one partition. Thread-safe. */
 final class IsrLog implements ReplicatedLog {
   private final IsrLogClient client;
   private final String topic;

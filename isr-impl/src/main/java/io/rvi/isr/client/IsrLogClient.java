@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * A client of an ISR cluster. One event loop, on one thread, does all its work and completes all
- * its futures: what a caller attaches to a future must not block.
+ * A client of an ISR cluster. A single event loop thread does all its work and completes all its
+ * futures, so callbacks on those futures must not block.
  */
 public final class IsrLogClient implements LogClient {
   private final ClientSettings settings;
@@ -41,7 +41,7 @@ public final class IsrLogClient implements LogClient {
 
   private final Map<String, TopicView> topics = new ConcurrentHashMap<>();
 
-  /** Those that are not over; used on the event loop alone. */
+  /** The pending operations. Used only on the event loop. */
   private final Set<Operation<?>> operations = new HashSet<>();
 
   private final Set<Appender> appenders = ConcurrentHashMap.newKeySet();
@@ -56,10 +56,10 @@ public final class IsrLogClient implements LogClient {
   }
 
   /**
-   * Creates a client; an unreachable cluster shows in the first operation.
+   * Creates a client. If the cluster is unreachable, the first operation reports that.
    *
-   * @param spec whom it talks to
-   * @param producerId identifies its appends for ever: random, 0 or more
+   * @param spec the cluster's nodes and the client's settings
+   * @param producerId a random id, 0 or more, that permanently identifies this client's appends
    */
   public static IsrLogClient connect(ClientSpec spec, long producerId) {
     return new IsrLogClient(spec, producerId);
@@ -69,12 +69,12 @@ public final class IsrLogClient implements LogClient {
     return settings;
   }
 
-  /** What one read brings at most, whatever was asked. */
+  /** The most that one read returns, whatever the caller asks for. */
   int readBytesMax() {
     return Math.max(settings.recordBytesMax(), settings.batchBytes());
   }
 
-  /** Reserves payload bytes for an append that is to be pending. */
+  /** Reserves payload bytes for a new append, and returns false if that would exceed the limit. */
   boolean reserve(int bytes) {
     if (pendingBytes.addAndGet(bytes) > settings.pendingBytesMax()) {
       pendingBytes.addAndGet(-bytes);
@@ -87,7 +87,9 @@ public final class IsrLogClient implements LogClient {
     pendingBytes.addAndGet(-bytes);
   }
 
-  /** Hands an append over to be ended; false when the client is closed and nobody will end it. */
+  /**
+   * Passes an append on. Returns false if the client is closed, so that the caller must fail it.
+   */
   boolean hand(Appender appender, PendingAppend append) {
     if (closing.get()) {
       return false;
@@ -97,7 +99,7 @@ public final class IsrLogClient implements LogClient {
   }
 
   /**
-   * Ends when the event loop has taken what was appended before; so tests know what is gathered.
+   * Completes once the event loop has queued all earlier appends. Tests use it to shape batches.
    */
   Future<?> taken() {
     return loop.submit(() -> {});
@@ -137,7 +139,7 @@ public final class IsrLogClient implements LogClient {
     return new RequestFailedException(ErrorCode.CLOSED, closedMessage());
   }
 
-  /** What is known of a topic; used on the event loop, but found by any thread. */
+  /** The view of a topic. Any thread may look it up, but only the event loop may use it. */
   TopicView topic(String name) {
     return topics.computeIfAbsent(
         name, topic -> new TopicView(topic, nodes, settings.detectionNanos()));

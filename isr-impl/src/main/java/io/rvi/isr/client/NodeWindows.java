@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * Counts the append requests that a client has in flight to each node, over all partitions. Once
- * other partitions keep a node busy, pipelining small batches to it adds only the cost of more
- * requests. Used on the event loop alone.
+ * other partitions keep a node busy, pipelining small batches to it only adds the cost of more
+ * requests. Used only on the event loop.
  */
 final class NodeWindows {
   private final Map<Link, Integer> requests = new HashMap<>();
@@ -19,7 +19,7 @@ final class NodeWindows {
     return requests.getOrDefault(node, 0);
   }
 
-  /** Counts a request until the returned handler hears of its end. */
+  /** Counts a request until the returned handler receives its outcome. */
   ReplyHandler counted(Link node, ReplyHandler handler) {
     requests.merge(node, 1, Integer::sum);
     return new ReplyHandler() {

@@ -19,13 +19,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A client's links to the nodes of its cluster. Used on the event loop alone. */
+/** A client's links to the nodes of its cluster. Used only on the event loop. */
 final class Nodes {
   private final TreeMap<Integer, Link> links = new TreeMap<>();
   private final List<Link> inTurn;
   private final Set<NodeId> ids;
 
-  /** The place in {@link #inTurn} of the next node to ask; wraps. */
+  /** The index in {@link #inTurn} of the next node to ask. */
   private int turn;
 
   Nodes(ClientSpec spec, ClientSettings settings, Transport transport, EventLoop loop) {
@@ -46,7 +46,7 @@ final class Nodes {
     turn = Math.floorMod(spec.clientId().hashCode(), inTurn.size());
   }
 
-  /** A node sends a client no requests. */
+  /** Refuses all requests, because nodes never send any to a client. */
   private static final class NoRequests implements RequestHandler {
     @Override
     public void requested(
@@ -55,7 +55,6 @@ final class Nodes {
     }
   }
 
-  /** Every node of the cluster. */
   Set<NodeId> ids() {
     return ids;
   }
@@ -64,7 +63,7 @@ final class Nodes {
     return inTurn.size();
   }
 
-  /** The link to a node, or null when the client has not been told of it. */
+  /** The link to a node, or null if the client was not configured with that node. */
   @Nullable Link link(int node) {
     return links.get(node);
   }
@@ -73,7 +72,7 @@ final class Nodes {
     return inTurn;
   }
 
-  /** Another node than last time. */
+  /** The next node in round-robin order. */
   Link next() {
     Link link = inTurn.get(turn);
     turn = (turn + 1) % inTurn.size();

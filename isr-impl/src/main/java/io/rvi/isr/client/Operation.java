@@ -10,10 +10,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read or an administrative request: tried again, with growing pauses, until it succeeds, fails
- * for good, or its deadline ends it. Used on the event loop; its future is anybody's.
+ * A read or an administrative request. It is retried with exponential backoff until it succeeds,
+ * fails permanently or reaches its deadline. Used only on the event loop, except for its future.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // A planned attempt runs, or the loop is gone.
+@SuppressWarnings("FutureReturnValueIgnored") // A task runs unless the loop has stopped.
 final class Operation<T> {
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
@@ -33,10 +33,11 @@ final class Operation<T> {
   /**
    * Creates the operation.
    *
-   * @param what it is, for messages: "read of topic orders"
-   * @param endNanos when it ends at the latest, on the clock of System.nanoTime
-   * @param attempt makes one attempt, which ends in succeed, fail or again
-   * @param ended learns that it is over
+   * @param what a description for messages, such as "read of topic orders"
+   * @param endNanos the deadline, in terms of {@link System#nanoTime}
+   * @param attempt makes one attempt, which must lead to {@link #succeed}, {@link #fail} or {@link
+   *     #again}
+   * @param ended is called when the operation completes or fails
    */
   Operation(
       String what,
@@ -61,7 +62,7 @@ final class Operation<T> {
     attempt.accept(this);
   }
 
-  /** The time that is left, at least 1. */
+  /** The time until the deadline, but at least 1. */
   long leftNanos() {
     return Math.max(1, endNanos - System.nanoTime());
   }
@@ -83,10 +84,10 @@ final class Operation<T> {
   }
 
   /**
-   * Plans another attempt.
+   * Schedules another attempt.
    *
-   * @param code why this one failed, should it have been the last
-   * @param reason the same in words
+   * @param code the error to report if the deadline passes first
+   * @param reason the explanation to report with that error
    */
   void again(ErrorCode code, String reason) {
     if (over) {

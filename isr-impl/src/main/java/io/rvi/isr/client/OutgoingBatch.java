@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch that was built and has not ended. Its bytes stay as they are over all attempts, unless no
- * leader can have stored it.
+ * A batch that has been built but has not completed. Every attempt sends the same bytes, unless no
+ * leader can have stored them.
  */
 final class OutgoingBatch {
   private final List<PendingAppend> appends;
@@ -24,16 +24,16 @@ final class OutgoingBatch {
   private long firstSequence;
   private int producerEpoch;
 
-  /** Counts sends; a reply to an earlier send than this one is not waited for any more. */
+  /** The number of the latest attempt. The client no longer waits for replies to earlier ones. */
   private int attempt;
 
-  /** Whether the last send has no reply yet and is still waited for. */
+  /** Whether the client is still waiting for the reply to the latest attempt. */
   private boolean awaiting;
 
-  /** Whether some send may have stored the batch; never false again. */
+  /** Whether any attempt may have stored the batch. Once true, it stays true. */
   private boolean maybeStored;
 
-  /** When it was first sent; valid after that. */
+  /** When the first attempt was made; undefined before that. */
   private long firstSentNanos;
 
   private OutgoingBatch(List<PendingAppend> appends, long payloadBytes, ByteBuf bytes) {
@@ -43,9 +43,9 @@ final class OutgoingBatch {
   }
 
   /**
-   * Builds a batch and gives it a place in the producer's sequence.
+   * Builds a batch and assigns its sequence numbers.
    *
-   * @return null when there is no memory for it; then nothing has happened
+   * @return null if there is not enough memory, in which case nothing has changed
    */
   static @Nullable OutgoingBatch build(List<PendingAppend> appends, ProducerSequence sequence) {
     long payloadBytes = 0;
@@ -78,7 +78,7 @@ final class OutgoingBatch {
     return batch;
   }
 
-  /** Gives the batch a new place in the sequence. Only while no leader can have stored it. */
+  /** Assigns new sequence numbers. Allowed only if no leader can have stored the batch. */
   void resequence(ProducerSequence sequence) {
     if (maybeStored || awaiting) {
       throw new IllegalStateException("a batch that may be stored keeps its place");
@@ -94,7 +94,7 @@ final class OutgoingBatch {
     return producerEpoch;
   }
 
-  /** The bytes for one send, which the send releases. */
+  /** The bytes for one attempt. Sending them releases them. */
   ByteBuf share() {
     return bytes.retainedDuplicate();
   }
@@ -103,7 +103,7 @@ final class OutgoingBatch {
     return payloadBytes;
   }
 
-  /** When the batch ends at the latest: with the first of its appends. */
+  /** The batch's deadline, which is that of its first append. */
   long endNanos() {
     return appends.get(0).endNanos();
   }
@@ -128,7 +128,7 @@ final class OutgoingBatch {
     return firstSentNanos;
   }
 
-  /** Notes a send. */
+  /** Records a new attempt and returns its number. */
   int sent(long nowNanos) {
     awaiting = true;
     if (attempt == 0) {
@@ -141,20 +141,20 @@ final class OutgoingBatch {
     return awaiting && attempt == sentAttempt;
   }
 
-  /** Notes that the last send failed, or is not waited for any more. */
+  /** Records that the latest attempt has failed, or that the client has stopped waiting for it. */
   void attemptEnded(boolean mayHaveStored) {
     awaiting = false;
     maybeStored |= mayHaveStored;
   }
 
-  /** Ends all appends as committed. */
+  /** Completes all appends with their offsets. */
   void committed(long baseOffset, long epoch) {
     for (int i = 0; i < appends.size(); i++) {
       appends.get(i).complete(new Appended(baseOffset + i, epoch));
     }
   }
 
-  /** Ends all appends as not committed, or as unknown where a leader may have stored them. */
+  /** Fails all appends: with an unknown outcome if they may be stored, otherwise as uncommitted. */
   void failed(ErrorCode code, String message) {
     LogException failure =
         maybeStored || awaiting

@@ -19,21 +19,21 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reads of one client of one partition. Reads ask the leader; the high watermark that the
- * client reports never decreases, whatever replica answers.
+ * Sends one client's reads of one partition to the leader. The high watermark that {@link
+ * #highWatermark} returns never decreases, whichever replica answers.
  */
 final class PartitionReader {
-  /** Asks for the high watermark alone. */
+  /** The offset that asks for the high watermark without any records. */
   private static final long HIGH_WATERMARK_ONLY = -1;
 
-  /** Room for headers, so that a read of whole batches brings the payload that was asked for. */
+  /** Room for batch headers, so that a read returns as much payload as the caller asked for. */
   private static final int OVERHEAD_BYTES = 4 << 10;
 
   private final IsrLogClient client;
   private final TopicView topic;
   private final int partition;
 
-  /** The highest watermark that a replica named, 0 or more; used on the event loop. */
+  /** The greatest high watermark that any replica has reported. Used only on the event loop. */
   private long highWatermark;
 
   PartitionReader(IsrLogClient client, TopicView topic, int partition) {
@@ -85,7 +85,7 @@ final class PartitionReader {
 
   private record ReadParameters(long fromOffset, int bytesMax, Consistency consistency) {}
 
-  /** What to do with the reply that an attempt brought. */
+  /** Handles the reply to a successful attempt. */
   private interface Success {
     void accept(ReadReply reply, ByteBuf payload);
   }
@@ -173,7 +173,7 @@ final class PartitionReader {
         });
   }
 
-  /** The end of one attempt. */
+  /** Handles the outcome of one attempt. */
   private final class Answer<T> implements ReplyHandler {
     private final Operation<T> operation;
     private final ReadParameters parameters;
@@ -211,7 +211,7 @@ final class PartitionReader {
       }
     }
 
-    /** A replica that is behind may know less than one that answered before; it will catch up. */
+    /** Retries an offset that is known to be committed, because the replica may still catch up. */
     private void outOfRange(String detail) {
       if (parameters.fromOffset() <= highWatermark) {
         operation.again(ErrorCode.OFFSET_OUT_OF_RANGE, detail);

@@ -4,12 +4,12 @@ import io.rvi.api.Appended;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** An append that has not ended: the caller's future and what it takes to end it, in one object. */
+/** A pending append. One object serves as the caller's future and holds the data to send. */
 final class PendingAppend extends CompletableFuture<Appended> {
   private final byte[] payload;
   private final long endNanos;
 
-  /** The append that was handed over just before this one; see {@link Inbox}. */
+  /** The append that entered the {@link Inbox} just before this one. */
   @Nullable PendingAppend before;
 
   PendingAppend(byte[] payload, long endNanos) {
@@ -21,7 +21,7 @@ final class PendingAppend extends CompletableFuture<Appended> {
     return payload;
   }
 
-  /** When it ends at the latest, on the clock of System.nanoTime. */
+  /** The deadline, in terms of {@link System#nanoTime}. */
   long endNanos() {
     return endNanos;
   }

@@ -1,9 +1,8 @@
 package io.rvi.isr.client;
 
 /**
- * A producer's numbering of the records that it appends to one partition: 0, 1, 2, ... in each of
- * its epochs. A new epoch begins when a record of the old one may never arrive, as the leader takes
- * no number with a gap before it.
+ * Numbers a producer's records in one partition, starting from 0 in each producer epoch. The leader
+ * refuses a gap in the sequence, so a new epoch begins when a record may never arrive.
  */
 final class ProducerSequence {
   private final long producerId;
@@ -22,14 +21,13 @@ final class ProducerSequence {
     return epoch;
   }
 
-  /** Takes the next numbers and returns the first. */
+  /** Reserves the next {@code count} numbers and returns the first. */
   long take(int count) {
     long first = next;
     next += count;
     return first;
   }
 
-  /** Begins the next epoch. */
   void beginEpoch() {
     epoch++;
     next = 0;

@@ -4,7 +4,7 @@ import io.rvi.isr.wire.Link;
 import java.util.UUID;
 
 /**
- * Where a partition's leader is, as the client knows.
+ * A partition's leader, as far as the client knows.
  *
  * @param leader the link to the leader
  * @param epoch the leader's epoch

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, describes and moves topics. */
+/** Creates and describes topics, and moves their replicas and leaders. */
 final class TopicRequests {
   private static final Pattern TOPIC_NAME = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._-]{1,100}");
 
@@ -100,7 +100,7 @@ final class TopicRequests {
         });
   }
 
-  /** Looks until every partition has a leader. */
+  /** Retries until every partition has a leader. */
   private void awaitLeaders(Operation<Void> operation, TopicView view) {
     refresh(
         operation,
@@ -176,8 +176,8 @@ final class TopicRequests {
   }
 
   /**
-   * Looks until a node tells what the controller has done; nodes learn of it one after another, and
-   * what this client has seen once it does not unsee.
+   * Retries until a node shows the new assignment. Nodes learn of it at different times, but once
+   * this client has seen it, its view does not go back.
    */
   private static void awaitPlaced(
       Operation<Void> operation, TopicView view, int partition, List<Integer> ids) {
@@ -264,7 +264,7 @@ final class TopicRequests {
     }
   }
 
-  /** Gathers what nodes say of their replicas. */
+  /** Collects the nodes' reports on their replicas. */
   private final class ReplicaQuery {
     private final TopicView view;
     private final Consumer<TopicDescription> done;

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the client knows of one topic: its identity, and each partition's leader in the newest epoch
- * that any node has named. Used on the event loop alone, but for {@link #watchLeader}.
+ * The client's view of one topic: its id, and each partition's leader in the newest epoch that any
+ * node has named. Used only on the event loop, except for {@link #watchLeader}.
  */
 final class TopicView {
   private final String topic;
@@ -31,13 +31,13 @@ final class TopicView {
   private final TreeMap<Integer, PartitionMetadata> partitions = new TreeMap<>();
   private @Nullable UUID topicId;
 
-  /** The question that is under way, if any. */
+  /** The refresh in progress, if any. */
   private @Nullable MetadataRefresh refresh;
 
-  /** Whether the last question was answered with the topic's state. */
+  /** Whether the last refresh returned the topic's state. */
   private boolean fresh;
 
-  /** Answers in a row that there is no such topic; nodes learn of a new topic one after another. */
+  /** Counts consecutive "unknown topic" replies. Nodes learn of a new topic at different times. */
   private int unknownInRow;
 
   private String lastFailure = "no node has responded yet";
@@ -53,12 +53,12 @@ final class TopicView {
     return topic;
   }
 
-  /** Why the last question had no answer, for messages. */
+  /** Why the last refresh failed, for error messages. */
   String lastFailure() {
     return lastFailure;
   }
 
-  /** Why there is no route to a partition's leader, for messages. */
+  /** Why there is no route to a partition's leader, for error messages. */
   String whyNoLeader(int partition) {
     PartitionMetadata known = partitions.get(partition);
     if (known == null || !fresh || known.leader() != 0) {
@@ -74,17 +74,17 @@ final class TopicView {
     return restore.error();
   }
 
-  /** The topic's identity, null while unknown. */
+  /** The topic's id, or null until it is known. */
   @Nullable UUID topicId() {
     return topicId;
   }
 
-  /** The partitions by number, empty while unknown. */
+  /** The partitions in ascending order, or an empty list until they are known. */
   List<PartitionMetadata> partitions() {
     return List.copyOf(partitions.values());
   }
 
-  /** Whether the last question was answered with the topic's state. */
+  /** Whether the last refresh returned the topic's state. */
   boolean fresh() {
     return fresh;
   }
@@ -94,12 +94,12 @@ final class TopicView {
     return topicId != null && !partitions.containsKey(partition);
   }
 
-  /** Whether every node has said, more than once in a row, that there is no such topic. */
+  /** Whether the topic was never seen, and two full rounds of replies have called it unknown. */
   boolean certainlyUnknown() {
     return topicId == null && unknownInRow >= 2 * nodes.size();
   }
 
-  /** Where a partition's leader is, or null if it is unknown or the cluster has been restored. */
+  /** The route to a partition's leader, or null if it is unknown or the cluster was restored. */
   @Nullable Route route(int partition) {
     if (restoreError() != null) {
       return null;
@@ -111,11 +111,11 @@ final class TopicView {
   }
 
   /**
-   * Has a task run on the event loop whenever a known leader turns out to have a successor, whoever
-   * had asked.
+   * Registers a task that runs on the event loop whenever any refresh finds that a partition has a
+   * later epoch.
    *
-   * @param partition whose leader; has one watcher at most
-   * @param succeeded runs with the successor known already
+   * @param partition the partition to watch; each has at most one watcher
+   * @param succeeded runs after the view has been updated
    */
   void watchLeader(int partition, Runnable succeeded) {
     watchers.put(partition, succeeded);
@@ -136,13 +136,12 @@ final class TopicView {
   }
 
   /**
-   * Asks every node, and runs the task when the first has told the topic's state, or none did.
-   * Questions at the same time share the requests.
+   * Asks every node for the topic's state. Concurrent calls share one round of requests.
    *
-   * <p>All are asked at once, as one that is out of reach says nothing for long; what the others
-   * answer later is learned too.
+   * <p>All nodes are asked at once, because an unreachable one takes long to fail. Replies after
+   * the first still update the view.
    *
-   * @param then runs when the question is over
+   * @param then runs when the first node has returned the state, or when all requests have failed
    */
   void refresh(Runnable then) {
     waiting.add(then);
@@ -155,9 +154,9 @@ final class TopicView {
     }
   }
 
-  /** A question to every node. */
+  /** One round of metadata requests to all nodes. */
   private final class MetadataRefresh {
-    /** Nodes that may still answer. */
+    /** The number of requests that are still outstanding. */
     private int open = nodes.size();
 
     ReplyHandler answerOf(int node) {
