@@ -6,17 +6,17 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * A ZooKeeper handle that can also end as that of a killed process does, and whose session another
- * one can take up when only the client has given it up.
+ * A ZooKeeper handle that can be abandoned as if its process had been killed, and whose session a
+ * new handle can resume if only the client has given it up.
  *
- * <p>ZooKeeper's client gives a session up when it has heard of no server for longer than the
- * session timeout, and so does Curator. But while an ensemble has no quorum no session expires, and
- * afterwards each has its whole timeout again. Nodes that came back in other sessions would be
- * taken for restarted ones, and leave the in-sync sets, all at once.
+ * <p>Both ZooKeeper's client and Curator give up a session when no server has responded for the
+ * session timeout. However, no session expires while the ensemble has no quorum, and each gets its
+ * full timeout again afterwards. If the nodes returned with new sessions, they would all be taken
+ * for restarted nodes and leave the in-sync sets at once.
  */
-@SuppressWarnings("try") // Its close() may be interrupted, by inheritance; Curator calls it.
+@SuppressWarnings("try") // The inherited close() can be interrupted; Curator calls it.
 final class AbandonableZooKeeper extends ZooKeeper {
-  /** Six hours; Curator multiplies by 100 in an int. */
+  /** About six hours. It cannot be longer, because Curator multiplies it by 100 as an int. */
   static final int ENDLESS_MS = Integer.MAX_VALUE / 100;
 
   private final FastReconnectHostProvider servers;
@@ -54,7 +54,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
     this.askedTimeoutMs = sessionTimeoutMs;
   }
 
-  /** A handle with a session of its own. */
+  /** Opens a handle with a new session. */
   static AbandonableZooKeeper open(String connectString, int sessionTimeoutMs, Watcher watcher)
       throws IOException {
     return new AbandonableZooKeeper(
@@ -64,7 +64,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
         new FastReconnectHostProvider(connectString, sessionTimeoutMs));
   }
 
-  /** A handle that goes on with this one's session, if that lives. */
+  /** Opens a handle that resumes this handle's session, if that session is still alive. */
   AbandonableZooKeeper successor(String connectString, Watcher watcher) throws IOException {
     return new AbandonableZooKeeper(
         connectString,
@@ -74,9 +74,7 @@ final class AbandonableZooKeeper extends ZooKeeper {
         new FastReconnectHostProvider(connectString, askedTimeoutMs));
   }
 
-  /**
-   * Whether this handle ended, if it did, without the ensemble having said that its session did.
-   */
+  /** Whether the session may outlive this handle, because no server has reported it as expired. */
   boolean mayLeaveASession() {
     if (getSessionId() == 0) {
       return false;
@@ -84,24 +82,26 @@ final class AbandonableZooKeeper extends ZooKeeper {
     if (servers.wereReached()) {
       return grantedTimeoutMs() > 0;
     }
-    // A successor that nobody answered gives up after a session timeout and not before.
+    // A successor that reached no server gives up only after a full session timeout.
     return System.nanoTime() - madeNanos >= TimeUnit.MILLISECONDS.toNanos(askedTimeoutMs);
   }
 
-  /** For Curator, which gives a session up once it was out of reach for so long. */
+  /**
+   * Reports an endless timeout, because Curator gives up a session after being cut off that long.
+   */
   @Override
   public int getSessionTimeout() {
     return ENDLESS_MS;
   }
 
-  /** The session timeout that the ensemble granted, in milliseconds; 0 when the session expired. */
+  /** The session timeout that the ensemble granted, or 0 if the session has expired. */
   int grantedTimeoutMs() {
     return super.getSessionTimeout();
   }
 
   /**
-   * Closes the socket and ends the threads, but not the session: it expires at the server, and its
-   * ephemeral znodes stay until then.
+   * Closes the socket and stops the threads without closing the session. The session's ephemeral
+   * znodes remain until the server expires it.
    */
   void abandon() {
     cnxn.disconnect();

@@ -8,8 +8,8 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lays the cluster's persistent znodes, once in its life, and finds out which cluster this is. All
- * steps may be repeated, by several nodes at once.
+ * Creates a new cluster's persistent znodes, and checks which cluster ZooKeeper holds. Every step
+ * is idempotent, so several nodes may run it at once.
  */
 final class ClusterBootstrap {
   private static final byte[] NOTHING = {};
@@ -20,19 +20,19 @@ final class ClusterBootstrap {
   private final LoopExecutor loopExecutor;
   private final Listener listener;
 
-  /** What is told, on the loop; nothing, when the connection breaks: then it is begun again. */
+  /** Called on the event loop. A broken connection causes no call; the bootstrap then restarts. */
   interface Listener {
-    /** The znodes are there. */
+    /** Reports that the cluster's znodes exist. */
     void bootstrapped(UUID clusterId);
 
-    /** The ensemble denies access, or does not hold the cluster of this node's directory. */
+    /** Reports that the ensemble denies access, or does not hold the data directory's cluster. */
     void foreign(StartException reason);
   }
 
   /**
-   * Creates the step.
+   * Creates the bootstrap.
    *
-   * @param expected the cluster id that the node's directory holds, or null for a new directory
+   * @param expected the cluster id in the node's data directory, or null if the directory is new
    */
   ClusterBootstrap(
       Paths paths,
@@ -47,7 +47,7 @@ final class ClusterBootstrap {
     this.listener = listener;
   }
 
-  /** Begins, or begins again after a reconnect. */
+  /** Starts the bootstrap, or restarts it after a reconnect. */
   void begin(Session by) {
     if (expected == null) {
       createZNodes(by);
@@ -56,7 +56,7 @@ final class ClusterBootstrap {
     }
   }
 
-  /** One connection carries requests out in order, so only the last answer matters. */
+  /** ZooKeeper executes a connection's requests in order, so only the last response matters. */
   private void createZNodes(Session by) {
     for (String parent : paths.parents()) {
       create(by, parent, NOTHING);
@@ -65,7 +65,7 @@ final class ClusterBootstrap {
     identify(by);
   }
 
-  /** Its outcome shows in the read that follows: an id is there, or the connection broke. */
+  /** Ignores the response, because the read of the cluster id that follows shows the outcome. */
   private void create(Session by, String path, byte[] content) {
     by.handle()
         .create(
@@ -111,11 +111,11 @@ final class ClusterBootstrap {
   }
 
   /**
-   * Whether the ensemble still holds a cluster; the listener is told if not. One that was emptied
-   * may hold another when a running node comes back to it.
+   * Returns whether the ensemble still holds this node's cluster, and notifies the listener if not.
+   * The ensemble may have been emptied and reused while a running node was disconnected.
    *
-   * @param known the cluster that the node is in
-   * @param id the id that the ensemble has now, if any
+   * @param known the id of the node's cluster
+   * @param id the znode with the ensemble's current cluster id, or null if there is none
    */
   boolean isStill(UUID known, @Nullable ZNode id) {
     if (id != null && id.text().equals(known.toString())) {

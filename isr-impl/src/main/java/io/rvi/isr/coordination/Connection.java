@@ -8,12 +8,12 @@ import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.client.ZKClientConfig;
 
 /**
- * Keeps a session with the ensemble alive through Curator, which replaces the handle when a session
- * has expired and retries for ever. Curator retries no request: requests go to the handle ({@link
- * Session}), because who sends a request again must know in which session the first one went.
+ * Maintains a ZooKeeper session through Curator, which replaces the handle when the session expires
+ * and reconnects indefinitely. Requests bypass Curator's retries and go directly to the handle in
+ * {@link Session}, because a caller that retries must know which session the first attempt used.
  *
- * <p>Nodes dial the connect string and nothing else: Curator's ensemble tracker, which would
- * replace it by the addresses that the servers announce, is off.
+ * <p>Nodes connect only to the addresses in the connect string. Curator's ensemble tracker is off,
+ * because it would replace them with the addresses that the servers announce.
  */
 final class Connection {
   private static final int CLOSE_WAIT_MS = 2_000;
@@ -36,19 +36,19 @@ final class Connection {
   private final Listener listener;
   private final Handles handles;
 
-  // What was told last, on the loop.
+  // The state last reported to the listener. Used only on the event loop.
   private long sessionId;
   private boolean isConnected;
 
-  /** What is told, on the loop and in order. */
+  /** Called on the event loop, in order. */
   interface Listener {
-    /** Connected; the session is another than before when its id is. */
+    /** Reports a connection. The session is a new one if its id has changed. */
     void connected(Session session);
 
-    /** The connection broke; the session may still live. */
+    /** Reports that the connection has broken. The session may still be alive. */
     void suspended();
 
-    /** The session expired, as the ensemble says. */
+    /** Reports that the ensemble has expired the session. */
     void lost();
   }
 
@@ -79,19 +79,19 @@ final class Connection {
     curator.start();
   }
 
-  /** Ends the session in order, which removes its ephemeral znodes; waits seconds at the most. */
+  /** Closes the session, which removes its ephemeral znodes. Blocks for a few seconds at most. */
   void close() {
     handles.beginEnd();
     AbandonableZooKeeper current = handles.newest();
     if (current != null && !current.getState().isConnected()) {
-      // Nobody hears a goodbye; waiting for one would only delay the stop.
+      // No server would receive the close request, so waiting for it would only delay the stop.
       current.abandon();
     }
     curator.close();
     handles.end();
   }
 
-  /** Ends as a killed process would: the session is left to expire. */
+  /** Stops as a killed process would, leaving the session to expire. */
   void abandon() {
     handles.beginEnd();
     handles.end();
@@ -110,7 +110,7 @@ final class Connection {
   private void connected() {
     AbandonableZooKeeper current = handles.newest();
     if (current == null || !current.getState().isConnected()) {
-      // It broke again since; the next change of state tells.
+      // The connection has broken again, and another state change will follow.
       return;
     }
     long id = current.getSessionId();
@@ -130,8 +130,9 @@ final class Connection {
   }
 
   /**
-   * Curator says so once, though the next handle may go on with the session, or fail to; and after
-   * a pause of this process without having said that the connection broke.
+   * Handles Curator's report of a lost session. Curator reports that only once, although the next
+   * handle may or may not resume the session. After a pause of this process, the report can also
+   * arrive without an earlier report of a broken connection.
    */
   private void lost() {
     AbandonableZooKeeper current = handles.newest();

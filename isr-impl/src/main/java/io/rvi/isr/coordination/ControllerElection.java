@@ -10,13 +10,13 @@ import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands for controller whenever there is none.
+ * Tries to make this node the controller whenever there is none.
  *
- * <p>One transaction creates the ephemeral {@code /controller} and sets {@code /controller_epoch}
- * with its expected version; the version so reached <em>is</em> the controller epoch. So two
- * winners have two epochs, and every write of the earlier one fails from then on. A try whose
- * outcome is unknown needs no care of its own: if it landed, the mirror shows our session as the
- * owner; if not, the next try fences it.
+ * <p>One transaction creates the ephemeral {@code /controller} and updates {@code
+ * /controller_epoch} by compare-and-set. The resulting version <em>is</em> the controller epoch.
+ * Two winners therefore never share an epoch, and every later write of the earlier winner fails. An
+ * attempt with an unknown outcome needs no special handling: if it succeeded, the mirror shows this
+ * session as the owner, and otherwise the next attempt fences it.
  *
  * <pre>
  *   IDLE --no controller seen--> STANDING --won, or seen to be ours--> CONTROLLER
@@ -37,13 +37,13 @@ final class ControllerElection {
   private @Nullable Session session;
   private boolean standing;
 
-  /** The epoch in which this node is controller; 0 when it is not. */
+  /** The epoch in which this node is the controller, or 0 if it is not the controller. */
   private long epoch;
 
-  /** Whether the node was told of it. */
+  /** Whether the listener has been notified of that epoch. */
   private boolean told;
 
-  /** The last epoch that this node gave up; it is never the controller in it again. */
+  /** The last epoch that this node gave up. It never acts as the controller in that epoch again. */
   private long resignedEpoch;
 
   ControllerElection(
@@ -61,7 +61,7 @@ final class ControllerElection {
     this.listener = listener;
   }
 
-  /** A session is there; its election must be judged by what the mirror reads from now on. */
+  /** Adopts a connected session. Only what the mirror reads from now on may decide its election. */
   void connected(Session connected) {
     Session before = session;
     if (before != null && before.id() != connected.id()) {
@@ -71,7 +71,7 @@ final class ControllerElection {
     standing = false;
   }
 
-  /** The session is lost, or must be taken to be. */
+  /** Resigns because the session is lost, or must be assumed to be. */
   void lost() {
     session = null;
     standing = false;
@@ -79,7 +79,7 @@ final class ControllerElection {
   }
 
   /**
-   * A write of this epoch was fenced: somebody else is controller by now.
+   * Handles a fenced write, which shows that another node has become the controller.
    *
    * @param controllerEpoch the epoch of the write
    */
@@ -89,7 +89,7 @@ final class ControllerElection {
     }
   }
 
-  /** Resigns, and reads who the controller is. */
+  /** Resigns, and reads the current controller again. */
   void standAgain() {
     resign();
     mirror.reread(paths.controllerEpoch());
@@ -104,7 +104,9 @@ final class ControllerElection {
         : new NodeId(Math.toIntExact(Fields.of(controller).number(NODE)));
   }
 
-  /** The mirror has news of the controller, or is in step. */
+  /**
+   * Re-evaluates the election after the controller's znode has changed or the mirror has synced.
+   */
   void look() {
     Session by = session;
     if (by == null || standing) {
@@ -157,14 +159,14 @@ final class ControllerElection {
       win(by, asked);
     }
     if (code == Code.NODEEXISTS || code == Code.BADVERSION || code == Code.NONODE) {
-      // Somebody moved since the mirror read: look again when it has caught up.
+      // Another node has acted since the mirror's read, so retry once the mirror has caught up.
       mirror.reread(paths.controllerEpoch());
       mirror.reread(paths.controller());
       mirror.whenAtRest(this::look);
     }
   }
 
-  /** Events older than the election have arrived by now; their reads must be answered first. */
+  /** Announces the win after the reads for all earlier events, which have arrived by now. */
   private void win(Session by, long won) {
     if (epoch != won) {
       resign();
@@ -173,7 +175,7 @@ final class ControllerElection {
     if (told) {
       return;
     }
-    // Asked again after each reconnect: the work is dropped when the connection breaks first.
+    // This is repeated after each reconnect, because a broken connection drops the task.
     mirror.whenAtRest(
         () -> {
           if (by.equals(session) && epoch == won && !told) {

@@ -23,16 +23,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's part in the cluster: its session, its registration, its candidacy, its view of the
- * cluster's state, and its writes to it. See the package for the rules.
+ * A node's interface to ZooKeeper: its session, registration and candidacy for controller, its view
+ * of the cluster's state, and its writes to that state. The package documentation has the rules.
  *
- * <p>Made and used on the node's event loop, but for {@link #close} and {@link #abandon}, which
- * wait and must be called elsewhere.
+ * <p>Created and used on the node's event loop, except for {@link #close}, {@link #abandon} and
+ * {@link #reportCommitted}, which block and must be called on another thread.
  */
 public final class Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
 
-  /** A try to get the id of a node that was killed ends when that one's session has expired. */
+  /**
+   * How often to retry a node id that is in use. A killed node's id is free once its session ends.
+   */
   private static final int ID_RETRY_MS = 50;
 
   private final CoordinationSpec spec;
@@ -59,11 +61,11 @@ public final class Coordination {
   private volatile boolean refused;
 
   /**
-   * Prepares; {@link #start} connects.
+   * Creates the instance without connecting; {@link #start} connects.
    *
-   * @param spec who takes part in what
+   * @param spec the node, its cluster and its timeouts
    * @param loop the node's event loop
-   * @param listener told of everything, on the loop
+   * @param listener receives all events, on the loop
    */
   public Coordination(
       CoordinationSpec spec, ScheduledExecutorService loop, CoordinationListener listener) {
@@ -101,8 +103,9 @@ public final class Coordination {
   /**
    * Connects and registers.
    *
-   * @return completes on the loop with the cluster's id when this node is registered and has been
-   *     told all; or exceptionally, within the start timeout, with a {@link StartException}
+   * @return a future that completes on the loop with the cluster's id once this node is registered
+   *     and the listener has received the whole state, or fails with a {@link StartException}
+   *     within the start timeout
    */
   public CompletableFuture<UUID> start() {
     ScheduledFuture<?> unused =
@@ -112,11 +115,12 @@ public final class Coordination {
   }
 
   /**
-   * A leader changes the in-sync set of a partition.
+   * Changes a partition's in-sync set on behalf of its leader.
    *
    * @param desired the state to store
-   * @param expectedVersion the version it replaces, 0 or more
-   * @param outcome told once, on the loop, in this call or later; not before there is a connection
+   * @param expectedVersion the version to replace, 0 or more
+   * @param outcome called once on the loop, during this call or later; the write waits for a
+   *     connection
    */
   public void changeInSyncSet(
       TopicPartition partition,
@@ -127,10 +131,11 @@ public final class Coordination {
   }
 
   /**
-   * A controller changes the state of a partition, which fails once another is controller.
+   * Changes a partition's state on behalf of the controller. The write fails if another node has
+   * become the controller.
    *
    * @param desired the state to store
-   * @param expectedVersion the version it replaces, 0 or more
+   * @param expectedVersion the version to replace, 0 or more
    * @param outcome as in {@link #changeInSyncSet}
    */
   public void changeState(
@@ -144,10 +149,10 @@ public final class Coordination {
   }
 
   /**
-   * A controller creates a topic and its partitions at once.
+   * Atomically creates a topic and its partitions on behalf of the controller.
    *
-   * @param states the first state of each partition
-   * @param outcome as in {@link #changeInSyncSet}; rejected when a topic of this name exists
+   * @param states the initial state of each partition
+   * @param outcome as in {@link #changeInSyncSet}; rejected if a topic with this name exists
    */
   public void createTopic(
       long controllerEpoch,
@@ -157,16 +162,20 @@ public final class Coordination {
     writes.create(controllerEpoch, topic, states, fenced(controllerEpoch, outcome));
   }
 
-  /** Reads a partition's state as it is now or later, and passes it on once it has been read. */
+  /**
+   * Reads a partition's state. The result is at least as new as the state at the time of the call.
+   */
   public void readState(TopicPartition partition, Consumer<VersionedState> current) {
     writes.read(partition, current);
   }
 
   /**
-   * Asks whether a partition's state is still the stored one, in order with all writes.
+   * Checks whether a version of a partition's state is still current. The check is ordered with all
+   * writes.
    *
    * @param version the state's version, 0 or more
-   * @param outcome told once: committed if it was, after this call; rejected if it was not
+   * @param outcome called once: committed if the version was current at some point after this call,
+   *     and rejected if it was not
    */
   public void confirmState(TopicPartition partition, int version, Consumer<WriteOutcome> outcome) {
     writes.confirm(partition, version, outcome);
@@ -189,9 +198,9 @@ public final class Coordination {
   }
 
   /**
-   * Runs work when this node has been told all that had happened in the cluster by now.
+   * Runs a task once the listener has received every change made before this call.
    *
-   * @param cutOff run instead when the connection is broken or breaks meanwhile
+   * @param cutOff runs instead if the connection is broken, or breaks in the meantime
    */
   public void whenInStep(Runnable inStep, Runnable cutOff) {
     if (synced) {
@@ -202,8 +211,8 @@ public final class Coordination {
   }
 
   /**
-   * Ends the session in order: the registration is gone when this returns, if ZooKeeper could be
-   * reached. Waits seconds at the most; nothing is told any more.
+   * Closes the session, and blocks for a few seconds at most. If ZooKeeper is reachable, the
+   * registration is gone when this returns. The listener receives no further events.
    */
   public void close() {
     loopExecutor.close();
@@ -211,14 +220,14 @@ public final class Coordination {
     connection.close();
   }
 
-  /** Ends as a killed process would: the session expires by itself. Nothing is told any more. */
+  /** Leaves the session to expire, as a killed process would. The listener is not called again. */
   public void abandon() {
     loopExecutor.close();
     endStart();
     connection.abandon();
   }
 
-  /** Whoever waits for the start hears of nothing any more. */
+  /** Fails a pending start, which no later event could complete. */
   private void endStart() {
     started.completeExceptionally(
         new StartException(
@@ -227,7 +236,7 @@ public final class Coordination {
             null));
   }
 
-  /** The present or latest session, for tests; null before the first. */
+  /** The latest session, or null before the first. For tests. */
   @Nullable Session session() {
     return session;
   }
@@ -241,7 +250,7 @@ public final class Coordination {
     };
   }
 
-  /** Runs the work on the loop, unless this has ended by then. */
+  /** Schedules a task on the loop. It is dropped if this instance has been closed by then. */
   private ScheduledFuture<?> after(long delayMs, Runnable work) {
     return loop.schedule(() -> loopExecutor.run(work), delayMs, TimeUnit.MILLISECONDS);
   }
@@ -280,7 +289,6 @@ public final class Coordination {
         mirror.under(paths.nodes() + "/").stream().map(StateText::liveNode).toList());
   }
 
-  /** The session's connection. */
   private final class ConnectionEvents implements Connection.Listener {
     @Override
     public void connected(Session connected) {
@@ -333,7 +341,6 @@ public final class Coordination {
     }
   }
 
-  /** The cluster's foundation. */
   private final class BootstrapEvents implements ClusterBootstrap.Listener {
     @Override
     public void bootstrapped(UUID found) {
@@ -350,7 +357,6 @@ public final class Coordination {
     }
   }
 
-  /** The cluster's znodes. */
   private final class MirrorEvents implements ZNodeMirror.Listener {
     @Override
     public void changed(String path, @Nullable ZNode before, @Nullable ZNode after) {
@@ -392,7 +398,6 @@ public final class Coordination {
     }
   }
 
-  /** This node's registration. */
   private final class RegistrationEvents implements Registration.Listener {
     @Override
     public void registered(long incarnation) {

@@ -11,57 +11,58 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node learns of its cluster, on its event loop. News may be repeated and may skip states in
- * between, but never goes back in one session; it proposes, and only writes decide.
+ * Receives the cluster's events on the node's event loop. Events may repeat or skip intermediate
+ * states, but never go back within a session. They may be stale, so only a compare-and-set based on
+ * them can decide anything.
  */
 public interface CoordinationListener {
-  /** This node is registered, in a new life; what concerns an earlier one is void. */
+  /** This node has registered as a new incarnation. Anything meant for an earlier one is void. */
   void registered(long incarnation);
 
-  /** The connection has been broken for longer than leadership may be presumed to last. */
+  /** The connection has been broken for so long that the node may have lost its leadership. */
   void suspended();
 
-  /** The connection is back in the session that there was. */
+  /** The connection has been restored within the same session. */
   void resumed();
 
-  /** The session, and the registration with it, is gone or must be taken to be. */
+  /** The session and its registration are gone, or must be assumed to be. */
   void lost();
 
-  /** The nodes that are registered now. */
+  /** Reports the nodes that are currently registered. */
   void liveNodes(List<LiveNode> nodes);
 
-  /** The node that is controller now, or null when none is. */
+  /** Reports the current controller, or null if there is none. */
   void controller(@Nullable NodeId node);
 
-  /** A topic exists. */
+  /** Reports a topic and its initial assignment. */
   void topic(TopicAssignment topic);
 
   /** A topic has vanished. No node deletes one, so ZooKeeper was restored or edited. */
   default void topicVanished(String topic) {}
 
-  /** A partition's state was written. */
+  /** Reports a partition's latest known state. */
   void partition(TopicPartition partition, VersionedState state);
 
   /** A node has reported where the committed records of its logs end. */
   default void committed(NodeId node, Map<String, OffsetAndEpoch> ends) {}
 
-  /** Everything that there was at the last connect has been told. */
+  /** Everything that existed when the connection was last established has been reported. */
   void synced();
 
-  /** This node is controller; everything older than its election has been told. */
+  /** This node is the controller. Every change from before its election has been reported. */
   void won(long controllerEpoch);
 
-  /** This node is not controller any more. */
+  /** This node is no longer the controller. */
   void resigned(long controllerEpoch);
 
-  /** This node can't take part: another one uses its id. */
+  /** This node cannot take part in the cluster, for example because another node uses its id. */
   void refused(String message);
 
   /**
    * A registered node.
    *
-   * @param member the node, its storage and its life
-   * @param cleanStop whether the life before this one ended in order
+   * @param member the node with its storage id and incarnation
+   * @param cleanStop whether the node's previous process stopped gracefully
    */
   record LiveNode(Member member, boolean cleanStop) {}
 }

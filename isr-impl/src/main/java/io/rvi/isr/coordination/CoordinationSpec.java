@@ -7,13 +7,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who takes part in which cluster, and how.
+ * What a node needs to join its cluster in ZooKeeper.
  *
- * @param connectString where the ensemble is; nothing else is dialled
- * @param clusterId the cluster id that the data directory holds, or null for a new directory
- * @param storageId the identity of its storage, which this process has locked
- * @param cleanStop whether the last process on this storage stopped in order
- * @param sessionTimeout the session timeout to ask for; a longer one is refused
+ * @param connectString the ensemble's addresses; the node connects to no others
+ * @param clusterId the cluster id in the data directory, or null if the directory is new
+ * @param storageId the id of the node's storage, which this process has locked
+ * @param cleanStop whether the previous process on this storage stopped gracefully
+ * @param sessionTimeout the session timeout to request; the node refuses a longer one
  * @param startTimeout how long connecting and registering may take
  */
 public record CoordinationSpec(

@@ -10,21 +10,21 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers of an ensemble, in the order of ZooKeeper's own provider, but dialled again within a
- * part of the session timeout.
+ * Provides an ensemble's servers in the same order as ZooKeeper's own provider, but makes the
+ * client reconnect within a fraction of the session timeout.
  *
- * <p>Once it has had a connection, ZooKeeper's client sleeps for up to a second before each further
- * attempt, and no setting shortens that. Where sessions are to end within a detection time below a
- * second, many would expire while their owners sleep: the loss of a single server would take live
- * nodes out of the cluster. The client asks for the next server on the thread that sleeps next, so
- * an interrupt left on it there ends that sleep as it begins. Whether it is going to sleep is known
- * from a setting that it reads in each new connection.
+ * <p>Once it has been connected, ZooKeeper's client sleeps for up to a second before each further
+ * attempt, and no setting shortens that. With a failure detection time below a second, many
+ * sessions would expire during that sleep, so losing a single server would remove live nodes from
+ * the cluster. The client asks for the next server on the thread that is about to sleep, so setting
+ * that thread's interrupt flag ends the sleep at once. This class can tell that a sleep will follow
+ * because the client reads a particular setting on each new connection.
  */
 final class FastReconnectHostProvider implements HostProvider {
-  /** After each attempt that failed the client sleeps so long, which nothing shortens. */
+  /** How long the client sleeps after each failed attempt. This sleep cannot be shortened. */
   private static final long CLIENT_PAUSE_MS = 100;
 
-  /** Attempts that fit into a session of a second or more; into a shorter one fit fewer. */
+  /** The attempts per session timeout of a second or more. A shorter timeout allows fewer. */
   private static final int ATTEMPTS_A_SESSION = 10;
 
   private static final long LONGEST_PAUSE_MS = 1_000;
@@ -43,17 +43,17 @@ final class FastReconnectHostProvider implements HostProvider {
     this.pauseMs = Math.max(0, betweenMs - CLIENT_PAUSE_MS);
   }
 
-  /** Whether a server has taken up the session. */
+  /** Whether any server has accepted the session. */
   boolean wereReached() {
     return reached;
   }
 
-  /** The settings of a client that uses these servers. */
+  /** The configuration for a client that uses this provider. */
   ZKClientConfig clientConfig() {
     return new ZKClientConfig() {
       @Override
       public boolean getBoolean(String key) {
-        // The client's constructor reads it too, on a thread that does not dial.
+        // The client's constructor also reads this key, but not on the connecting thread.
         if (key.equals(DISABLE_AUTO_WATCH_RESET) && Thread.currentThread() == dialling) {
           sleepsNext = true;
         }
@@ -67,7 +67,7 @@ final class FastReconnectHostProvider implements HostProvider {
     return servers.size();
   }
 
-  /** Called by the client's thread alone, right before it connects. */
+  /** Called only by the client's thread, just before it connects. */
   @Override
   public InetSocketAddress next(long spinDelay) {
     dialling = Thread.currentThread();
@@ -77,7 +77,7 @@ final class FastReconnectHostProvider implements HostProvider {
     failed = true;
     InetSocketAddress next = servers.next(0);
     if (sleepsNext) {
-      // Without a sleep to end, the interrupt would keep the thread from waiting for its socket.
+      // If no sleep followed, the interrupt would keep the thread from waiting for its socket.
       Thread.currentThread().interrupt();
     }
     return next;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The content of a znode: lines {@code key=value}, so that a person reads it with any ZooKeeper
- * shell. Keys are unique; values hold no line break.
+ * The content of a znode as {@code key=value} lines, which are readable in any ZooKeeper shell.
+ * Keys are unique, and values contain no line breaks.
  */
 final class Fields {
   private final String path;
@@ -18,15 +18,15 @@ final class Fields {
     this.values = values;
   }
 
-  /** No fields yet, to be written at the path. */
+  /** Creates empty content for the znode at a path. */
   static Fields at(String path) {
     return new Fields(path, new LinkedHashMap<>());
   }
 
   /**
-   * Reads the content of a znode.
+   * Parses the content of a znode.
    *
-   * @throws IllegalStateException naming the path and the line that can't be read
+   * @throws IllegalStateException if a line is malformed; the message names the path and the line
    */
   static Fields of(ZNode node) {
     Fields fields = at(node.path());

@@ -7,17 +7,18 @@ import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the handles of one connection for Curator, and keeps the newest. One that only the client
- * gave up is replaced by a handle of the same session. After {@link #end} no handle is made and
- * none stays open: Curator may be replacing one while it is closed, and would leave the new one to
- * itself, with its threads and its session.
+ * Creates the ZooKeeper handles of one connection for Curator, and keeps the newest. If only the
+ * client has given up a session, the next handle resumes it.
+ *
+ * <p>After {@link #end}, no handle is created and none stays open. Curator may be replacing a
+ * handle while it is being closed, and would otherwise leak the new handle's threads and session.
  */
 final class Handles implements ZookeeperFactory {
   private final Factory factory;
   private volatile @Nullable AbandonableZooKeeper newest;
   private volatile boolean ending;
 
-  /** Makes a handle with a session of its own. */
+  /** Creates a handle with a new session. */
   interface Factory {
     AbandonableZooKeeper make(String connectString, int sessionTimeoutMs, Watcher watcher)
         throws IOException;
@@ -32,12 +33,12 @@ final class Handles implements ZookeeperFactory {
     return newest;
   }
 
-  /** From now on none is made; called before Curator is closed. */
+  /** Refuses to create further handles. Must be called before Curator is closed. */
   void beginEnd() {
     ending = true;
   }
 
-  /** Ends what Curator may have left open; called when it is closed. */
+  /** Abandons any handle that Curator may leave open when it is closed. */
   void end() {
     AbandonableZooKeeper last = newest;
     if (last != null) {
@@ -57,7 +58,7 @@ final class Handles implements ZookeeperFactory {
             : factory.make(connectString, sessionTimeoutMs, watcher);
     newest = made;
     if (ending) {
-      made.abandon(); // end() may have looked just before.
+      made.abandon(); // end() may have missed this handle.
     }
     refuseAtEnd();
     return made;

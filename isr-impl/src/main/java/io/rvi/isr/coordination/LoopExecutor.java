@@ -4,8 +4,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Takes work from ZooKeeper's threads to the node's event loop, in order. ZooKeeper's threads must
- * never wait: each of them would wait for an answer that only it can deliver.
+ * Passes tasks from ZooKeeper's threads to the node's event loop, in order. Those threads must
+ * never block, because they could be waiting for a response that only they can deliver.
  */
 final class LoopExecutor {
   private final Executor loop;
@@ -15,7 +15,7 @@ final class LoopExecutor {
     this.loop = loop;
   }
 
-  /** Runs the work on the loop, later; after {@link #close} work is dropped, also if handed in. */
+  /** Queues a task on the loop. After {@link #close}, even tasks already queued are dropped. */
   void run(Runnable work) {
     if (closed) {
       return;
@@ -28,7 +28,7 @@ final class LoopExecutor {
             }
           });
     } catch (RejectedExecutionException e) {
-      // The loop ended first: the node is gone, and nobody is left to be told.
+      // The loop has stopped, so the node is gone and there is nobody to notify.
       closed = true;
     }
   }

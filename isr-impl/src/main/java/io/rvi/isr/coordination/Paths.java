@@ -7,9 +7,9 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/** Where a cluster's znodes lie. Parents are plain persistent znodes: nothing collects them. */
+/** The paths of a cluster's znodes. Parents are persistent, so ZooKeeper never removes them. */
 final class Paths {
-  /** Everybody who reaches the ensemble may read and write: access is the network's to limit. */
+  /** Lets anyone who reaches the ensemble read and write. The network must restrict access. */
   static final List<ACL> OPEN = List.of(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone")));
 
   private static final String BASE = "/rvi";
@@ -44,7 +44,7 @@ final class Paths {
     return root + "/controller_epoch";
   }
 
-  /** Followed by a node's id, the path of its report of committed records. */
+  /** The path of a node's report of committed records, without the node id at its end. */
   String committed() {
     return root + "/committed_";
   }
@@ -61,7 +61,6 @@ final class Paths {
     return topic(topic) + "/" + partition;
   }
 
-  /** Whether the path is that of a topic. */
   boolean isTopic(String path) {
     return depthUnderTopics(path) == 1;
   }

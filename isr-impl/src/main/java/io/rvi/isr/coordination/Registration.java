@@ -11,17 +11,18 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the ephemeral znode that says this node is alive, in the present session and no other.
+ * Maintains the ephemeral znode that shows this node to be alive, and ensures that the current
+ * session owns it.
  *
- * <p>Who owns a znode that is found in the way decides:
+ * <p>If the znode already exists, its owner decides what happens:
  *
  * <ul>
- *   <li>the present session: an earlier request of ours had landed; fine;
- *   <li>an earlier session of this very storage, whether of this process or of one that was killed:
- *       it is dead, as the storage is locked by one process at a time; its znode is replaced at
- *       once, in one transaction, and would otherwise vanish under us when that session expires;
- *   <li>anybody else: another node uses our id. It may be a dead one whose session has yet to
- *       expire, so we wait for that; who starts bounds the wait.
+ *   <li>If the current session owns it, an earlier request has succeeded and nothing is left to do.
+ *   <li>If an earlier session on the same storage owns it, that session is dead, because only one
+ *       process at a time can lock the storage. The znode is replaced at once, in one transaction,
+ *       since it would otherwise vanish when that session expires.
+ *   <li>Otherwise another node is using this id. That node may be dead with its session yet to
+ *       expire, so this node waits until its start times out.
  * </ul>
  */
 final class Registration {
@@ -41,12 +42,12 @@ final class Registration {
   private long incarnation;
   private boolean underWay;
 
-  /** What is told, on the loop. */
+  /** Called on the event loop. */
   interface Listener {
-    /** This node is registered; the incarnation grows with each registration. */
+    /** Reports that this node is registered. The incarnation increases with each registration. */
     void registered(long incarnation);
 
-    /** Another node holds our id for now. */
+    /** Reports that another node currently holds this node's id. */
     void conflict(String message);
   }
 
@@ -65,7 +66,7 @@ final class Registration {
     this.listener = listener;
   }
 
-  /** A session is there, again or anew; registers in it unless it did. */
+  /** Registers in a new or resumed session, unless the node is already registered in it. */
   void connected(Session connected) {
     Session before = session;
     if (before != null && before.id() != connected.id()) {
@@ -80,7 +81,7 @@ final class Registration {
     underWay = false;
   }
 
-  /** Our path changed: registers again if it is not ours any more. */
+  /** Handles a change of the znode, and registers again if this session no longer owns it. */
   void changed(@Nullable ZNode now) {
     Session by = session;
     if (by != null && (now == null || now.owner() != by.id())) {
@@ -89,7 +90,7 @@ final class Registration {
     }
   }
 
-  /** Whether a session is known to be an earlier one of this storage, so that it is dead. */
+  /** Whether a session is known to be an earlier one on this storage, and therefore dead. */
   boolean isDead(long sessionId) {
     return deadSessions.contains(sessionId);
   }
@@ -120,7 +121,7 @@ final class Registration {
     } else if (code == Code.NODEEXISTS) {
       look(by);
     } else {
-      // Lost: the reconnect calls again, in this session or another.
+      // The connection was lost. The reconnect retries, in this session or a new one.
       underWay = false;
     }
   }
@@ -179,7 +180,7 @@ final class Registration {
                 loopExecutor.run(
                     () -> {
                       if (by.equals(session)) {
-                        // Whatever the answer, the znode says what is true, and its czxid.
+                        // Whatever the response, only a read shows the znode's owner and czxid.
                         replaced(by, Code.get(code));
                       }
                     }),

@@ -4,15 +4,17 @@ import io.rvi.spi.StartException;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * A ZooKeeper session as of its latest (re)connect. Requests go to the handle itself, so that each
- * has one outcome in one known session; a closed handle answers them as lost.
+ * A ZooKeeper session as of its latest connection. Requests go directly to the handle, so that each
+ * has one outcome in one known session. A closed handle reports its requests as lost.
  *
  * @param handle the handle of this session
- * @param id the session's id; the owner of its ephemeral znodes
+ * @param id the session id, which its ephemeral znodes name as their owner
  * @param timeoutMs the session timeout that the server granted
  */
 record Session(ZooKeeper handle, long id, int timeoutMs) {
-  /** Why a session that is longer than asked is of no use: it would expire too late. */
+  /**
+   * The error for a session timeout above the requested one, which would detect failures too late.
+   */
   StartException tooLong(CoordinationSpec spec) {
     return new StartException(
         StartException.Kind.SERVICE,

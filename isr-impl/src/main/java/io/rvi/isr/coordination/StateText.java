@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The protocol's values as the text of znodes, and back. */
+/** Converts the protocol's values to and from the text of znodes. */
 final class StateText {
   private static final String TOPIC_ID = "topicId";
   private static final String LEADER = "leader";
@@ -106,7 +106,7 @@ final class StateText {
         ? new Placement(
             nodes(fields.text(TARGET)),
             nodes(fields.text(LEAVING)),
-            // Stored without them before wishes had ids.
+            // States stored before reassignment requests had ids lack this field.
             fields.has(WISHES) ? wishes(fields.text(WISHES)) : List.of())
         : null;
   }

@@ -17,13 +17,14 @@ import org.apache.zookeeper.OpResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compare-and-set writes of partition states, each sent at most once, and reads of them. A write
- * asked for while there is no connection waits for one. A write whose answer is lost ends as
- * unknown; the protocol then writes again with the same expected version, which fences the lost
- * one.
+ * Reads partition states, and writes them by compare-and-set. Each write is sent at most once, and
+ * waits if there is no connection. If its response is lost, its outcome is unknown. The protocol
+ * then writes again with the same expected version, which fences the lost write.
  */
 final class StateWrites {
-  /** More than any node's partitions; a write past it is answered as unknown without being sent. */
+  /**
+   * Exceeds any node's partition count. Further writes are not sent, and are reported as unknown.
+   */
   private static final int WAITING_MAX = 65_536;
 
   private final Paths paths;
@@ -49,7 +50,7 @@ final class StateWrites {
     session = null;
   }
 
-  /** A leader changes the in-sync set. */
+  /** Changes the in-sync set on behalf of the leader. */
   void asLeader(
       TopicPartition partition,
       PartitionState desired,
@@ -77,7 +78,7 @@ final class StateWrites {
         outcome);
   }
 
-  /** A controller changes a partition's state. */
+  /** Changes a partition's state on behalf of the controller. */
   void asController(
       long controllerEpoch,
       TopicPartition partition,
@@ -92,7 +93,7 @@ final class StateWrites {
     transact(ops, path, expectedVersion + 1, true, outcome);
   }
 
-  /** A controller creates a topic, its partitions with it. */
+  /** Creates a topic together with its partitions on behalf of the controller. */
   void create(
       long controllerEpoch,
       TopicAssignment topic,
@@ -110,15 +111,15 @@ final class StateWrites {
   }
 
   /**
-   * Asks whether a state is still the stored one, by a transaction that only checks: ZooKeeper puts
-   * it in order with the writes, as it does not with a read.
+   * Checks whether a version is still current. This uses a transaction that changes nothing,
+   * because ZooKeeper orders transactions with the writes, whereas a read can be stale.
    */
   void confirm(TopicPartition partition, int version, Consumer<WriteOutcome> outcome) {
     String path = path(partition);
     transact(List.of(Op.check(path, checked(version))), path, version, false, outcome);
   }
 
-  /** Reads a state as it is now or later; again after a reconnect, until it is told. */
+  /** Reads a state that is at least as new as this call, retrying after each reconnect. */
   void read(TopicPartition partition, Consumer<VersionedState> current) {
     String path = path(partition);
     submit(
@@ -187,7 +188,7 @@ final class StateWrites {
     }
   }
 
-  /** The refusal and this read go through one server in order: the read is not older. */
+  /** This read follows the rejection on the same server, so it is at least as new. */
   private void readCurrent(Session by, String path, Consumer<WriteOutcome> outcome) {
     by.handle()
         .getData(
@@ -228,7 +229,7 @@ final class StateWrites {
         && first.getErr() == Code.BADVERSION.intValue();
   }
 
-  /** ZooKeeper takes -1 for "any version": a version that was never read must not become one. */
+  /** ZooKeeper takes -1 to mean any version, so a version that was never read must not be sent. */
   private static int checked(int version) {
     if (version < 0) {
       throw new IllegalArgumentException("a version is 0 or more, not " + version);

@@ -5,7 +5,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tells, once a connection is broken for long, that the session may be lost. Used on the loop. */
+/** Warns that the session may be lost once the connection stays broken. Used on the event loop. */
 final class SuspensionTimer {
   private final ScheduledExecutorService loop;
   private final LoopExecutor loopExecutor;
@@ -18,17 +18,18 @@ final class SuspensionTimer {
     this.suspended = suspended;
   }
 
-  /** The connection broke; does nothing when it is known already. */
+  /** Starts the timer when the connection breaks, unless it is already running. */
   void arm(int sessionTimeoutMs) {
     if (armed == null) {
-      // The server has last heard of us up to two thirds of the timeout ago: half of the rest.
+      // The server may have last heard from this node two thirds of the timeout ago, so wait for
+      // half of the remaining third.
       armed =
           loop.schedule(
               () -> loopExecutor.run(this::expire), sessionTimeoutMs / 6, TimeUnit.MILLISECONDS);
     }
   }
 
-  /** The connection is back, or the session is lost for certain. */
+  /** Stops the timer, because the connection is back or the session is certainly lost. */
   void disarm() {
     if (armed != null) {
       armed.cancel(false);

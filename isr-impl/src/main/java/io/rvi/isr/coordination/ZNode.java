@@ -6,11 +6,11 @@ import org.apache.zookeeper.data.Stat;
 /**
  * A znode as it was read.
  *
- * @param text its content, UTF-8
- * @param version how often its content was set since it was created, 0 or more
+ * @param text its content, decoded as UTF-8
+ * @param version how often its content has been set since its creation, 0 or more
  * @param czxid the transaction that created it
  * @param mzxid the transaction that last changed it, at least {@code czxid}
- * @param owner the session that an ephemeral znode belongs to; 0 for a persistent one
+ * @param owner the session that owns an ephemeral znode, or 0 for a persistent one
  */
 record ZNode(String path, String text, int version, long czxid, long mzxid, long owner) {
   static ZNode of(String path, byte[] data, Stat stat) {

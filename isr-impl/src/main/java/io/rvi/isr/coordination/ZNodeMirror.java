@@ -17,12 +17,12 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's znodes as this node last read them; it trails the truth and never decides anything.
+ * A cache of the cluster's znodes. It can be stale, so it never decides anything by itself.
  *
- * <p>The watch is armed before the first read of a session; each event leads to a read of its path;
- * after each reconnect all is read again. Answers of an earlier connection are dropped. While a
- * path is being read, further events of it are merged into one more read: no more than one read of
- * a path is under way.
+ * <p>The watch is set before a session's first read, and each event triggers a read of its path.
+ * After a reconnect, everything is read again and responses from the earlier connection are
+ * dropped. At most one read per path is in flight: events that arrive during that read are merged
+ * into one further read.
  */
 final class ZNodeMirror {
   private final String root;
@@ -30,10 +30,10 @@ final class ZNodeMirror {
   private final Listener listener;
   private final NavigableMap<String, ZNode> nodes = new TreeMap<>();
 
-  /** Paths being read; true where an event came since, so that the answer may be old. */
+  /** The paths being read. The value is true if a later event may have outdated the response. */
   private final Map<String, Boolean> reading = new HashMap<>();
 
-  /** Paths found by the scan under way; null when none is. */
+  /** The paths that the current scan has found, or null if no scan is in progress. */
   private @Nullable Set<String> found;
 
   private final List<Waiting> atRest = new ArrayList<>();
@@ -43,18 +43,20 @@ final class ZNodeMirror {
   private @Nullable Session session;
 
   /**
-   * Work for when the mirror is at rest.
+   * A task that waits until no read is in flight.
    *
-   * @param cutOff run instead when the connection breaks first
+   * @param cutOff runs instead if the connection breaks first
    */
   private record Waiting(Runnable work, Runnable cutOff) {}
 
-  /** What is told, on the loop. */
+  /** Called on the event loop. */
   interface Listener {
-    /** A path changed: before is null where it appeared, after is null where it is gone. */
+    /**
+     * Reports a change. {@code before} is null for a creation, and {@code after} for a deletion.
+     */
     void changed(String path, @Nullable ZNode before, @Nullable ZNode after);
 
-    /** All that existed when the connection was made has been read. */
+    /** Reports that everything that existed when the connection was established has been read. */
     void synced();
   }
 
@@ -64,24 +66,24 @@ final class ZNodeMirror {
     this.listener = listener;
   }
 
-  /** The znode at a path, if one was there when it was last read. */
+  /** The znode at a path as it was last read, or null if there was none. */
   @Nullable ZNode get(String path) {
     return nodes.get(path);
   }
 
-  /** The znodes whose path starts so, in the order of their paths. */
+  /** The znodes whose paths start with a prefix, sorted by path. */
   List<ZNode> under(String prefix) {
     return List.copyOf(nodes.subMap(prefix, true, prefix + Character.MAX_VALUE, false).values());
   }
 
-  /** Reads everything anew in this session. The root must exist. */
+  /** Reads all znodes again in this session. The root must exist. */
   void connected(Session connected) {
     generation++;
     session = connected;
     reading.clear();
     requests = 0;
     found = new HashSet<>();
-    // A server that a new session comes to may lag: what is read is not older than this call.
+    // The session's server may lag. The sync makes the reads at least as new as this call.
     connected.handle().sync(root, (code, path, context) -> {}, null);
     if (watching != connected.handle()) {
       int asked = generation;
@@ -94,14 +96,14 @@ final class ZNodeMirror {
               (code, path, context) -> loopExecutor.run(() -> watched(asked, connected, code)),
               null);
     } else {
-      // The client re-armed the watch as it reconnected, before any request that is sent now.
+      // The client restored the watch when it reconnected, ahead of any request sent now.
       read(root);
     }
   }
 
   /**
-   * Forgets the connection: answers that still come are dropped. An answer that was lost says the
-   * same, and a scan that misses it must not take what it did not see for gone.
+   * Forgets the connection and drops any responses that still arrive. A lost response also leads
+   * here, because a scan with a gap must not take the znodes that it missed for deleted.
    */
   void disconnected() {
     generation++;
@@ -119,8 +121,8 @@ final class ZNodeMirror {
   }
 
   /**
-   * Runs the work when every read that was asked for by now, and those these led to, are answered;
-   * never, when the connection breaks first.
+   * Runs a task once all reads requested so far, and those that they trigger, have completed. The
+   * task is dropped if the connection breaks first.
    */
   void whenAtRest(Runnable work) {
     whenAtRest(work, () -> {});
@@ -135,9 +137,9 @@ final class ZNodeMirror {
   }
 
   /**
-   * Runs work when all that had happened by now has been read.
+   * Runs a task once every change made before this call has been read.
    *
-   * @param cutOff run instead when there is no connection, or it breaks before the answer
+   * @param cutOff runs instead if there is no connection, or it breaks before the response
    */
   void whenInStep(Runnable inStep, Runnable cutOff) {
     Session by = session;
@@ -251,7 +253,7 @@ final class ZNodeMirror {
     rest();
   }
 
-  /** A reader of one session gets its answers in order, so a later answer is never older. */
+  /** A session receives its responses in order, so a later response is never older. */
   private void store(ZNode node) {
     ZNode before = nodes.put(node.path(), node);
     if (before == null || before.mzxid() != node.mzxid() || before.czxid() != node.czxid()) {

@@ -1,5 +1,7 @@
 /**
- * The cluster metadata that nodes share through ZooKeeper.
+ * The cluster metadata that nodes share through ZooKeeper. This package registers a node, elects
+ * the controller, and reads and writes the state of partitions. Read {@link
+ * io.rvi.isr.coordination.Coordination} first, which is the node's entry point to all of that.
  *
  * <p>All paths are relative to {@code /rvi/<cluster>}:
  *
