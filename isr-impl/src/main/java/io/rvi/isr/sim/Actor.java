@@ -18,9 +18,11 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A replica on a {@link Stage}: its disk obeys at once, its messages wait for the script. */
+/**
+ * A replica on a {@link Stage}. Its disk responds at once, and the script delivers its messages.
+ */
 final class Actor implements ReplicaView {
-  // A design that goes back and forth for ever must not do so on the stage.
+  // Bounds the turns per event, so that a design that loops forever cannot hang the script.
   private static final int TURNS_MAX = 10;
 
   private final String name;
@@ -32,10 +34,10 @@ final class Actor implements ReplicaView {
   private @Nullable Member self;
   private ReplicaEffect.@Nullable SendFetch fetch;
   private @Nullable FetchResponse answer;
-  // What the network may still hold; outlives the process.
+  // A fetch that is delayed in the network, and so outlives the process.
   private ReplicaEffect.@Nullable SendFetch heldUp;
   private @Nullable FetchResponse lastDivergence;
-  // Whether the disk has not done yet what it was asked to about epochs; a crash undoes it.
+  // Whether writes of the accepted epoch stay pending, so that a crash loses them.
   private boolean slowDisk;
   private boolean cutsWhole;
 
@@ -103,7 +105,7 @@ final class Actor implements ReplicaView {
     carryOut(effects);
   }
 
-  /** From now on, until it dies, the disk takes its time to store which epoch is accepted. */
+  /** Leaves writes of the accepted epoch pending until the process dies. */
   void slowDisk() {
     slowDisk = true;
   }
@@ -151,7 +153,7 @@ final class Actor implements ReplicaView {
     return Objects.requireNonNull(heldUp, "no fetch is held up");
   }
 
-  /** One turn for the event, and one for each that follows from it at once, within reason. */
+  /** Runs a turn for the event, and a bounded number of turns for the events that it causes. */
   void handle(ReplicaEvent event, long nowMs) {
     next.add(event);
     for (int turns = 0; turns < TURNS_MAX && !next.isEmpty() && core != null; turns++) {

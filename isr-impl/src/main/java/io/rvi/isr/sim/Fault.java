@@ -4,43 +4,49 @@ package io.rvi.isr.sim;
 public enum Fault {
   /** A process dies, perhaps in the middle of a turn; the page cache survives. */
   KILL,
-  /** A node loses power, and with it any tail of what was not forced to disk. */
+  /** A node loses power, and with it an arbitrary part of its unflushed log tail. */
   POWER,
-  /** A node is stopped in an orderly way, after others have taken over what it leads. */
+  /** A node hands over its leadership and stops gracefully. */
   SHUTDOWN,
   /** A node comes back with an empty disk. */
   WIPE,
-  /** A disk fails; the node goes. */
+  /** A disk fails and takes its node down. */
   DISK,
   /** A link between nodes, or to ZooKeeper, or to clients, is cut one way or both. */
   CUT,
-  /** ZooKeeper ends the session of a node that lives. */
+  /** ZooKeeper expires the session of a running node. */
   SESSION,
-  /** A process stands still for a while. */
+  /** A process is paused for a while. */
   PAUSE,
-  /** Another node becomes controller while the former still believes to be. */
+  /** Another node becomes the controller while the old one still believes that it is. */
   CONTROLLER,
   /** A replica falls a little behind, then leadership moves. */
   LAG_AND_MOVE,
   /**
-   * Leadership goes to a replica that lacks the newest records, and comes back to one that has not
-   * heard of it, while what was said meanwhile and before is still on its way.
+   * Leadership moves to a replica that lacks the newest records, and then returns to one that did
+   * not notice the move, while messages from both epochs are still in flight.
    */
   AWAY_AND_BACK,
-  /** A replica's fetch is on its way when its disk is lost, and arrives after that of the next. */
+  /**
+   * A replica loses its disk while its fetch is in flight, and that fetch arrives after the first
+   * one from the new disk.
+   */
   LATE_AND_WIPED,
   /** A partition is moved to other nodes, or another node is asked to lead it. */
   REASSIGN,
-  /** Messages are lost, doubled and overtaken. */
+  /** Messages are lost, duplicated and reordered. */
   MESSAGES,
-  /** Answers of ZooKeeper are lost, its reads are behind. */
+  /** ZooKeeper's responses are lost, and its reads are stale. */
   ZOOKEEPER,
   /**
-   * Unclean elections are allowed in some walks, and disks are lost in them without regard to who
-   * else holds the records. What is lost is counted then.
+   * Some walks enable unclean elections and destroy disks even if they hold the only copy of some
+   * records. The lost records are counted. Together with {@link #ROLLBACK}, such a walk may end in
+   * an operator's recovery.
    */
   UNCLEAN_ELECTION,
-  /** Replicas delete their oldest committed records, but for what a producer may still repeat. */
+  /**
+   * Replicas delete their oldest committed records, except those that a producer may still retry.
+   */
   RETENTION,
   /**
    * One node crashes, alone or with all others, and loses fsynced records past its checkpoint
@@ -68,7 +74,7 @@ public enum Fault {
     return this == LOST_TAIL || this == ROLLBACK || this == ZOOKEEPER_ROLLBACK;
   }
 
-  /** Whether it happens at some time, and not all the time. */
+  /** Whether it happens at a planned moment, rather than throughout the walk. */
   boolean isEvent() {
     return this != MESSAGES && this != ZOOKEEPER && this != UNCLEAN_ELECTION && this != RETENTION;
   }

@@ -12,11 +12,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a {@link FaultPlan}. A disk is only taken away while another member of every in-sync
- * set that may be stored keeps its own: beyond that nothing is promised.
+ * Carries out a {@link FaultPlan}. A disk is destroyed only if every ISR that may be stored has
+ * another member with an intact disk, because the protocol promises nothing beyond that.
  */
 final class FaultInjector {
-  /** Why a replica halts whose disk was made to fail. */
+  /** The halt reason of a replica whose disk failure was injected. */
   static final String DISK_FAILURE = "simulated disk failure";
 
   private static final long HAND_OVER_MAX_MS = 150;
@@ -38,12 +38,12 @@ final class FaultInjector {
     return cuts;
   }
 
-  /** No further fault begins or continues. */
+  /** Prevents any further fault from starting or continuing. */
   void stop() {
     stopped = true;
   }
 
-  /** Lets the faults happen in their time; called at time 0. */
+  /** Schedules the planned faults. Must be called at time 0. */
   void begin(FaultPlan plan) {
     FaultPlan.Quality quality = plan.quality();
     cluster.network().quality(quality.lossPercent(), quality.doublePercent(), quality.lateMaxMs());
@@ -53,7 +53,7 @@ final class FaultInjector {
     }
   }
 
-  /** Faults end: what is broken is repaired, whoever is dead comes back. */
+  /** Ends the faults, repairs the network and restarts the dead nodes. */
   void end() {
     stopped = true;
     cluster.network().heal();
@@ -71,7 +71,7 @@ final class FaultInjector {
     }
   }
 
-  /** The node that leads some partition, if it lives. */
+  /** The leader of a random partition, or null if that node is dead. */
   private @Nullable SimNode leader(SimRandom random) {
     List<SimPartition> partitions = cluster.partitions();
     SimReplica leader = partitions.get(random.below(partitions.size())).leader();
@@ -111,12 +111,12 @@ final class FaultInjector {
       case LASTING_CUT -> cuts.fromController(node, random);
       case RETENTION -> deleteOld(random);
       case MESSAGES, ZOOKEEPER, UNCLEAN_ELECTION -> {
-        // They are set for the whole walk.
+        // These apply to the whole walk.
       }
     }
   }
 
-  /** What a crash takes from the disk. */
+  /** What a crash destroys on the disk. */
   private enum Loss {
     NOTHING,
     UNFORCED,
@@ -164,7 +164,7 @@ final class FaultInjector {
     node.receive(new ReplicaEvent.ShutdownStarted());
     cluster.simController().askForLeave(node, done -> leave(node, life, done, 0));
     world.after(HAND_OVER_MAX_MS, () -> stop(node, life, "without leave"));
-    // It comes back also after the faults have ended: nobody else would start it.
+    // The node restarts even after the faults have ended, because nothing else would start it.
     world.after(HAND_OVER_MAX_MS + downMs, () -> cluster.restart(node));
   }
 
@@ -258,7 +258,7 @@ final class FaultInjector {
     }
   }
 
-  /** The rare holes: one replica falls behind by a little, then leadership moves. */
+  /** Provokes a rare case: one replica falls slightly behind, and then leadership moves. */
   private void lagAndMove(SimRandom random) {
     SimNode leader = leader(random);
     if (leader == null) {
@@ -266,7 +266,7 @@ final class FaultInjector {
     }
     NodeId laggard = cluster.nodes().get(random.below(cluster.nodes().size())).id();
     long forMs = random.between(5, 60);
-    // Its fetches arrive, and acknowledge, but the answers do not.
+    // Its fetches still arrive and acknowledge records, but the responses are lost.
     cluster.network().cut(leader.id(), laggard, forMs);
     world.note(() -> "answers " + leader.id() + " -> " + laggard + " are lost for " + forMs);
     world.after(
@@ -306,7 +306,7 @@ final class FaultInjector {
           others.forEach(node -> cluster.network().cut(node.id(), first.id(), deafMs));
           boolean speaksLate = random.percent(50);
           if (speaksLate) {
-            // What it says now is heard after the first leader is back.
+            // The witness's messages arrive only after the first leader has returned.
             cluster.network().heal(witness.id(), first.id());
             cluster.network().holdUp(witness.id(), first.id(), deafMs + random.between(0, 40));
           }
@@ -329,7 +329,7 @@ final class FaultInjector {
     List<SimPartition> partitions = cluster.partitions();
     SimPartition partition = partitions.get(random.below(partitions.size()));
     List<NodeId> nodes = new ArrayList<>(cluster.nodes().stream().map(SimNode::id).toList());
-    // In random order: who comes first is preferred to lead.
+    // Shuffle the nodes, because the first one becomes the preferred leader.
     for (int i = nodes.size() - 1; i > 0; i--) {
       Collections.swap(nodes, i, random.below(i + 1));
     }
@@ -346,7 +346,7 @@ final class FaultInjector {
     lastWish = new ControllerEvent.Reassign(id, partition.id(), id, target);
     cluster.simController().ask(lastWish);
     if (earlier != null) {
-      // Its client does not know yet that it is done, or replaced.
+      // The earlier client retries, unaware that its request has completed or been superseded.
       cluster
           .simController()
           .ask(

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What goes wrong in a walk, and when. Each walk has its own selection of kinds and rates, so that
- * some walks concentrate on few kinds. Each fault decides its particulars from a number of its own:
- * to leave one out changes nothing about the others.
+ * The faults of a walk and their times. Each walk selects its own kinds and rates, so that some
+ * walks concentrate on a few kinds. Each fault draws its details from its own seed, so that
+ * removing one does not change the others.
  *
- * @param faults what happens, in order of time
- * @param quality how bad network and ZooKeeper are meanwhile
+ * @param faults the faults in order of time
+ * @param quality how unreliable the network and ZooKeeper are in the meantime
  */
 record FaultPlan(List<Planned> faults, Quality quality) {
   private static final long EVERY_MS = 60;
@@ -22,9 +22,9 @@ record FaultPlan(List<Planned> faults, Quality quality) {
   }
 
   /**
-   * A fault to come.
+   * A planned fault.
    *
-   * @param salt decides everything else about it
+   * @param salt the seed for all its other details
    */
   record Planned(long atMs, Fault kind, long salt) {
     Planned sooner(long byMs) {
@@ -38,13 +38,13 @@ record FaultPlan(List<Planned> faults, Quality quality) {
   }
 
   /**
-   * What happens to messages all the time.
+   * The faults that affect messages throughout the walk.
    *
-   * @param lossPercent messages lost
-   * @param doublePercent messages that arrive twice
-   * @param lateMaxMs how late the late ones are
-   * @param lostAnswerPercent writes to ZooKeeper whose request or answer is lost
-   * @param stalePercent reads of ZooKeeper that are behind
+   * @param lossPercent the share of messages that are lost
+   * @param doublePercent the share of messages that arrive twice
+   * @param lateMaxMs the longest delay of a late message
+   * @param lostAnswerPercent the share of ZooKeeper writes whose request or response is lost
+   * @param stalePercent the share of ZooKeeper reads that are stale
    */
   record Quality(
       int lossPercent, int doublePercent, int lateMaxMs, int lostAnswerPercent, int stalePercent) {
@@ -85,7 +85,9 @@ record FaultPlan(List<Planned> faults, Quality quality) {
     return new FaultPlan(faults, quality);
   }
 
-  /** Beside the other faults and as often as all of them: alone it harms nobody. */
+  /**
+   * Retention is harmless by itself, so it is added to the other faults, at their combined rate.
+   */
   private static void addRetention(List<Planned> faults, SimRandom random, long untilMs) {
     for (long atMs = 0; atMs < untilMs; atMs += random.between(1, 2 * EVERY_MS)) {
       faults.add(new Planned(atMs, Fault.RETENTION, random.next()));

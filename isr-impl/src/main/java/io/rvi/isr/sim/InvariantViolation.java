@@ -1,6 +1,6 @@
 package io.rvi.isr.sim;
 
-/** An invariant of the protocol that does not hold. */
+/** Thrown when an invariant of the protocol does not hold. */
 final class InvariantViolation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ final class InvariantViolation extends RuntimeException {
     this.invariant = invariant;
   }
 
-  /** What the protocol itself found to be impossible, and refused to go on from. */
+  /** Wraps an exception that the protocol itself threw on reaching an impossible state. */
   static InvariantViolation of(RuntimeException breach) {
     StackTraceElement[] stack = breach.getStackTrace();
     InvariantViolation violation =
@@ -21,7 +21,7 @@ final class InvariantViolation extends RuntimeException {
     return violation;
   }
 
-  /** Its number and name. */
+  /** The invariant's number and name. */
   String invariant() {
     return invariant;
   }

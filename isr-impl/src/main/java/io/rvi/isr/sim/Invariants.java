@@ -17,16 +17,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The invariants of the protocol, numbered as in {@code docs/internals/testing.md}, over what an
- * omniscient observer sees. The observer remembers the longest prefix that any leader has ever
- * called committed and every record that was acknowledged.
+ * Checks the protocol's invariants, numbered as in {@code docs/internals/testing.md}, from the view
+ * of an omniscient observer. The observer remembers every acknowledged record, and the longest
+ * prefix that any leader has ever considered committed.
  */
 final class Invariants {
   private final boolean cleanMode;
   private final boolean countsDurable;
   private final int required;
 
-  // The committed prefix: for each offset the hash of the log up to it. Only ever longer.
+  // The committed prefix, as the hash of the log up to each offset. It only grows.
   private long[] committedHashes = new long[32];
   private long committedEnd;
   // Every (producer, sequence) that is committed.
@@ -36,7 +36,7 @@ final class Invariants {
   private final Map<Long, Member> leaders = new HashMap<>();
   private long acknowledgedEnd;
   private long lastControllerEpoch;
-  // Where unclean elections are allowed: what was acknowledged, and how many there were.
+  // If unclean elections are enabled, the acknowledged records are kept to count the lost ones.
   private final Set<Long> acknowledgedRecords = new HashSet<>();
   private @Nullable PartitionState lastStored;
   private long uncleanElections;
@@ -56,19 +56,19 @@ final class Invariants {
     return acknowledgedEnd;
   }
 
-  /** Takes the first state of the partition. */
+  /** Records the partition's initial state. */
   void created(PartitionState state) {
     lastStored = state;
   }
 
-  /** Takes the state of a backup. Later epochs may begin again, under other leaders. */
+  /** Records a state restored from a backup. Later epochs may then be reused by other leaders. */
   void restored(PartitionState state) {
     lastStored = state;
     lastControllerEpoch = state.controllerEpoch();
     leaders.keySet().removeIf(epoch -> epoch > state.leaderEpoch());
   }
 
-  /** Takes the first records of a log for committed from the beginning. */
+  /** Treats the first records of a log as committed from the start. */
   void begin(SimDisk disk, long committed) {
     extendCommitted(disk, committed);
   }
@@ -87,11 +87,11 @@ final class Invariants {
   }
 
   /**
-   * Checks a turn that cut the log: G11. Where unclean elections are allowed the turn must say
-   * exactly which records were committed and are lost.
+   * Checks a turn that truncated the log (G11). If unclean elections are enabled, the turn must
+   * report which committed records were lost.
    *
-   * @param to the new end
-   * @param highWatermark before the turn
+   * @param to the new log end
+   * @param highWatermark the high watermark before the turn
    * @param lost what the turn reports as lost, or null
    */
   void cut(
@@ -105,7 +105,7 @@ final class Invariants {
     }
   }
 
-  /** Checks where a log is about to be cut: half a batch is no batch of any other log (G3). */
+  /** Checks that a truncation does not split a batch, since no other log has half a batch (G3). */
   static void checkCutPoint(NodeId node, long to, SimDisk disk) {
     if (!disk.isBatchEnd(to)) {
       throw new InvariantViolation(
@@ -113,7 +113,7 @@ final class Invariants {
     }
   }
 
-  /** Takes the acknowledgement of a batch: G7. */
+  /** Records and checks the acknowledgement of a batch (G7). */
   void acknowledged(SimBatch batch, long offset) {
     if (!cleanMode) {
       for (int i = 0; i < batch.count(); i++) {
@@ -174,8 +174,8 @@ final class Invariants {
   }
 
   /**
-   * Counts the records that were acknowledged and are not in the log at rest: G8. Records may only
-   * be lost where unclean elections are allowed and one was held.
+   * Counts the acknowledged records that are missing from the final log (G8). Records may be lost
+   * only after an unclean election, or if an operator has given them up.
    */
   long countLost(NodeId node, SimDisk disk) {
     Set<Long> lost = new HashSet<>(acknowledgedRecords);
@@ -289,9 +289,9 @@ final class Invariants {
   }
 
   /**
-   * Checks the stored in-sync set against the disks: G4, G5, and G6 for whoever is electable.
+   * Checks the stored ISR against the disks: G4, G5, and G6 for the electable replicas.
    *
-   * @param nodes all of them, node 1 first
+   * @param nodes all replicas, in order of node id
    */
   void checkStored(VersionedState stored, List<? extends ReplicaView> nodes) {
     PartitionState state = stored.state();
@@ -303,7 +303,7 @@ final class Invariants {
     for (int i = 0; i < nodes.size(); i++) {
       ReplicaView node = nodes.get(i);
       IsrState isr = node.isrState();
-      // Who knows what is stored waits for at least that.
+      // A leader that has not learned the stored ISR yet must still wait for all its members.
       if (isr != null
           && isr.stored().version() != stored.version()
           && isr.stored().state().leaderEpoch() == state.leaderEpoch()) {
@@ -352,7 +352,7 @@ final class Invariants {
     }
   }
 
-  /** Checks the answer of a read: G12. */
+  /** Checks the response to a read (G12). */
   void read(long highWatermark, long mustCover, boolean linearizable) {
     if (!cleanMode) {
       return;

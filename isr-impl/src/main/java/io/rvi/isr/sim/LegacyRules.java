@@ -7,9 +7,9 @@ import io.rvi.isr.protocol.OffsetAndEpoch;
 import io.rvi.isr.protocol.ReplicationRules;
 import java.util.List;
 
-/** The rules of earlier designs, each of which loses records in the schedule named there. */
+/** The rules of earlier designs. Each loses records in the schedules that its comment names. */
 enum LegacyRules implements ReplicationRules {
-  /** A member counts on whatever storage it comes back with (S2, S8a, S9). */
+  /** A member stays electable even if it returns with different storage (S2, S8a, S9). */
   ANY_STORAGE {
     @Override
     public boolean storageMatters() {
@@ -17,7 +17,9 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** Followers are not told where their logs depart (S2b; before KIP-101, without a cut). */
+  /**
+   * Followers do not learn where their logs diverge, as before KIP-101, and never truncate (S2b).
+   */
   NO_TRUNCATION {
     @Override
     public OffsetAndEpoch endOfEpoch(EpochHistory history, long lastFetchedEpoch, long logEnd) {
@@ -30,7 +32,7 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** The leader tells where the follower's epoch ends, but not which epoch it speaks of (S3). */
+  /** The leader returns the end offset of an epoch without saying which epoch it is (S3). */
   KIP_101 {
     @Override
     public OffsetAndEpoch endOfEpoch(EpochHistory history, long lastFetchedEpoch, long logEnd) {
@@ -48,7 +50,7 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** A leader serves followers of any epoch, which compared their logs when they began (S4). */
+  /** A leader serves followers of any epoch, which compared logs only when they started (S4). */
   NO_EPOCH_FENCE {
     @Override
     public boolean servesEpoch(long requestEpoch, long leaderEpoch) {
@@ -61,7 +63,7 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** A follower enters the in-sync set at the leader's high watermark, which may trail (S5). */
+  /** A follower joins the ISR at the leader's high watermark, which may be stale (S5). */
   JOIN_AT_HIGH_WATERMARK {
     @Override
     public boolean mayJoin(long counted, long highWatermark, long epochStart, boolean keepsUp) {
@@ -69,7 +71,7 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** A fetch that diverges still says how far the follower is (S6). */
+  /** A diverging fetch still counts as the follower's progress (S6). */
   DIVERGING_FETCH_COUNTS {
     @Override
     public boolean divergingFetchCounts() {
@@ -77,7 +79,7 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** A record is committed when the last stored in-sync set has it (S7). */
+  /** A record commits once the last stored ISR has it (S7). */
   COMMIT_OVER_STORED {
     @Override
     public List<Member> commitMembers(IsrState isr) {
@@ -85,7 +87,7 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** A proposal whose answer is lost is taken for failed (S7b). */
+  /** A proposal whose response is lost is assumed to have failed (S7b). */
   UNKNOWN_IS_FAILED {
     @Override
     public boolean unknownStaysPossible() {
@@ -93,7 +95,7 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** A record is committed when the proposed in-sync set has it (S7c). */
+  /** A record commits once the proposed ISR has it (S7c). */
   COMMIT_OVER_PROPOSED {
     @Override
     public List<Member> commitMembers(IsrState isr) {
@@ -103,7 +105,7 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** A restarted node takes metadata that was meant for its earlier life (S8b). */
+  /** A restarted node accepts metadata that was meant for an earlier incarnation (S8b). */
   ANY_INCARNATION {
     @Override
     public boolean incarnationMatters() {

@@ -1,13 +1,13 @@
 package io.rvi.isr.sim;
 
-/** What becomes of a leader's proposal. */
+/** What happens to a leader's proposal in a script. */
 enum ProposalFate {
-  /** It is applied, and the leader hears so. */
+  /** It is applied, and the leader receives the response. */
   APPLIED,
-  /** It is applied, the answer is on its way. */
+  /** It is applied, but the response is still in flight. */
   APPLIED_UNHEARD,
-  /** It is applied, the answer is lost. */
+  /** It is applied, but the response is lost. */
   APPLIED_LOST,
-  /** It is on its way. */
+  /** It has not reached ZooKeeper yet. */
   UNDER_WAY
 }

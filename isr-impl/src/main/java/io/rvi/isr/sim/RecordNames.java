@@ -10,15 +10,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The names that a script gives to records: each is the only one of a producer of its own. {@code
- * x*2} is a batch of two records.
+ * The names that a script gives to records. Each name has its own producer, and {@code x*2} denotes
+ * a batch of two records.
  */
 final class RecordNames {
   private static final Pattern BATCH = Pattern.compile("\\d+@(\\d+)=p(\\d+):0");
 
   private final Map<Long, String> byProducer = new HashMap<>();
 
-  /** The record of a name, without a place. */
+  /** The batch with this name, without an offset or epoch. */
   SimBatch record(String name) {
     for (Map.Entry<Long, String> known : byProducer.entrySet()) {
       if (known.getValue().equals(name)) {
@@ -32,14 +32,14 @@ final class RecordNames {
     return SimBatch.of(producer, 0, records);
   }
 
-  /** Batches in the words of the script: each record with its epoch. */
+  /** Describes batches in the script's notation, which shows each record with its epoch. */
   String describe(List<? extends RecordBatch> batches) {
     return batches.stream()
         .map(batch -> byProducer.get(batch.producerId()) + "@" + batch.epoch())
         .collect(Collectors.joining(" ", "[", "]"));
   }
 
-  /** A message that speaks of batches, in the words of the script. */
+  /** Rewrites the batches in a message in the script's notation. */
   String inWords(String message) {
     return BATCH
         .matcher(message)
@@ -49,7 +49,7 @@ final class RecordNames {
                     byProducer.get(Long.parseLong(found.group(2))) + "@" + found.group(1)));
   }
 
-  /** An answer to a fetch, in the words of the script. */
+  /** Describes a fetch response in the script's notation. */
   String describe(FetchResponse response) {
     return response.diverging() != null
         ? "diverging " + response.diverging()

@@ -6,18 +6,18 @@ import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.ReplicaStatus;
 import org.jspecify.annotations.Nullable;
 
-/** A node as the omniscient observer sees it. */
+/** A replica as the omniscient observer sees it. */
 interface ReplicaView {
   NodeId id();
 
   SimDisk disk();
 
-  /** What its replica says of itself, if the process lives. */
+  /** The replica's status, or null if it is not running. */
   @Nullable ReplicaStatus status();
 
-  /** The in-sync set as it knows it, if it leads. */
+  /** The replica's view of the ISR, or null if it is not leading. */
   @Nullable IsrState isrState();
 
-  /** The member that the replica believes to be. */
+  /** The storage id and incarnation that the replica believes it has. */
   Member actingAs();
 }

@@ -6,12 +6,12 @@ import io.rvi.isr.protocol.ReplicaConfig;
 import java.util.List;
 
 /**
- * Everything that decides a walk: the same scenario is the same walk, to the byte.
+ * Everything that determines a walk. The same scenario always produces exactly the same walk.
  *
- * @param seed of the chances that are nobody's plan: delays, losses, what clients do
- * @param partitions how many, each with a replica on each node
- * @param config of the replicas
- * @param controllerConfig of the controllers
+ * @param seed the seed for everything outside the plan, such as delays, losses and client requests
+ * @param partitions the number of partitions, each with a replica on every node
+ * @param config the replicas' configuration
+ * @param controllerConfig the controllers' configuration
  * @param ending what follows the planned faults
  */
 record Scenario(
@@ -22,7 +22,7 @@ record Scenario(
     ControllerConfig controllerConfig,
     FaultPlan plan,
     Ending ending) {
-  /** How long a walk has faults. */
+  /** The length of a walk's fault phase. */
   static final long FAULTS_MS = 1_200;
 
   private static final int UNCLEAN_PERCENT = 15;
@@ -33,7 +33,7 @@ record Scenario(
   // Outlasts the faults: a damaged replica that stops waiting for the others is allowed to lose
   // data.
   private static final long LONG_WAIT_MS = FAULTS_MS + 600;
-  // Tells the chances of the plan from those of the configuration.
+  // Makes the plan's random numbers independent of the configuration's.
   private static final long PLAN = 0x5851F42D4C957F2DL;
 
   /** What follows the planned faults. */
@@ -49,7 +49,7 @@ record Scenario(
     }
   }
 
-  /** The scenario of a seed. */
+  /** Derives the scenario from a seed. */
   static Scenario draw(long seed, int replicas, Simulation.Options options) {
     SimRandom random = new SimRandom(~seed);
     Flush flush = List.of(Flush.NONE, Flush.GROUP, Flush.EACH).get(random.below(3));
@@ -106,7 +106,7 @@ record Scenario(
     return new Scenario(other, replicas, partitions, config, controllerConfig, plan, ending);
   }
 
-  /** The setting in one line, without the faults. */
+  /** Describes the configuration in one line, without the faults. */
   String describe() {
     FaultPlan.Quality quality = plan.quality();
     return replicas

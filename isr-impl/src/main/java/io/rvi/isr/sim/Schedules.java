@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The named schedules: each is a story of few steps by which an earlier design loses an
- * acknowledged record, or lets two logs differ, and by which the present one does not. The scripts
- * know nothing of the rules in force: a step that the protocol refuses does nothing.
+ * The named schedules. Each is a short script in which an earlier design loses an acknowledged
+ * record or lets two logs diverge, and the current design does not. The scripts are independent of
+ * the rules in force: a step that the protocol refuses has no effect.
  *
- * <p>Notation: A, B and C are replicas; x@e is a record x of epoch e.
+ * <p>A, B and C denote replicas, and x@e denotes a record x of epoch e.
  */
 public final class Schedules {
   private static final long NEVER_MS = 1_000_000;
@@ -113,7 +113,7 @@ public final class Schedules {
 
   private Schedules() {}
 
-  /** What the earlier design did otherwise. */
+  /** How the earlier design differs from the current one. */
   private record Legacy(TruncationStrategy truncation, ReplicationRules rules) {
     static Legacy cutting() {
       return new Legacy(TruncationStrategy.HIGH_WATERMARK, ReplicationRules.CURRENT);
@@ -133,12 +133,12 @@ public final class Schedules {
       String name, String title, List<String> actors, Legacy legacy, Consumer<Stage> script) {}
 
   /**
-   * How a schedule went.
+   * The result of a schedule.
    *
-   * @param title what it is about, one line
+   * @param title a one-line description of the schedule
    * @param legacy whether it ran under the rules of the earlier design
-   * @param violation the invariant that was violated and how, or null if all held
-   * @param trace what happened, one line each
+   * @param violation which invariant was violated and how, or null if all held
+   * @param trace the events, one per line
    */
   public record Outcome(
       String name, String title, boolean legacy, @Nullable String violation, List<String> trace) {}
@@ -155,10 +155,10 @@ public final class Schedules {
   }
 
   /**
-   * Plays a schedule.
+   * Runs a schedule.
    *
-   * @param name one of {@link #names()}, in any case
-   * @param legacy under the rules of the earlier design instead of the present ones
+   * @param name one of {@link #names()}, ignoring case
+   * @param legacy whether to use the rules of the earlier design instead of the current ones
    * @throws IllegalArgumentException if there is no such schedule
    */
   public static Outcome run(String name, boolean legacy) {
@@ -174,10 +174,10 @@ public final class Schedules {
   }
 
   /**
-   * Plays a script under the present rules.
+   * Runs a script under the current rules.
    *
-   * @param name of the script
-   * @param actors of it, the preferred leader first
+   * @param name the script's name
+   * @param actors the names of its replicas, starting with the preferred leader
    */
   static Outcome play(String name, List<String> actors, Consumer<Stage> script) {
     return play(new Schedule(name, name, actors, PRESENT, script), false);

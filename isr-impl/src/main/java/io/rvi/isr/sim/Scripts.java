@@ -2,7 +2,7 @@ package io.rvi.isr.sim;
 
 import io.rvi.isr.protocol.VersionedState;
 
-/** The scripts of the {@link Schedules}: what happens, step by step, whatever the rules. */
+/** The steps of the {@link Schedules}, which are the same under all rules. */
 final class Scripts {
   private Scripts() {}
 
@@ -92,7 +92,7 @@ final class Scripts {
         .holds("B", "r0@0", "r1@0", "r2@0")
         .holds("C", "r0@0", "r1@0")
         .begins("A", 0, 2, "A", "B", "C")
-        // B hears nothing of what follows; its fetches still reach A.
+        // B learns nothing of what follows, but its fetches still reach A.
         .moves("C", "A", "C")
         .tell("C", "A")
         .replicate("A")
@@ -159,7 +159,7 @@ final class Scripts {
             .begins("A", 0, 1, "A", "B", "C")
             .kill("C")
             .proposals(ProposalFate.UNDER_WAY)
-            // The new epoch's leader is told that C does not live.
+            // The new epoch's leader is told that C is dead.
             .moves("A", "A", "B", "C")
             .stored();
     stage
@@ -201,7 +201,7 @@ final class Scripts {
         .tell("B")
         .losePower("A", 0)
         .start("A")
-        // What the controller sent to A's earlier life arrives now.
+        // The metadata that the controller sent to A's earlier incarnation arrives now.
         .tell("A", old, life)
         .append("A", "y");
   }

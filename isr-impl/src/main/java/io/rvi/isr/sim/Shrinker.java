@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Makes a scenario that violates an invariant shorter, by delta debugging (Zeller, Hildebrandt:
- * Simplifying and isolating failure-inducing input, 2002): leaves out faults, in large parts first,
- * and repairs network and ZooKeeper, for as long as the same invariant is violated. As a walk with
- * one fault less has other chances from there on, each candidate is walked with a few seeds. No
- * candidate is taken that needs more steps than the scenario did.
+ * Shortens a failing scenario by delta debugging (Zeller and Hildebrandt, "Simplifying and
+ * Isolating Failure-Inducing Input", 2002). It removes faults, in large groups first, and makes the
+ * network and ZooKeeper reliable, as long as the same invariant is still violated. Removing a fault
+ * changes the later random choices, so each candidate is tried with several seeds. A candidate that
+ * needs more steps than the scenario is rejected.
  *
- * <p>Bounded: some hundreds of walks. Deterministic: the same scenario shrinks to the same one.
+ * <p>Shrinking is deterministic, and takes at most a few hundred walks.
  */
 final class Shrinker {
   private static final int WALKS_MAX = 600;
@@ -22,9 +22,9 @@ final class Shrinker {
   private static final int SEEDS_AT_LAST = 50;
 
   private final String invariant;
-  // Violates the invariant.
+  // The shortest scenario so far that violates the invariant.
   private Scenario best;
-  // Fewer faults that take longer would not be shorter.
+  // A scenario with fewer faults but more steps does not count as shorter.
   private long stepsMax = Long.MAX_VALUE;
   private int walks;
 
@@ -37,9 +37,9 @@ final class Shrinker {
   /**
    * Shrinks a scenario.
    *
-   * @param scenario that violates
-   * @param invariant what it violates
-   * @return a scenario that violates it too, with as few faults and steps as were found
+   * @param scenario a failing scenario
+   * @param invariant the invariant that it violates
+   * @return the scenario with the fewest faults and steps that was found to violate it too
    */
   static Scenario shrink(Scenario scenario, String invariant) {
     Shrinker shrinker = new Shrinker(scenario, invariant);
@@ -59,7 +59,7 @@ final class Shrinker {
     } while (!before.equals(best.plan()) && walks < WALKS_MAX);
   }
 
-  /** Looks for chances under which the same plan violates sooner. */
+  /** Looks for a seed with which the same plan fails sooner. */
   private void hurry() {
     Scenario found = best;
     long bestSteps = violatedAt(found);
@@ -73,7 +73,7 @@ final class Shrinker {
     }
   }
 
-  /** Leaves out halves, quarters, and so on down to single faults. */
+  /** Removes halves of the faults, then quarters, and so on down to single faults. */
   private void leaveOut() {
     int chunk = Math.max(1, best.plan().faults().size() / 2);
     while (chunk >= 1 && !best.plan().faults().isEmpty()) {
@@ -88,7 +88,7 @@ final class Shrinker {
     }
   }
 
-  /** Shortens the time before each fault, by much first. */
+  /** Shortens the time before each fault, trying large reductions first. */
   private void hasten() {
     for (int i = 0; i < best.plan().faults().size(); i++) {
       List<Planned> faults = best.plan().faults();
@@ -107,7 +107,7 @@ final class Shrinker {
     }
   }
 
-  /** Whether a plan violates as well, under some chances; then it is the best. */
+  /** Returns whether a plan also fails with some seed, and if so keeps it as the best. */
   private boolean violatesWith(List<Planned> faults, Quality quality) {
     FaultPlan plan = new FaultPlan(faults, quality);
     if (plan.equals(best.plan())) {

@@ -2,7 +2,7 @@ package io.rvi.isr.sim;
 
 import io.rvi.isr.protocol.RecordBatch;
 
-/** A batch whose records are known by their producer and sequence alone. */
+/** A batch without payload, whose records are identified by their producer and sequence number. */
 record SimBatch(
     long baseOffset, long epoch, int count, long producerId, long firstSequence, int producerEpoch)
     implements RecordBatch {
@@ -25,7 +25,7 @@ record SimBatch(
     return new SimBatch(baseOffset, epoch, count, producerId, firstSequence, other);
   }
 
-  /** What tells one record from all others. */
+  /** A number that uniquely identifies one of the batch's records. */
   long record(int index) {
     return (producerId << 48) | ((long) producerEpoch << 32) | (firstSequence + index);
   }

@@ -14,8 +14,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Producers that retry until they are acknowledged, several batches under way at once, and readers.
- * They find the leader by hearsay, which is sometimes wrong.
+ * Simulates readers, and producers that pipeline batches and retry them until they are
+ * acknowledged. Both sometimes send a request to a node that is not the leader.
  */
 final class SimClients {
   static final int IN_FLIGHT_MAX = 3;
@@ -30,7 +30,7 @@ final class SimClients {
   private final List<Producer> producers = new ArrayList<>();
   private final Map<Long, Attempt> attempts = new HashMap<>();
   private final Map<Long, Reading> readings = new HashMap<>();
-  // Requests that arrived at a node and await its answer, by the number that they have there.
+  // The requests that have arrived at a node and await its response, by their id on that node.
   private final Map<Long, Serving> serving = new HashMap<>();
   private boolean stopped;
   private long acknowledged;
@@ -42,12 +42,12 @@ final class SimClients {
 
   private record Reading(SimReplica at, Consistency consistency, long mustCover) {}
 
-  /** One producer: its batches that are not acknowledged yet, in order. */
+  /** A producer with its unacknowledged batches, in order. */
   private static final class Producer {
     private final long id;
     private final SimPartition partition;
     private final List<SimBatch> open = new ArrayList<>();
-    // From the oldest that is open to the newest: what a leader must remember.
+    // The batches from the oldest unacknowledged one to the newest, which a leader must remember.
     private final ArrayDeque<SimBatch> window = new ArrayDeque<>();
     private long nextSequence;
     private int epoch;
@@ -73,7 +73,9 @@ final class SimClients {
       return offset;
     }
 
-    /** The log has forgotten this producer: gives up what is open, and begins another epoch. */
+    /**
+     * Gives up the pending batches and starts a new epoch, because the log has lost this producer.
+     */
     void beginAnew() {
       open.clear();
       window.clear();
@@ -107,7 +109,7 @@ final class SimClients {
     return reads;
   }
 
-  /** No new batches and reads; what is open is retried. */
+  /** Stops creating batches and reads. Unacknowledged batches are still retried. */
   void stop() {
     stopped = true;
   }
@@ -117,8 +119,8 @@ final class SimClients {
   }
 
   /**
-   * From where on a log is needed to judge what producers may send: for each of them from the batch
-   * before the oldest that is open.
+   * The offset from which a log is needed to detect duplicates. For each producer, that includes
+   * the batch before its oldest unacknowledged one.
    */
   long neededFrom(SimPartition partition, SimDisk disk) {
     long from = disk.durableEnd();
@@ -187,7 +189,7 @@ final class SimClients {
     world.after(REQUEST_TIMEOUT_MS + world.random().below(20), () -> retry(id));
   }
 
-  /** The attempt has failed or is not heard of: the very same batch is sent again. */
+  /** Resends the same batch after an attempt has failed or timed out. */
   private void retry(long id) {
     Attempt attempt = attempts.remove(id);
     if (attempt != null && attempt.producer.open.contains(attempt.batch)) {
@@ -195,7 +197,7 @@ final class SimClients {
     }
   }
 
-  /** A request arrives, perhaps once more. */
+  /** Delivers a request, which may be a duplicate. */
   private void arrive(SimReplica at, long askedAs, LongFunction<ReplicaEvent> event) {
     if (at.isRunning()) {
       long number = cluster.nextRequestId();
@@ -204,7 +206,7 @@ final class SimClients {
     }
   }
 
-  /** A node answers: the number that was asked with (G18). */
+  /** Checks that a response is expected (G18), and returns the client's id for the request. */
   private long answered(SimReplica from, long number) {
     Serving served = serving.remove(number);
     if (served == null || served.at != from || served.life != from.node().life()) {
@@ -279,12 +281,12 @@ final class SimClients {
     }
   }
 
-  /** A replica is gone: what was asked there and is not answered is retried. */
+  /** Forgets the unanswered requests of a deleted replica. Producers retry them after a timeout. */
   void gone(SimReplica replica) {
     serving.values().removeIf(served -> served.at == replica);
   }
 
-  /** Connections to a node break: what was asked there is retried. */
+  /** Breaks the connections to a node, and retries the appends that were sent to it. */
   void nodeDied(SimNode node) {
     List<Long> broken = new ArrayList<>();
     attempts.forEach(
@@ -299,7 +301,7 @@ final class SimClients {
     serving.values().removeIf(served -> served.at.node() == node);
   }
 
-  /** A fault in one line, for a walk that does not come to rest. */
+  /** Describes the unfinished requests in one line, or returns null if there are none. */
   @Nullable String openWork() {
     if (hasOpen()) {
       return "batches not acknowledged: " + producers.stream().map(p -> p.open).toList();

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes, network and ZooKeeper of some partitions, wired together. */
+/** Connects the simulated nodes, network and ZooKeeper that host one or more partitions. */
 final class SimCluster {
   static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
@@ -36,7 +36,7 @@ final class SimCluster {
   private final ReplicaConfig config;
   private final ControllerConfig controllerConfig;
   private final UUID topicId;
-  // Fetches that wait at a node, by request.
+  // The fetches that are waiting at a node, by request id.
   private final Map<Long, PendingFetch> fetches = new HashMap<>();
   private final SimClients clients;
   private final SimController simController;
@@ -61,7 +61,7 @@ final class SimCluster {
     }
     for (int i = 0; i < scenario.partitions(); i++) {
       partitions.add(newPartition(i, assigned));
-      // Another node is preferred next.
+      // The next partition gets a different preferred leader.
       Collections.rotate(assigned, -1);
     }
     clients = new SimClients(this, world);
@@ -152,16 +152,16 @@ final class SimCluster {
     simController.fill();
   }
 
-  /** Checks everything that holds at any moment. */
+  /** Checks the invariants that must hold at every moment. */
   void check() {
     for (int i = 0; i < partitions.size(); i++) {
       partitions.get(i).check();
     }
   }
 
-  // The life of nodes and sessions.
+  // The life cycle of nodes and sessions.
 
-  /** The process is killed; its session ends when it times out. */
+  /** Kills the process. Its session ends only when it times out. */
   void kill(SimNode node) {
     Member was = node.registeredAs();
     if (was == null) {
@@ -172,7 +172,7 @@ final class SimCluster {
     world.after(sessionTimeoutMs(), () -> zooKeeper.expire(was));
   }
 
-  /** The process stops in an orderly way: its session ends at once, its disk is in order. */
+  /** Stops the process gracefully, which flushes its disk and ends its session at once. */
   void stop(SimNode node) {
     Member was = node.registeredAs();
     if (was != null) {
@@ -182,7 +182,7 @@ final class SimCluster {
     }
   }
 
-  /** A replica was deleted: nobody answers what was asked of it. */
+  /** Forgets the requests that a deleted replica will never answer. */
   void gone(SimReplica replica) {
     clients.gone(replica);
     fetches.values().removeIf(fetch -> fetch.servedBy == replica);
@@ -195,7 +195,7 @@ final class SimCluster {
     simController.lose(node);
   }
 
-  /** What waits although nobody will come for it (G18, G19), in one line; null if nothing does. */
+  /** Describes leaked requests or writes (G18, G19) in one line, or returns null if none leaked. */
   @Nullable String leaks(SimPartition partition) {
     for (SimReplica replica : partition.replicas()) {
       ReplicaStatus status = replica.status();
@@ -207,7 +207,7 @@ final class SimCluster {
     return zooKeeper.possibleStates(partition).size() > 1 ? "unanswered writes" : null;
   }
 
-  /** Starts a dead node again, on whatever its disk holds. */
+  /** Restarts a dead node with whatever its disk holds. */
   void restart(SimNode node) {
     if (node.isAlive() || node.isKeptDown()) {
       return;
@@ -248,7 +248,7 @@ final class SimCluster {
         controllerConfig.recoveryWaitMs());
   }
 
-  /** ZooKeeper ends the session of a node that lives; the node notices, and registers again. */
+  /** Expires the session of a running node, which later notices and registers again. */
   void expireSession(SimNode node) {
     Member was = node.registeredAs();
     if (was == null) {
@@ -272,7 +272,7 @@ final class SimCluster {
     simController.lose(node);
   }
 
-  /** The node begins a new session, and with it a new life; what the last session owned is gone. */
+  /** Registers the node as a new incarnation. Whatever its last session owned is gone. */
   void registerAgain(SimNode node) {
     simController.lose(node);
     simController.receive(node, new ControllerEvent.Lost());
@@ -323,7 +323,7 @@ final class SimCluster {
     }
   }
 
-  /** Tells a replica something that was meant for this life of it. */
+  /** Delivers an event unless the node has restarted since the event was caused. */
   private static void tell(SimReplica replica, int life, ReplicaEvent event) {
     if (replica.node().life() == life) {
       replica.receive(event);
@@ -365,7 +365,7 @@ final class SimCluster {
     network.send(
         leader.id(),
         follower.id(),
-        // Also to a later life of the follower: it must not take it.
+        // A restarted follower receives the response too, and must ignore it.
         () -> follower.receive(new ReplicaEvent.FetchAnswered(response)),
         () -> tell(follower, pending.life, new ReplicaEvent.FetchFailed(response.correlationId())));
   }

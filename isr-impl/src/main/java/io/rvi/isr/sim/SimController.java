@@ -29,7 +29,7 @@ final class SimController {
   private final SimCluster cluster;
   private final World world;
   private boolean planned;
-  // Who asked a controller for leave, by request.
+  // The nodes that have asked a controller to let them stop, by request id.
   private final Map<Long, Leaver> leavers = new HashMap<>();
 
   private record Leaver(SimNode node, int life, Consumer<Boolean> answer) {}
@@ -39,7 +39,7 @@ final class SimController {
     this.world = world;
   }
 
-  /** The holder's session is over. */
+  /** Starts a new election if the node whose session has ended was the controller. */
   void lose(SimNode node) {
     if (node.id().equals(cluster.zooKeeper().controller())) {
       cluster.zooKeeper().vacate();
@@ -47,7 +47,7 @@ final class SimController {
     }
   }
 
-  /** There is no controller: some running node will be elected. */
+  /** Schedules the election of a running node as the controller. */
   void fill() {
     if (planned) {
       return;
@@ -98,7 +98,7 @@ final class SimController {
       return;
     }
     if (node.isPaused() || !node.postponed().isEmpty()) {
-      // In the order of arrival, as the answers of one session are.
+      // Keep the order of arrival, as ZooKeeper does for the responses of one session.
       node.postponed().add(event);
       if (node.postponed().size() == 1) {
         int life = node.life();
@@ -259,7 +259,7 @@ final class SimController {
         });
   }
 
-  /** A node learns by its watch that a partition lies elsewhere, or has an old state first. */
+  /** Lets a node's watch show it a reassignment, possibly after showing a stale state first. */
   void look(SimReplica replica) {
     SimPartition partition = replica.partition();
     int life = replica.node().life();
@@ -279,7 +279,7 @@ final class SimController {
         });
   }
 
-  /** A client asks whoever is controller, if it is there, for a partition to lie elsewhere. */
+  /** Sends a client's request to the current controller, if there is one. */
   void ask(ControllerEvent wish) {
     NodeId holder = cluster.zooKeeper().controller();
     if (holder != null) {
@@ -294,7 +294,7 @@ final class SimController {
     if (partition.stored().state().placement() != null) {
       partition.replicas().forEach(this::look);
     }
-    // Promptly, or together with what changes later: never not at all.
+    // The controller sees the change either promptly or merged with later ones, but always sees it.
     long lateMs = world.random().percent(50) ? 0 : world.random().between(50, COALESCED_MAX_MS);
     world.after(lateMs, () -> lookAsController(partition));
   }
@@ -310,7 +310,7 @@ final class SimController {
         });
   }
 
-  /** The watch is armed with the read, at a server that will hear of the change yet. */
+  /** The read sets a watch on a lagging server, which fires once that server has caught up. */
   private void lookAgainIfStale(SimPartition partition, VersionedState seen) {
     if (seen.version() != partition.stored().version()) {
       lookAsController(partition);
@@ -328,7 +328,7 @@ final class SimController {
                     partition.id(), cluster.zooKeeper().read(partition))));
   }
 
-  /** A watch fires: what the controller reads then arrives later still. */
+  /** Fires the controller's watch after a delay. The read that follows takes further time. */
   private void toController(Consumer<SimNode> watcher) {
     world.after(
         world.random().between(0, DETECTION_MAX_MS),

@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A node's storage. What was written but not forced lies in the page cache: a killed process leaves
- * it there, a power loss may take any tail of it.
+ * A replica's storage. Unflushed writes are in the page cache, where they survive a killed process,
+ * but a power loss may destroy any tail of them.
  *
- * <p>Records that were deleted as old stay here, so that logs can be compared from the beginning,
- * but the replica is not told of them.
+ * <p>Records that retention has deleted are kept here, hidden from the replica, so that logs can be
+ * compared from offset 0.
  */
 final class SimDisk {
   private final List<SimBatch> batches = new ArrayList<>();
   private final List<OffsetAndEpoch> epochStarts = new ArrayList<>();
-  // For each offset a hash of the log up to it, so that equal prefixes are compared at once.
+  // The hash of the log up to each offset, so that prefixes can be compared in constant time.
   private long[] prefixHashes = new long[32];
-  // What is before is deleted.
+  // Records below this offset have been deleted.
   private long start;
-  // The epochs of the records before are not known to the replica, but for that of the last one.
+  // The replica knows the epochs only of the records from this offset on.
   private long epochsFrom;
   private long end;
   private long durableEnd;
@@ -37,7 +37,7 @@ final class SimDisk {
   private long endBeforeRollback;
   // The greatest end under any storage id. A copy can bring back an earlier id.
   private long longest;
-  // Whether there is a replica, and not only what is remembered of one.
+  // Whether the replica exists, rather than only the accepted epoch of a deleted one.
   private boolean hosts = true;
   private UUID storageId;
 
@@ -53,7 +53,7 @@ final class SimDisk {
     return end;
   }
 
-  /** From where on the replica knows the epochs of its log. */
+  /** The offset from which the replica knows the epochs of its log. */
   long epochsFrom() {
     return epochsFrom;
   }
@@ -63,7 +63,9 @@ final class SimDisk {
     start = offset;
   }
 
-  /** Begins anew at an offset; the records before are taken over from a log that had them. */
+  /**
+   * Restarts the log at an offset. The hidden earlier records are copied from a log that had them.
+   */
   void restartAt(long offset, List<SimBatch> before) {
     start = 0;
     truncateTo(0);
@@ -105,7 +107,9 @@ final class SimDisk {
     longest = Math.max(longest, end);
   }
 
-  /** Whole batches from an offset on, below a limit, at most so many. */
+  /**
+   * Reads at most {@code max} whole batches that start at or after one offset and below another.
+   */
   List<SimBatch> read(long from, long upTo, int max) {
     if (from < start && from < upTo) {
       throw new IllegalStateException("read at " + from + " of a log that begins at " + start);
@@ -119,7 +123,7 @@ final class SimDisk {
     return read.size() > max ? read.subList(0, max) : read;
   }
 
-  /** Cuts the end, durably. */
+  /** Truncates the log durably. */
   void truncateTo(long offset) {
     if (offset < start) {
       throw new IllegalStateException("cut at " + offset + " of a log that begins at " + start);
@@ -128,7 +132,7 @@ final class SimDisk {
       batches.remove(batches.size() - 1);
     }
     if (!batches.isEmpty() && last().baseOffset() + last().count() > offset) {
-      // A batch that straddles the cut: keep what lies below.
+      // This batch straddles the truncation point, so keep the part below it.
       SimBatch cut = batches.remove(batches.size() - 1);
       int kept = (int) (offset - cut.baseOffset());
       batches.add(
@@ -146,9 +150,7 @@ final class SimDisk {
     epochStarts.removeIf(start -> start.offset() > offset);
   }
 
-  /**
-   * How often the end was cut: an fsync that began before a cut says nothing of what came after.
-   */
+  /** The number of truncations. An fsync that began before one says nothing about later records. */
   int cuts() {
     return cuts;
   }
@@ -172,12 +174,12 @@ final class SimDisk {
     persistAcceptedEpoch(start.epoch());
   }
 
-  /** Lies beside the log: no cut and no power loss takes it, once it is forced. */
+  /** The epoch is stored outside the log, so neither a truncation nor a power loss removes it. */
   void persistAcceptedEpoch(long epoch) {
     acceptedEpoch = Math.max(acceptedEpoch, epoch);
   }
 
-  /** Whether a cut at an offset leaves whole batches. */
+  /** Whether truncating at an offset leaves only whole batches. */
   boolean isBatchEnd(long offset) {
     for (int i = batches.size() - 1; i >= 0; i--) {
       SimBatch batch = batches.get(i);
@@ -189,9 +191,9 @@ final class SimDisk {
   }
 
   /**
-   * A power loss: the unforced tail goes, from some batch on. A torn batch, or one that is missing
-   * before others, is the same as a shorter log, as recovery keeps the longest valid prefix (R15).
-   * What was forced beside the log, starts of epochs, may lie beyond its end now.
+   * Loses the unflushed tail from a random batch on. A torn batch or a gap is equivalent to a
+   * shorter log, because recovery keeps the longest valid prefix (R15). Epoch starts are flushed
+   * separately, so they may now lie beyond the log end.
    */
   void losePower(SimRandom random, UUID identityAfter) {
     long lost = random.between(durableEnd, end);
@@ -203,7 +205,7 @@ final class SimDisk {
     storageId = identityAfter;
   }
 
-  /** Loses batches whether forced or not. Recovery would notice a loss below the checkpoint. */
+  /** Loses batches even if they were flushed. Recovery would notice a loss below the checkpoint. */
   void loseTail(SimRandom random) {
     long kept = random.between(Math.min(end, Math.max(start, highWatermark)), end);
     while (!isBatchEnd(kept)) {
@@ -257,20 +259,20 @@ final class SimDisk {
     return endBeforeDamage > 0 || endBeforeRollback > 0;
   }
 
-  /** Ends the damage if the log is as long as before, in its flush class. */
+  /** Ends the damage once the log's counted offset has regained its earlier value. */
   void checkRepaired(boolean countsDurable) {
     if ((countsDurable ? durableEnd : end) >= endBeforeDamage) {
       endBeforeDamage = 0;
     }
   }
 
-  /** An orderly stop: everything is forced. */
+  /** Flushes everything, as a graceful stop does. */
   void close(long lastHighWatermark) {
     durableEnd = end;
     highWatermark = lastHighWatermark;
   }
 
-  /** The replica is deleted; in which epoch it was is remembered (R19). */
+  /** Deletes the replica, but remembers its epoch (R19). */
   void remove(long epoch) {
     start = 0;
     epochsFrom = 0;
@@ -281,7 +283,7 @@ final class SimDisk {
     persistAcceptedEpoch(epoch);
   }
 
-  /** A replica is here from now on. */
+  /** Creates the replica on this disk. */
   void host() {
     hosts = true;
   }
@@ -290,7 +292,7 @@ final class SimDisk {
     return hosts;
   }
 
-  /** A new disk. */
+  /** Replaces the disk with an empty one. */
   void wipe(UUID identityAfter) {
     batches.clear();
     epochStarts.clear();

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The links between nodes, clients and ZooKeeper. A message may be late, lost, doubled or
- * overtaken; a link may be cut in one direction.
+ * The links between nodes, clients and ZooKeeper. A message may be delayed, lost, duplicated or
+ * reordered, and a link may be cut in one direction.
  */
 final class SimNetwork {
   /** Stands for ZooKeeper as the end of a link. */
@@ -36,7 +36,7 @@ final class SimNetwork {
     this.world = world;
   }
 
-  /** Sets how bad the network is. */
+  /** Sets how unreliable the network is. */
   void quality(int loss, int doubled, long lateMs) {
     lossPercent = loss;
     doublePercent = doubled;
@@ -71,7 +71,7 @@ final class SimNetwork {
     return refusing.contains(node);
   }
 
-  /** Delays all that a node sends, until {@link #reconnect}. */
+  /** Delays everything that a node sends, until {@link #reconnect}. */
   void slowDown(NodeId node, long byMs) {
     slowByMs.put(node, byMs);
   }
@@ -87,7 +87,7 @@ final class SimNetwork {
     return until != null && world.nowMs() < until;
   }
 
-  /** What is sent on a link in the next time arrives at its end. */
+  /** Holds back the messages on a link for a period, and delivers them when it ends. */
   void holdUp(NodeId from, NodeId to, long forMs) {
     heldUntilMs.put(new Link(from, to), world.nowMs() + forMs);
   }
@@ -105,12 +105,12 @@ final class SimNetwork {
     cutUntilMs.remove(new Link(from, to));
   }
 
-  /** What is sent on a link from now on is in time again. */
+  /** Stops holding back new messages on a link. */
   void letGo(NodeId from, NodeId to) {
     heldUntilMs.remove(new Link(from, to));
   }
 
-  /** Repairs everything. */
+  /** Repairs the network, except for the faults that last until {@link #reconnect}. */
   void heal() {
     cutUntilMs.clear();
     heldUntilMs.clear();
@@ -120,8 +120,8 @@ final class SimNetwork {
   /**
    * Sends a message.
    *
-   * @param arrives what happens at the other end, zero, one or two times
-   * @param lost what happens if it certainly does not arrive
+   * @param arrives runs at the destination zero, one or two times
+   * @param lost runs if the message certainly does not arrive
    */
   void send(NodeId from, NodeId to, Runnable arrives, Runnable lost) {
     SimRandom random = world.random();

@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node: a process that lives and dies, on a disk that outlives it, with a clock of its own. Hosts
- * a replica of each partition, and a controller that may become active.
+ * A node with its own clock, a process that can die, and storage that outlives the process. It
+ * hosts a replica of each partition, and a controller that may become active.
  */
 final class SimNode {
   private static final long CLOCK_SKEW_MAX_MS = 1_000_000;
@@ -35,13 +35,13 @@ final class SimNode {
   private boolean keptDown;
   private boolean holdsGivenUpRecords;
 
-  // The process: dead if null. Nothing of it outlives it.
+  // The state of the process, which is lost when it dies.
   private @Nullable ControllerCore controller;
   private @Nullable Member self;
   private @Nullable ReplicaConfig config;
   private final ArrayDeque<ControllerEvent> postponed = new ArrayDeque<>();
   private boolean dying;
-  // Counts processes, so that what was meant for one does not reach the next.
+  // Counts the processes, so that an event meant for one does not reach the next.
   private int life;
   private long pausedUntilMs;
   private long controllerEpoch;
@@ -97,7 +97,7 @@ final class SimNode {
     return controllerEpoch;
   }
 
-  /** The unforced tails of the logs go, and perhaps the identity of the storage. */
+  /** Loses unflushed log tails, and replaces the storage id if requested. */
   void losePower(SimRandom random, boolean losesIdentity) {
     lostData |= losesIdentity;
     storageId = losesIdentity ? SimDisk.uuid(random) : storageId;
@@ -168,7 +168,7 @@ final class SimNode {
     return replicas.stream().anyMatch(replica -> replica.disk().isDamaged());
   }
 
-  /** The disk goes. */
+  /** Replaces the node's storage with an empty one. */
   void wipe(SimRandom random) {
     holdsGivenUpRecords = false;
     lostData = true;
@@ -183,11 +183,11 @@ final class SimNode {
     return clockOffsetMs + world.nowMs() * clockRatePermille / 1_000;
   }
 
-  /** Starts a process that is registered already. */
+  /** Starts a process that is already registered. */
   void start(Member registered, ReplicaConfig config, ControllerConfig controllerConfig) {
     self = registered;
     this.config = config;
-    controller = new ControllerCore(controllerConfig, List.of()); // It makes no topics.
+    controller = new ControllerCore(controllerConfig, List.of()); // No topics are created.
     int born = life;
     for (SimReplica replica : replicas) {
       replica.readAtRegistration();
@@ -211,7 +211,7 @@ final class SimNode {
     }
   }
 
-  /** The process dies on the spot. */
+  /** Kills the process immediately. */
   void die() {
     life++;
     controller = null;
@@ -223,12 +223,12 @@ final class SimNode {
     replicas.forEach(SimReplica::die);
   }
 
-  /** Puts the disk in order before the process ends. */
+  /** Flushes the disks before a graceful stop. */
   void close() {
     replicas.forEach(SimReplica::close);
   }
 
-  /** The process will die in the middle of carrying out a turn. */
+  /** Makes the process die partway through executing the effects of its next turn. */
   void dieSoon() {
     dying = true;
   }
@@ -241,7 +241,7 @@ final class SimNode {
     pausedUntilMs = world.nowMs() + forMs;
   }
 
-  /** Takes back what was to happen to the process. */
+  /** Cancels any pending pause or death, and allows restarts again. */
   void spare() {
     keptDown = false;
     pausedUntilMs = 0;
@@ -252,7 +252,7 @@ final class SimNode {
     return Math.max(0, pausedUntilMs - world.nowMs());
   }
 
-  /** What its controller is to be told when the process runs again. */
+  /** The events that its controller will receive when the pause ends. */
   ArrayDeque<ControllerEvent> postponed() {
     return postponed;
   }
@@ -261,7 +261,7 @@ final class SimNode {
     return world.nowMs() < pausedUntilMs;
   }
 
-  /** The node has a new session, and is another member from now on. */
+  /** Adopts the incarnation of a new session. */
   void registeredAgain(Member member) {
     self = member;
     receive(new ReplicaEvent.Registered(member));
@@ -271,7 +271,7 @@ final class SimNode {
     controllerEpoch = epoch;
   }
 
-  /** All its replicas are told something. */
+  /** Delivers an event to all its replicas. */
   void receive(ReplicaEvent event) {
     for (SimReplica replica : replicas) {
       replica.receive(event);

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A partition: its replicas, and what the omniscient observer knows of it. */
+/** A partition's replicas, together with what the omniscient observer knows about it. */
 final class SimPartition {
   private final TopicPartition id;
   private final List<NodeId> assigned;
   private final Invariants invariants;
   private final SimZooKeeper zooKeeper;
-  // One on each node, that on node 1 first.
+  // One replica per node, in order of node id.
   private final List<SimReplica> replicas = new ArrayList<>();
   // The records that retention has deleted somewhere, by the position that follows them.
   private final Map<OffsetAndEpoch, List<SimBatch>> deleted = new HashMap<>();
@@ -39,7 +39,7 @@ final class SimPartition {
     return id.partition();
   }
 
-  /** The nodes that had a replica at first, the preferred leader first. */
+  /** The initial assignment, starting with the preferred leader. */
   List<NodeId> assigned() {
     return assigned;
   }
@@ -56,18 +56,18 @@ final class SimPartition {
     return replicas.get(node.value() - 1);
   }
 
-  /** The replicas on the nodes where the partition lies now, by what is stored. */
+  /** The replicas on the nodes that the stored state currently assigns. */
   List<SimReplica> present() {
     List<NodeId> nodes = stored().state().replicas(assigned);
     return replicas.stream().filter(replica -> nodes.contains(replica.id())).toList();
   }
 
-  /** The state, as ZooKeeper has it. */
+  /** The state in ZooKeeper. */
   VersionedState stored() {
     return zooKeeper.state(this);
   }
 
-  /** The replica that leads by what is stored, if its node lives. */
+  /** The leader according to the stored state, or null if its node is dead. */
   @Nullable SimReplica leader() {
     SimReplica leader = replica(stored().state().leader());
     return leader.node().isAlive() ? leader : null;
@@ -88,12 +88,12 @@ final class SimPartition {
     return before;
   }
 
-  /** Something that an invariant speaks of may have changed. */
+  /** Marks the partition for the next check of the invariants. */
   void touch() {
     changed = true;
   }
 
-  /** Checks everything that holds at any moment, if it may have changed. */
+  /** Checks the invariants that must hold at every moment, if anything may have changed. */
   void check() {
     if (changed) {
       changed = false;

@@ -1,6 +1,6 @@
 package io.rvi.isr.sim;
 
-/** A small generator whose sequence is fixed for all time, unlike that of a library. */
+/** A small random generator whose sequence, unlike a library's, can never change. */
 final class SimRandom {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
@@ -22,17 +22,17 @@ final class SimRandom {
     return z ^ (z >>> 31);
   }
 
-  /** From 0 to {@code bound - 1}. */
+  /** A number from 0 to {@code bound - 1}. */
   int below(int bound) {
     return (int) Long.remainderUnsigned(next(), bound);
   }
 
-  /** From {@code from} to {@code to}, both included. */
+  /** A number from {@code from} to {@code to}, inclusive. */
   long between(long from, long to) {
     return from + Long.remainderUnsigned(next(), to - from + 1);
   }
 
-  /** True so many times of a hundred. */
+  /** Returns true with the given probability in percent. */
   boolean percent(int percent) {
     return below(100) < percent;
   }

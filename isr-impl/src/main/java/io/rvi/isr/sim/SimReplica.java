@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica of a partition on a node. Runs the production state machine and carries its effects out
- * on the simulated world, in the order that {@link Effects} demands.
+ * A partition's replica on a node. It runs the production state machine, and executes its effects
+ * in the simulated world in the order that {@link Effects} requires.
  */
 final class SimReplica implements ReplicaView {
   private final SimNode node;
@@ -31,20 +31,20 @@ final class SimReplica implements ReplicaView {
   private final World world;
   private final SimDisk disk;
 
-  // Part of the node's process: dead, or on other nodes, if null. Nothing of it outlives it.
+  // Lost when the process dies. Null if the node is dead or does not host the partition.
   private @Nullable ReplicaCore core;
-  // As the replica knows it; behind the node's registration until it has been told.
+  // The replica's view of its registration, which lags until it receives the event.
   private @Nullable Member actingAs;
   // What the node read from ZooKeeper when it started. No later read is older.
   private @Nullable VersionedState registeredUnder;
   private Effects effects = new Effects();
   private ArrayDeque<ReplicaEvent> inbox = new ArrayDeque<>();
   private boolean turnPlanned;
-  // Counts the lives of the replica: those of its node, and more when it is deleted and comes back.
+  // Increases whenever the node's process dies or the replica is deleted.
   private int life;
-  // As of the end of the last turn.
+  // The high watermark at the end of the last turn.
   private long highWatermark;
-  // Whether anything that an invariant speaks of may have changed since the last check.
+  // Whether anything that an invariant covers may have changed since the last check.
   private boolean changed;
   // The cluster as it was when the replica last reported its committed records.
   private int reportedVersion;
@@ -95,18 +95,18 @@ final class SimReplica implements ReplicaView {
     return core == null ? List.of() : core.epochs();
   }
 
-  /** Whether the process runs and nothing waits to be handled. */
+  /** Whether the replica is running and has no queued events. */
   boolean isIdle() {
     return core != null && inbox.isEmpty();
   }
 
-  /** Something that an invariant speaks of may have changed. */
+  /** Marks the replica for the next check of the invariants. */
   void touch() {
     changed = true;
     partition.touch();
   }
 
-  /** Checks the invariants of this replica, if they may have changed since they were checked. */
+  /** Checks this replica's invariants, if anything may have changed since the last check. */
   void check() {
     if (changed) {
       changed = false;
@@ -118,7 +118,7 @@ final class SimReplica implements ReplicaView {
     registeredUnder = partition.stored();
   }
 
-  /** Starts with the process of the node, or when the node creates its log. */
+  /** Starts the replica, either with the node's process or when the node creates its log. */
   void start(Member registered, ReplicaConfig config, boolean inDoubt) {
     actingAs = registered;
     core =
@@ -139,7 +139,7 @@ final class SimReplica implements ReplicaView {
             Objects.requireNonNull(registeredUnder), partition.assigned(), nodes));
   }
 
-  /** The partition lies on other nodes; what was asked here, and is not answered, fails. */
+  /** Deletes the replica after a reassignment. Its unanswered requests fail. */
   private void remove(long epoch) {
     world.note(() -> this + " is deleted");
     disk.remove(epoch);
@@ -152,7 +152,7 @@ final class SimReplica implements ReplicaView {
     return core != null;
   }
 
-  /** Dies with the process of the node, or is deleted. */
+  /** Discards the state in memory, because the process has died or the replica was deleted. */
   void die() {
     life++;
     core = null;
@@ -163,7 +163,7 @@ final class SimReplica implements ReplicaView {
     touch();
   }
 
-  /** Puts the disk in order before the process ends. */
+  /** Flushes the disk before a graceful stop. */
   void close() {
     disk.close(highWatermark);
     touch();
@@ -185,7 +185,7 @@ final class SimReplica implements ReplicaView {
     }
   }
 
-  /** Old records have to go; noticed with whatever else happens next. */
+  /** Asks the replica to delete old records in its next turn, without causing a turn. */
   void expire(long before) {
     if (core != null) {
       inbox.add(new ReplicaEvent.RecordsExpired(before));
@@ -238,7 +238,7 @@ final class SimReplica implements ReplicaView {
     }
   }
 
-  /** The node makes the replica that it is told of. */
+  /** Creates the replica if the metadata assigns it to this incarnation of the node. */
   private void comeBack(Metadata metadata) {
     Member self = node.registeredAs();
     if (self != null
@@ -297,7 +297,7 @@ final class SimReplica implements ReplicaView {
     }
     checkCuts(doing);
     if (budget >= 0) {
-      // What is sent may speak of what this turn has committed.
+      // Check first, because the messages may refer to what this turn has committed.
       check();
     }
     for (ReplicaEffect.Send effect : doing.send()) {
@@ -324,7 +324,7 @@ final class SimReplica implements ReplicaView {
     }
   }
 
-  /** The disk, the epochs and what is reported as lost agree. */
+  /** Checks that the disk, the epoch history and the reported losses agree. */
   private void checkCuts(Effects doing) {
     if (doing.persist().isEmpty() || core == null || node.isDying()) {
       return;
@@ -369,7 +369,7 @@ final class SimReplica implements ReplicaView {
     }
   }
 
-  /** An fsync, beside the event loop; what it covers was captured when it began. */
+  /** Runs an fsync outside the event loop. It covers only what was written when it began. */
   private void force(ReplicaEffect.Persist effect) {
     int born = life;
     long takesMs = world.random().between(0, 4);
@@ -387,7 +387,7 @@ final class SimReplica implements ReplicaView {
     } else if (effect instanceof ReplicaEffect.PersistAcceptedEpoch accepted) {
       boolean early = world.random().percent(50);
       if (early) {
-        // A crash before the answer may find it there, or not.
+        // The epoch may or may not survive a crash before the completion event.
         disk.persistAcceptedEpoch(accepted.epoch());
       }
       world.after(

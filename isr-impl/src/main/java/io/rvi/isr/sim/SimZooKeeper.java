@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * ZooKeeper as its clients see it: writes take effect one after the other; reads may be behind; the
- * answer to a write may be lost, when it was applied, when it was not, and when it will be later;
- * what belongs to a session goes some time after the session's owner did; watches fire once, late.
+ * ZooKeeper as its clients see it. Writes take effect in a single order, but reads may be stale. A
+ * write without a response may have been applied, may be applied later, or may never be. A
+ * session's znodes outlive their owner for a while, and watches fire once and late.
  */
 final class SimZooKeeper {
   private static final int STALE_STATES_MAX = 3;
@@ -36,9 +36,7 @@ final class SimZooKeeper {
   private Runnable onRegistrations = () -> {};
   private Consumer<SimPartition> onState = partition -> {};
 
-  /**
-   * What is stored of a partition: all states in order, and the writes that may still be applied.
-   */
+  /** A partition's stored states in order, and the writes that may still be applied. */
   private record Content(
       List<VersionedState> states,
       List<Long> storedMs,
@@ -55,7 +53,7 @@ final class SimZooKeeper {
     stalePercent = stale;
   }
 
-  /** Sets who is told of changes: of registrations, and of the partition's state. */
+  /** Sets the watchers of the registrations and of the partitions' states. */
   void watch(Runnable registrationsChanged, Consumer<SimPartition> stateChanged) {
     onRegistrations = registrationsChanged;
     onState = stateChanged;
@@ -83,14 +81,14 @@ final class SimZooKeeper {
     return partitions.get(partition.index()).reports;
   }
 
-  /** Every in-sync set that is stored or may be, as far as anybody can know. */
+  /** The stored state, and every state that a pending write may still store. */
   List<PartitionState> possibleStates(SimPartition partition) {
     List<PartitionState> possible = new ArrayList<>(partitions.get(partition.index()).underWay);
     possible.add(state(partition).state());
     return possible;
   }
 
-  /** Creates the next partition's state, outside of any walk's chances. */
+  /** Creates the next partition's state, without any delay or fault. */
   void create(PartitionState first) {
     List<VersionedState> states = new ArrayList<>();
     states.add(new VersionedState(first, 0));
@@ -111,7 +109,7 @@ final class SimZooKeeper {
     }
   }
 
-  /** Registers a node, replacing an earlier life; returns the new member. */
+  /** Registers a node in place of any earlier incarnation, and returns the new member. */
   Member register(NodeId node, UUID storageId) {
     Member member = new Member(node, storageId, ++transactions);
     registrations.put(node, member);
@@ -120,7 +118,7 @@ final class SimZooKeeper {
     return member;
   }
 
-  /** The session of a node's life ends. */
+  /** Ends the session of an incarnation. */
   void expire(Member member) {
     if (member.equals(registrations.get(member.node()))) {
       registrations.remove(member.node());
@@ -129,7 +127,7 @@ final class SimZooKeeper {
     }
   }
 
-  /** Makes a node the controller; returns its epoch. */
+  /** Makes a node the controller, and returns its epoch. */
   long elect(NodeId node) {
     controller = node;
     controllerEpoch++;
@@ -141,7 +139,7 @@ final class SimZooKeeper {
     controller = null;
   }
 
-  /** A read by a client: now, or somewhat behind. */
+  /** Reads the state as a client would, so the result may be stale. */
   VersionedState read(SimPartition partition) {
     SimRandom random = world.random();
     List<VersionedState> states = partitions.get(partition.index()).states;
@@ -151,9 +149,10 @@ final class SimZooKeeper {
   }
 
   /**
-   * A compare-and-set by a node.
+   * Performs a node's compare-and-set.
    *
-   * @param asController the epoch that must still be the controller's, or null for a leader
+   * @param asController the controller epoch that must still be current, or null for a replica's
+   *     write
    */
   void compareAndSet(
       NodeId by,
@@ -179,7 +178,7 @@ final class SimZooKeeper {
       return;
     }
     if (unheard) {
-      // Applied before or after the client gives up waiting.
+      // The write may be applied before or after the client stops waiting.
       world.after(lateness, () -> apply(began, partition, asController, expectedVersion, proposed));
       world.after(random.between(0, 30), () -> answer.accept(new WriteOutcome.Unknown()));
       return;
@@ -192,7 +191,7 @@ final class SimZooKeeper {
         });
   }
 
-  /** Asks, by a transaction that changes nothing, whether a state is the stored one. */
+  /** Checks whether a version is still current, with a transaction that changes nothing. */
   void confirm(NodeId by, SimPartition partition, int version, Consumer<Boolean> answer) {
     SimRandom random = world.random();
     boolean lost =

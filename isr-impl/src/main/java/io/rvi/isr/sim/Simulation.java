@@ -11,16 +11,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random walks of the replication protocol: the facade of the simulator. Walks are independent of
- * each other and run on all cores; the report is the same on any number of them.
+ * The simulator's entry point, which runs random walks of the replication protocol. Walks are
+ * independent and run on all cores, but the report does not depend on the number of cores.
  */
 public final class Simulation {
-  // So many walks are made before the first violation among them is looked for.
+  // The number of walks that run before their results are searched for the first violation.
   private static final int BATCH = 512;
 
   private final Options options;
 
-  /** A simulation. */
+  /** Creates a simulation. */
   public Simulation(Options options) {
     this.options = Objects.requireNonNull(options, "options");
   }
@@ -28,8 +28,8 @@ public final class Simulation {
   /**
    * What to simulate.
    *
-   * @param seed of the first walk; the next have the seeds that follow
-   * @param replicas 1 to 7; several numbers take turns, by seed
+   * @param seed the seed of the first walk; later walks use consecutive seeds
+   * @param replicas the replica counts, each from 1 to 7; a walk's seed selects one
    * @param faults the kinds of faults that may happen
    * @param truncation how followers truncate
    * @param rules the rules of the protocol
@@ -54,7 +54,7 @@ public final class Simulation {
       faults = Set.copyOf(faults);
     }
 
-    /** All kinds of faults, under the present rules. */
+    /** Options with all kinds of faults and the current rules. */
     public static Options of(long seed, int walks, List<Integer> replicas) {
       return new Options(
           seed,
@@ -71,14 +71,14 @@ public final class Simulation {
   }
 
   /**
-   * What came of it.
+   * The totals of a simulation.
    *
-   * @param walks walks that were made, the last one being the one that failed, if one did
-   * @param steps events in all of them
-   * @param acknowledged batches acknowledged in all of them
-   * @param reads reads answered in all of them
-   * @param uncleanElections held in walks that allow them
-   * @param lost acknowledged records that those elections cost
+   * @param walks the number of walks; if one failed, it is the last
+   * @param steps the number of events
+   * @param acknowledged the number of acknowledged batches
+   * @param reads the number of answered reads
+   * @param uncleanElections the number of unclean elections
+   * @param lost the number of acknowledged records that were lost with unclean elections enabled
    * @param failure the first violation, or null
    */
   public record Report(
@@ -106,11 +106,11 @@ public final class Simulation {
   /**
    * A violation.
    *
-   * @param seed of the walk: it replays to the byte
-   * @param replicas of the walk
-   * @param step the event at which it was found
+   * @param seed the walk's seed, which reproduces it exactly
+   * @param replicas the walk's replica count
+   * @param step the event at which the violation was found
    * @param invariant the number and name of the invariant
-   * @param trace what happened before, one line each
+   * @param trace the events up to the violation, one per line
    */
   public record Failure(
       long seed, int replicas, long step, String invariant, String message, List<String> trace) {
@@ -118,18 +118,18 @@ public final class Simulation {
       trace = List.copyOf(trace);
     }
 
-    /** The same with an empty trace. */
+    /** Returns a copy with an empty trace. */
     public Failure withoutTrace() {
       return new Failure(seed, replicas, step, invariant, message, List.of());
     }
   }
 
   /**
-   * The shortest scenario that was found to violate what a walk violated. It is derived from the
-   * walk's seed alone, so that repeating the walk shows it again.
+   * The shortest scenario found that violates the same invariant as a walk. It depends only on the
+   * walk's seed, so repeating the walk finds it again.
    *
-   * @param setting what the walk was configured with, and how bad network and ZooKeeper were
-   * @param faults what had to go wrong, one line each
+   * @param setting the configuration, including how unreliable the network and ZooKeeper were
+   * @param faults the faults that were needed, one per line
    */
   public record Shortest(String setting, List<String> faults, Failure failure) {
     public Shortest {
@@ -137,7 +137,7 @@ public final class Simulation {
     }
   }
 
-  /** Walks until a violation or the last walk. */
+  /** Runs walks until one fails or all have finished. */
   public Report run() {
     Report report = Report.NOTHING;
     while (report.walks < options.walks) {
@@ -153,7 +153,7 @@ public final class Simulation {
     return report;
   }
 
-  /** The results of some walks in order, up to the first violation at least. */
+  /** The results of consecutive walks, at least up to the first violation. */
   private List<Walk.Result> walk(int first, int count) {
     AtomicInteger violated = new AtomicInteger(count);
     return IntStream.range(0, count)
@@ -170,12 +170,12 @@ public final class Simulation {
         .toList();
   }
 
-  /** Walks one seed again and tells what happens; null if nothing is violated. */
+  /** Repeats one seed's walk with tracing. Returns null if nothing is violated. */
   public @Nullable Failure replay(long seed) {
     return tell(scenario(seed));
   }
 
-  /** Looks for the shortest scenario that violates what a walk violated. */
+  /** Looks for the shortest scenario that violates the same invariant as a walk. */
   public Shortest shrink(Failure failure) {
     Scenario shortest = Shrinker.shrink(scenario(failure.seed), failure.invariant);
     return new Shortest(

@@ -24,10 +24,10 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Where a schedule is played: replicas whose every message is delivered, held back or lost by hand,
- * and a partition state that is written by hand or by the real controller. After each step the
- * invariants are checked. A step that finds nothing to do does nothing: a protocol that refuses a
- * step of a schedule holds.
+ * Runs a schedule. The script delivers, delays or loses each message between the replicas, and
+ * either the script or the real controller writes the partition's state. The invariants are checked
+ * after each step. A step with nothing to act on has no effect, so a protocol passes by refusing an
+ * unsafe step.
  */
 final class Stage {
   static final UUID TOPIC_ID = new UUID(0, 1);
@@ -50,10 +50,10 @@ final class Stage {
   private final RecordNames names = new RecordNames();
 
   /**
-   * A stage.
+   * Creates a stage.
    *
-   * @param config of all replicas
-   * @param names of the replicas, the preferred leader first
+   * @param config the configuration of all replicas
+   * @param names the names of the replicas, starting with the preferred leader
    */
   Stage(ReplicaConfig config, List<String> names) {
     this.config = config;
@@ -74,7 +74,7 @@ final class Stage {
             0);
   }
 
-  /** Gives a log to a replica before the play begins: records, each with its epoch. */
+  /** Sets a replica's initial log from records with their epochs. */
   Stage holds(String name, String... records) {
     Actor actor = actor(name);
     for (String record : records) {
@@ -88,12 +88,12 @@ final class Stage {
     return this;
   }
 
-  /** The play begins: a leader in an epoch, with an in-sync set; all replicas are told. */
+  /** Starts the script with a leader, an epoch and an ISR, and informs all replicas. */
   Stage begins(String leader, long epoch, String... isr) {
     return begins(leader, epoch, 0, isr);
   }
 
-  /** As above, with a high watermark that all replicas know already. */
+  /** Starts the script with a high watermark that all replicas already know. */
   Stage begins(String leader, long epoch, long highWatermark, String... isr) {
     invariants.begin(actor(leader).disk(), highWatermark);
     for (Actor actor : actors.values()) {
@@ -105,13 +105,13 @@ final class Stage {
     return this;
   }
 
-  /** ZooKeeper's state becomes this, by the controller; nobody is told yet. */
+  /** Stores a new state as the controller would, without informing any replica. */
   Stage moves(String leader, String... isr) {
     note("leader is " + leader + " in epoch " + (stored.state().leaderEpoch() + 1));
     return writeState(leader, stored.state().leaderEpoch() + 1, isr);
   }
 
-  /** A replica is told the present state. */
+  /** Sends the current state to the named replicas. */
   Stage tell(String... names) {
     for (String name : names) {
       tell(name, stored);
@@ -119,12 +119,12 @@ final class Stage {
     return this;
   }
 
-  /** A replica is told some state, perhaps an old one, addressed to some life. */
+  /** Sends a replica a given state, which may be stale. */
   Stage tell(String name, VersionedState state) {
     return tell(name, state, actor(name).self().incarnation());
   }
 
-  /** As above. */
+  /** Sends a replica a given state that is addressed to a given incarnation. */
   Stage tell(String name, VersionedState state, long incarnation) {
     List<NodeId> all = actors.values().stream().map(Actor::id).toList();
     List<Member> live = actors.values().stream().filter(Actor::isAlive).map(Actor::self).toList();
@@ -139,7 +139,7 @@ final class Stage {
     return step(name, new ReplicaEvent.Produce(request, names.record(record), Long.MAX_VALUE));
   }
 
-  /** The fetch that a replica has sent arrives. */
+  /** Delivers the fetch that a replica has sent. */
   Stage fetch(String name) {
     Actor actor = actor(name);
     ReplicaEffect.SendFetch fetch = actor.takeFetch();
@@ -151,7 +151,7 @@ final class Stage {
     return this;
   }
 
-  /** The answer that a replica waits for arrives. */
+  /** Delivers the response that a replica is waiting for. */
   Stage answer(String name) {
     FetchResponse response = actor(name).takeAnswer();
     if (response != null) {
@@ -161,14 +161,14 @@ final class Stage {
     return this;
   }
 
-  /** The fetch that a replica has sent is held up on its way. */
+  /** Delays the fetch that a replica has sent. */
   Stage holdUp(String name) {
     actor(name).holdUpFetch();
     note("fetch of " + name + " is held up");
     return this;
   }
 
-  /** The fetch that was held up arrives, whatever has become of its sender. */
+  /** Delivers the delayed fetch, whatever has happened to its sender since. */
   Stage late(String name) {
     ReplicaEffect.SendFetch fetch = actor(name).heldUpFetch();
     note("fetch of " + name + " at " + fetch.request().fetchOffset() + " arrives late");
@@ -176,14 +176,14 @@ final class Stage {
     return step(leader, new ReplicaEvent.FetchReceived(actor(name).id().value(), fetch.request()));
   }
 
-  /** The answer that a replica took, and that told it to cut, arrives once more. */
+  /** Delivers a duplicate of the response that made a replica truncate. */
   Stage again(String name) {
     FetchResponse response = actor(name).lastDivergence();
     note("answer for " + name + " arrives again: " + names.describe(response));
     return step(name, new ReplicaEvent.FetchAnswered(response));
   }
 
-  /** The answer that a replica waits for is lost. */
+  /** Loses the response that a replica is waiting for. */
   Stage lose(String name) {
     FetchResponse response = actor(name).takeAnswer();
     if (response != null) {
@@ -192,7 +192,7 @@ final class Stage {
     return this;
   }
 
-  /** Fetches and answers until a replica has nothing more to learn. */
+  /** Delivers fetches and responses until the named replicas have caught up. */
   Stage replicate(String... names) {
     for (String name : names) {
       for (int i = 0; i < 4; i++) {
@@ -202,7 +202,7 @@ final class Stage {
     return this;
   }
 
-  /** Time passes: waiting fetches are answered, the high watermark is checkpointed. */
+  /** Advances time, so that waiting fetches are answered and the high watermark is checkpointed. */
   Stage wait(String... names) {
     nowMs += config.times().checkpointMs();
     for (String name : names) {
@@ -211,14 +211,14 @@ final class Stage {
     return this;
   }
 
-  /** The process dies; its disk keeps all that was written. */
+  /** Kills the process. Its disk keeps everything that was written. */
   Stage kill(String name) {
     note(name + " dies");
     actor(name).die();
     return this;
   }
 
-  /** The node loses power; its disk keeps what was forced, and {@code kept} records more. */
+  /** Cuts the power. The disk keeps the flushed records and {@code kept} more. */
   Stage losePower(String name, long kept) {
     Actor actor = actor(name);
     actor.die();
@@ -233,7 +233,7 @@ final class Stage {
     return this;
   }
 
-  /** The node gets a new disk. */
+  /** Replaces the node's disk with an empty one. */
   Stage wipe(String name) {
     note(name + " loses its disk");
     actor(name).die();
@@ -241,7 +241,7 @@ final class Stage {
     return this;
   }
 
-  /** A dead node starts again, and registers. */
+  /** Restarts and registers a dead node. */
   Stage start(String name) {
     Actor actor = actor(name);
     register(actor);
@@ -250,7 +250,7 @@ final class Stage {
     return check();
   }
 
-  /** The controller sees exactly these nodes, does what it must, and all of them are told. */
+  /** Runs the controller with exactly these nodes registered, and sends them its decisions. */
   Stage controllerSees(String... names) {
     List<Member> seen = new ArrayList<>();
     for (String name : names) {
@@ -271,13 +271,13 @@ final class Stage {
     return this;
   }
 
-  /** From now on, what becomes of proposals. */
+  /** Sets what happens to later proposals. */
   Stage proposals(ProposalFate next) {
     fate = next;
     return this;
   }
 
-  /** The state as it is stored. */
+  /** The state in ZooKeeper. */
   VersionedState stored() {
     return stored;
   }
@@ -348,14 +348,14 @@ final class Stage {
     return this;
   }
 
-  /** A fetch of the actor with this number is answered. */
+  /** Receives a leader's response to an actor's fetch. */
   void answered(ReplicaEffect.AnswerFetch answer, SimDisk from) {
     List<SimBatch> batches =
         from.read(answer.head().fetchOffset(), answer.upToOffset(), Integer.MAX_VALUE);
     byId(new NodeId((int) answer.requestId())).hold(answer.head().withBatches(batches));
   }
 
-  /** A leader proposes an in-sync set. */
+  /** Receives a leader's ISR proposal. */
   void proposed(Actor by, ReplicaEffect.ProposeIsr proposal) {
     note(by.name() + " proposes in sync " + proposal.proposed().isr());
     Nonce nonce = proposal.proposed().nonce();

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One walk: a time of faults, in which nothing may be lost, then a time of rest, in which
- * everything must come right.
+ * One random run. Faults are injected first, during which nothing may be lost. Once they have
+ * ended, the cluster must converge.
  */
 final class Walk {
   private static final long REST_MAX_MS = 3_000;
@@ -34,15 +34,15 @@ final class Walk {
   }
 
   /**
-   * How a walk went.
+   * The result of a walk.
    *
-   * @param steps events
-   * @param acknowledged batches acknowledged
-   * @param reads reads answered
-   * @param uncleanElections held, where they are allowed
-   * @param lost acknowledged records that they cost
-   * @param violation what ended it, or null
-   * @param trace what happened, one line each, if it was to be told
+   * @param steps the number of events
+   * @param acknowledged the number of acknowledged batches
+   * @param reads the number of answered reads
+   * @param uncleanElections the number of unclean elections
+   * @param lost the number of acknowledged records that were lost with unclean elections enabled
+   * @param violation the violation that ended the walk, or null
+   * @param trace the events, one per line, if tracing was on
    */
   record Result(
       long steps,
@@ -53,7 +53,7 @@ final class Walk {
       @Nullable InvariantViolation violation,
       List<String> trace) {}
 
-  /** Walks. */
+  /** Runs a scenario. */
   static Result of(Scenario scenario, boolean traced) {
     Walk walk = new Walk(scenario, traced);
     InvariantViolation violation = null;
@@ -144,7 +144,7 @@ final class Walk {
     throw new InvariantViolation("Liveness", obstacle.get());
   }
 
-  /** What keeps the cluster from rest, or nothing. */
+  /** Why the cluster has not converged yet, or an empty string if it has. */
   private String unrest() {
     String open = cluster.clients().openWork();
     if (open != null) {

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * One queue of events and one source of chance: everything that happens in a walk happens here, in
- * an order that the seed decides.
+ * The single event queue and random generator of a walk. Everything happens through them, so the
+ * seed determines the order of all events.
  */
 final class World {
-  // One slot per millisecond, used round and round: no event lies further ahead than this.
+  // The size of the ring of one-millisecond slots. No event can be scheduled further ahead.
   private static final int SLOTS = 2_048;
 
-  // In each slot in the order of arrival, so that what is due at one time happens in that order.
+  // Each slot keeps its events in scheduling order, and simultaneous events run in that order.
   private final List<List<Runnable>> slots = new ArrayList<>(SLOTS);
   private final SimRandom random;
   private final List<String> trace;
@@ -46,14 +46,14 @@ final class World {
     return trace;
   }
 
-  /** Notes what happened, if somebody will read it. */
+  /** Adds a line to the trace, if tracing is on. */
   void note(Supplier<String> line) {
     if (traced) {
       trace.add("%6d ms  %s".formatted(nowMs, line.get()));
     }
   }
 
-  /** Lets something happen after a time of less than two seconds. */
+  /** Schedules an action after a delay of less than two seconds. */
   void after(long delayMs, Runnable action) {
     if (delayMs < 0 || delayMs >= SLOTS) {
       throw new IllegalArgumentException("an event in " + delayMs + " ms");
@@ -65,7 +65,7 @@ final class World {
     return slots.get((int) (atMs % SLOTS));
   }
 
-  /** Lets happen what is due until a time, each event followed by a check. */
+  /** Runs the events that are due up to a time, and runs the check after each. */
   void runUntil(long endMs, Runnable check) {
     while (true) {
       List<Runnable> due = slot(nowMs);

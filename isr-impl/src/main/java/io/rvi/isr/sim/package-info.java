@@ -7,7 +7,8 @@
  * faults. In the second phase it injects no more faults, and the cluster must converge. The
  * protocol's invariants are checked after every event.
  *
- * <p>{@link io.rvi.isr.sim.Simulation} is the entry point.
+ * <p>{@link io.rvi.isr.sim.Simulation} is the entry point. Read it first, and then {@code Walk}.
+ * The scripted scenarios start at {@link io.rvi.isr.sim.Schedules}.
  */
 @NullMarked
 package io.rvi.isr.sim;
