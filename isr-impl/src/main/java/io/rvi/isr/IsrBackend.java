@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The ISR backend, {@code isr}. Needs a ZooKeeper. */
+/** The ISR backend, named {@code isr}. It requires ZooKeeper. */
 public final class IsrBackend implements LogBackend {
   /** Creates the backend; it holds no state. */
   public IsrBackend() {}
@@ -41,7 +41,7 @@ public final class IsrBackend implements LogBackend {
     return ReplicationProtocol.IN_SYNC_SET;
   }
 
-  /** Linearizable reads are refused, though, where unclean election is allowed. */
+  /** Includes linearizable reads, although nodes refuse them if unclean elections are enabled. */
   @Override
   public Set<Capability> capabilities() {
     return Set.of(Capability.values());
@@ -88,7 +88,7 @@ public final class IsrBackend implements LogBackend {
     }
   }
 
-  /** Each client is a producer of its own, by a random id of 63 bits. */
+  /** Each client is a separate producer, identified by a random 63-bit id. */
   @Override
   public LogClient connect(ClientSpec spec) throws StartException {
     NettyCheck.require();

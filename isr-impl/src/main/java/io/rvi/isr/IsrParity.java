@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the settings of this backend come to, in the words that all backends share. */
+/** Describes this backend's settings in the terms that all backends share, for comparison. */
 final class IsrParity {
-  /** The departures that can change a result; docs/internals/isr-protocol.md lists all of them. */
+  /** The differences from Kafka that can affect a result. The ISR protocol page lists them all. */
   private static final String IMPLEMENTATION =
       "rvi's own implementation, not Kafka: unlike Kafka 3.9 with ZooKeeper, it stays offline"
           + " rather than elect a replica that may have lost data, keeps replicas electable when the"
@@ -42,7 +42,7 @@ final class IsrParity {
         CommonSettings.replicationWindow(settings, IsrSettings.FETCHES_IN_FLIGHT));
   }
 
-  /** The mean detection that a session timeout T gives: 5/6 T and half a tick of ZooKeeper. */
+  /** The mean failure detection time for a session timeout T: 5/6 T plus half a ZooKeeper tick. */
   static Duration meanDetection(Settings settings) {
     Duration tick = settings.get(IsrSettings.ZOOKEEPER_TICK);
     Duration session = IsrSettings.sessionTimeout(settings);

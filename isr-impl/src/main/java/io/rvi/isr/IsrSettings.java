@@ -22,13 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The settings of the ISR backend, under the names that Apache Kafka and ZooKeeper gave them, and
- * how they and the common ones become a node's.
+ * The settings of the ISR backend, named as in Apache Kafka and ZooKeeper. This class also derives
+ * a node's configuration from these and the common settings.
  *
- * <p><b>Failure detection.</b> A ZooKeeper server expires a session between 2/3 T and T + tick
- * after its client died, where T is the session timeout and tick its tick, on average after 5/6 T +
- * tick/2. So for a mean detection D a node asks for T = 6/5 (D - tick/2), and lets a follower lag
- * by T.
+ * <p><b>Failure detection.</b> With a session timeout T, ZooKeeper expires a session between 2/3 T
+ * and T + tick after its client has died, and on average after 5/6 T + tick/2. For a mean detection
+ * time D, a node therefore requests T = 6/5 (D - tick/2), and lets a follower lag by T.
  */
 public final class IsrSettings {
   /** {@code min.insync.replicas}. */
@@ -170,7 +169,7 @@ public final class IsrSettings {
   private static final int PENDING_MAX = 100_000;
   private static final long METADATA_RETRY_MS = 200;
 
-  /** A topic is made without a node that is missing well before the client's deadline. */
+  /** Topic creation stops waiting for an absent node well before the client's deadline. */
   private static final int ABSENCE_PART = 4;
 
   private static final int INDEX_INTERVAL_BYTES = 4 << 10;
@@ -199,7 +198,7 @@ public final class IsrSettings {
         value -> value.toMinutes() > 10 ? "must be at most 10min" : "");
   }
 
-  /** Every key, those of {@link CommonSettings} first. */
+  /** All settings, starting with those of {@link CommonSettings}. */
   public static List<Setting<?>> all() {
     List<Setting<?>> all = new ArrayList<>(CommonSettings.all());
     all.addAll(
@@ -223,11 +222,11 @@ public final class IsrSettings {
   }
 
   /**
-   * A node's settings.
+   * Derives a node's configuration.
    *
-   * @param settings resolved settings
-   * @param nodes how many nodes the cluster has, 1 or more
-   * @throws SettingException naming a key whose value does not fit the others
+   * @param settings the resolved settings
+   * @param nodes the number of nodes in the cluster, 1 or more
+   * @throws SettingException if a value conflicts with the others; the message names its key
    */
   static NodeSettings ofNode(Settings settings, int nodes) {
     int minInsync = settings.get(MIN_INSYNC_REPLICAS);
@@ -279,9 +278,7 @@ public final class IsrSettings {
         bootToken.isEmpty() ? Optional.empty() : Optional.of(Path.of(bootToken)));
   }
 
-  /**
-   * What producers may still repeat is kept: it is all that tells a repeated batch from a new one.
-   */
+  /** Retains the batches that producers may still retry, because duplicate detection needs them. */
   private static Retention retention(Settings settings) {
     long bytes = settings.get(RETENTION_BYTES);
     long ageMs = millis(settings.get(RETENTION_MS));
@@ -302,7 +299,9 @@ public final class IsrSettings {
         bytes == 0 ? Long.MAX_VALUE : bytes, ageMs == 0 ? Long.MAX_VALUE : ageMs, repeatedMs);
   }
 
-  /** The session timeout T of which 5/6 T + tick/2 is the failure detection, unless it is given. */
+  /**
+   * The configured session timeout, or else the T for which 5/6 T + tick/2 is the detection time.
+   */
   static Duration sessionTimeout(Settings settings) {
     Duration detection = settings.get(CommonSettings.FAILURE_DETECTION);
     Duration tick = settings.get(ZOOKEEPER_TICK);

@@ -1,6 +1,7 @@
 /**
  * The I/O shell around the ISR protocol. It feeds events into the protocol's state machines and
- * executes their effects, but makes no protocol decisions.
+ * executes their effects, but makes no protocol decisions. Read {@link io.rvi.isr.node.IsrNode}
+ * first, which starts and stops a node, and then {@code HostedReplica}, which drives one replica.
  *
  * <p><b>Turns.</b> A node has one event loop, which owns its sockets, replicas and controller. Each
  * replica queues its incoming events. Later in the same iteration of the loop, the replica handles

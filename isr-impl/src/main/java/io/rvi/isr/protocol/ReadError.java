@@ -12,7 +12,7 @@ public enum ReadError {
   NOT_READY,
   /** Leadership could not be confirmed before the deadline (linearizable reads only). */
   NOT_CONFIRMED,
-  /** Linearizable reads are refused while unclean election is allowed. */
+  /** Linearizable reads are refused while unclean elections are enabled. */
   UNSUPPORTED,
   /** Too many reads are already pending. */
   OVERLOADED,

@@ -5,6 +5,9 @@
  * docs/internals/isr-protocol.md}, invariants G1 to G19 in {@code docs/internals/testing.md}, and
  * the ZooKeeper client pitfalls (Z2 and so on) in the package {@code io.rvi.isr.coordination}.
  *
+ * <p>Read {@link io.rvi.isr.protocol.ReplicaCore} first, which is the state machine of a replica,
+ * and then {@link io.rvi.isr.protocol.ControllerCore}, which is that of the controller.
+ *
  * <h2>Terms</h2>
  *
  * <ul>
