@@ -13,6 +13,7 @@ import io.rvi.contract.FreePorts;
 import io.rvi.isr.batch.BatchBytes;
 import io.rvi.isr.batch.BatchException;
 import io.rvi.isr.log.RealDisk;
+import io.rvi.isr.protocol.CommonPrefix;
 import io.rvi.isr.protocol.Member;
 import io.rvi.isr.protocol.Metadata;
 import io.rvi.isr.protocol.Nonce;
@@ -93,7 +94,17 @@ class ReplicaFlushTest {
   private void lead(HostedReplica replica) throws Exception {
     List<Member> inSync = List.of(SELF);
     PartitionState state =
-        new PartitionState(TOPIC, HERE, 1, inSync, List.of(), 1, new Nonce("c1", 1), null);
+        new PartitionState(
+            TOPIC,
+            HERE,
+            1,
+            inSync,
+            List.of(),
+            1,
+            new Nonce("c1", 1),
+            null,
+            CommonPrefix.EMPTY,
+            null);
     Metadata metadata =
         new Metadata(
             PARTITION, 1, SELF.incarnation(), List.of(HERE), inSync, new VersionedState(state, 1));

@@ -398,7 +398,9 @@ final class ReassignmentTest {
         List.of(),
         1,
         new Nonce("test", epoch),
-        placed(target, leaving));
+        placed(target, leaving),
+        CommonPrefix.EMPTY,
+        null);
   }
 
   /** Brought about by the wish 1, and by later ones. */
