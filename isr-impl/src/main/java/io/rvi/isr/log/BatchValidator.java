@@ -8,32 +8,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Checks batches before they are appended: what is wrong is refused, and the log stays as it is.
- */
+/** Validates batches before they are appended. A rejected append leaves the log unchanged. */
 final class BatchValidator {
   private BatchValidator() {}
 
   /**
-   * Reads the header of a batch that the caller stamped.
+   * Reads the header of a batch that the caller has stamped.
    *
-   * @param batch at its position
-   * @param endOffset the log's end
-   * @param directory of the log, for the message
+   * @param batch a buffer positioned at the start of the batch
+   * @param endOffset the log end offset, for the error message
+   * @param directory the log's directory, for the error message
    */
   static BatchHeader header(ByteBuffer batch, long endOffset, Path directory) throws LogFailure {
     return header(batch, batch.position(), endOffset, directory);
   }
 
   /**
-   * Checks that a leader's batches continue the log.
+   * Checks that batches fetched from the leader continue the log: their offsets must be contiguous
+   * from {@code endOffset}, and their epochs must not decrease.
    *
-   * @param batches from position to limit whole batches that {@link BatchBytes#checked} has passed;
-   *     not changed
-   * @param endOffset the log's end
-   * @param newestEpoch the log's newest epoch
-   * @param directory of the log, for the message
-   * @return their headers
+   * @param batches whole batches, from position to limit, that have passed {@link
+   *     BatchBytes#checked}; the buffer is not modified
+   * @param directory the log's directory, for the error message
+   * @return the headers of the batches
    */
   static List<BatchHeader> check(
       ByteBuffer batches, long endOffset, long newestEpoch, Path directory) throws LogFailure {

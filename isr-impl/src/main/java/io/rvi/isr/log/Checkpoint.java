@@ -6,13 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log remembers of itself between restarts, in one file, replaced as one.
+ * The offsets that a log keeps across restarts. They share one file, which is replaced atomically.
  *
  * <p>Separate files could disagree after a crash. A single file for the whole node would let one
  * bad sector affect every partition.
  *
- * @param startOffset where the first segment begins; those before it are deleted, or about to be
- * @param recoveryPoint everything before it was flushed, so recovery need not read it
+ * @param startOffset the base offset of the first segment; earlier segments are deleted, or about
+ *     to be
+ * @param recoveryPoint the offset below which all records are flushed, so that recovery need not
+ *     scan them
  * @param highWatermark a lower bound of the high watermark
  */
 record Checkpoint(long startOffset, long recoveryPoint, long highWatermark) {
@@ -35,7 +37,7 @@ record Checkpoint(long startOffset, long recoveryPoint, long highWatermark) {
     }
   }
 
-  /** What a log that nobody has open had noted; null when that is nothing to be believed. */
+  /** Reads the checkpoint of a log that is not open. Returns null if it is missing or corrupt. */
   static @Nullable Checkpoint ofStopped(Disk disk, Path directory) throws IOException {
     try {
       return read(file(disk, directory));
@@ -53,12 +55,12 @@ record Checkpoint(long startOffset, long recoveryPoint, long highWatermark) {
     return value;
   }
 
-  /** Whether a segment is only there because a crash cut its deletion short. */
+  /** Whether a segment lies before the log start offset, so that its deletion is still pending. */
   boolean isOld(long baseOffset) {
     return baseOffset < startOffset;
   }
 
-  /** What its file is to hold. */
+  /** The content lines of the checkpoint file. */
   List<String> lines() {
     return List.of(
         "start-offset " + startOffset,

@@ -3,12 +3,12 @@ package io.rvi.isr.log;
 import java.nio.file.Path;
 
 /**
- * The first place in a log that is not what was written there and that no crash explains. The
- * records before it are intact.
+ * The first corrupt or missing data in a log that a crash cannot explain. The records before it are
+ * intact.
  *
- * @param position index in the file, 0 or more
+ * @param position the byte position in the file
  * @param offset the offset of the first record that is damaged or missing
- * @param what what is wrong, as the end of a sentence
+ * @param what a description of the problem, phrased to follow a colon
  */
 public record Damage(Path file, long position, long offset, String what) {
   @Override

@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Moves damaged files of a log aside, as evidence, and keeps the intact records before them. */
+/** Sets a log's damaged files aside for inspection and keeps the intact records before them. */
 final class DamagedSegments {
   private static final String SUFFIX = ".damaged";
   private static final int COPY_BYTES = 1 << 20;
 
   private DamagedSegments() {}
 
-  /** Ends the chain at the damage; the files from there on stay beside it under another name. */
+  /**
+   * Truncates the log at the damage. The damaged segment is copied and all later segments are
+   * renamed, each to a {@code .damaged} file in the same directory.
+   */
   static void move(Disk disk, Path directory, SegmentChain chain, Damage damage)
       throws IOException {
     for (String name : disk.list(directory)) {

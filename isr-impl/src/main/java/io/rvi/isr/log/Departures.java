@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a node's directory remembers of replicas that were deleted from it: the epoch in which each
- * was. The storage keeps its identity, and a leader of an earlier epoch that does not know that it
- * is deposed still counts on it; so a replica that comes back follows in no earlier epoch (R19). A
- * file for each in {@code departed}, replaced when the replica goes again.
+ * Records the epoch in which each replica was removed from this node.
+ *
+ * <p>The storage id survives the removal, and a deposed leader of an earlier epoch may still rely
+ * on that id. A replica that is assigned to the node again must therefore not follow in an earlier
+ * epoch (R19). The directory {@code departed} holds one file per replica, which is overwritten if
+ * the replica is removed again.
  */
 public final class Departures {
   static final String DIRECTORY = "departed";
@@ -19,11 +21,7 @@ public final class Departures {
   private final Disk disk;
   private final Path directory;
 
-  /**
-   * The memory of a node's directory; nothing is read or made yet.
-   *
-   * @param root the node's directory
-   */
+  /** Refers to the departures in the data directory {@code root}, without touching the disk. */
   public Departures(Disk disk, Path root) {
     this.disk = disk;
     this.directory = root.resolve(DIRECTORY);
@@ -34,11 +32,10 @@ public final class Departures {
   }
 
   /**
-   * The epoch in which a replica was deleted.
+   * Returns the epoch in which a replica was removed, or -1 if it never was.
    *
-   * @param replica the name of its directory
-   * @return -1 when it never was
-   * @throws LogFailure when that is noted and cannot be read
+   * @param replica the name of the replica's directory
+   * @throws LogFailure if the replica's file exists but cannot be read
    */
   public long epoch(String replica) throws LogFailure {
     SideFile file = file(replica);
@@ -63,9 +60,9 @@ public final class Departures {
   }
 
   /**
-   * Notes durably that a replica is about to be deleted. Blocks.
+   * Durably records that a replica is about to be deleted. Blocks.
    *
-   * @param replica the name of its directory
+   * @param replica the name of the replica's directory
    * @param epoch 0 or more
    */
   public void note(String replica, long epoch) throws LogFailure {

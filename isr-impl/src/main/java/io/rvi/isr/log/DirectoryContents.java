@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What lies in a directory that a node is about to use: nothing, a node's storage, or somebody
- * else's files. Goes by how files begin and not by their names, as others call theirs {@code
- * identity}, {@code lock} and {@code logs} too. Reads only, and creates nothing.
+ * Determines whether a data directory is empty, holds a node's storage, or holds foreign files. It
+ * looks at the first bytes of files rather than only their names, because other programs also use
+ * names such as {@code identity}, {@code lock} and {@code logs}. It never writes.
  */
 final class DirectoryContents {
-  /** What a file system keeps in an empty directory, and a start that was cut short leaves. */
+  /** Entries that a blank directory may have, left by the file system or an interrupted start. */
   private static final Set<String> OF_NO_ACCOUNT =
       Set.of(DirectoryLock.FILE, StorageIdentity.FILE + SideFile.TEMPORARY_SUFFIX, "lost+found");
 
-  /** As many names as a line can show. */
+  /** The maximum number of file names in an error message. */
   private static final int SHOWN_MAX = 8;
 
   private final Path path;
@@ -31,11 +31,7 @@ final class DirectoryContents {
     this.names = names;
   }
 
-  /**
-   * Lists a directory.
-   *
-   * @param path which exists
-   */
+  /** Lists a directory, which must exist. */
   static DirectoryContents of(Path path) throws IOException {
     List<String> names = entries(path).stream().map(DirectoryContents::name).toList();
     return new DirectoryContents(path, names);
@@ -45,15 +41,15 @@ final class DirectoryContents {
     return String.valueOf(entry.getFileName());
   }
 
-  /** Whether no node has used the directory yet, nor anybody else. */
+  /** Whether the directory is unused, by a node or by any other program. */
   boolean isBlank() {
     return OF_NO_ACCOUNT.containsAll(names);
   }
 
   /**
-   * Makes sure that the directory is blank, or that at least one file shows that it is a node's.
+   * Checks that the directory is blank or holds at least one file that a node wrote.
    *
-   * @throws LogFailure when it is not, naming it and what it holds
+   * @throws LogFailure if it is neither; the message names the directory and its contents
    */
   void requireOurs() throws IOException {
     if (isBlank() || isOurs()) {
@@ -108,7 +104,7 @@ final class DirectoryContents {
     return false;
   }
 
-  /** What is in a directory; nothing when there is none. */
+  /** Returns the sorted entries of a directory, or an empty list if there is no such directory. */
   private static List<Path> entries(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();

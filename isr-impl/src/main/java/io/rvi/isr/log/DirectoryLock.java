@@ -12,9 +12,11 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a directory for one node at a time: a file lock, which goes with its process, on a file
- * that says who holds it. Taken before it is signed, so that a directory which turns out to be
- * somebody else's keeps that file as it was.
+ * Gives one node at a time exclusive use of a directory. It is an operating system file lock, so it
+ * is released when the process exits, and the locked file names the holder.
+ *
+ * <p>Taking the lock and writing the holder's name are separate steps. The file thus stays
+ * unchanged if the directory turns out to belong to someone else.
  */
 final class DirectoryLock {
   static final String FILE = "lock";
@@ -28,10 +30,10 @@ final class DirectoryLock {
   }
 
   /**
-   * Takes the lock; one that a dead process left is taken over.
+   * Takes the lock. A lock file left by a dead process is reused.
    *
-   * @param self who takes it, in words
-   * @throws LogFailure when another node holds it, naming both
+   * @param self a description of the caller, for the error message
+   * @throws LogFailure if another node holds the lock; the message names both nodes
    */
   static DirectoryLock take(Path directory, String self) throws IOException {
     FileChannel channel =
@@ -58,9 +60,9 @@ final class DirectoryLock {
   }
 
   /**
-   * Makes sure that nobody holds the lock. Changes nothing.
+   * Checks that no node holds the lock, without changing anything.
    *
-   * @throws LogFailure when a node does, naming it
+   * @throws LogFailure if a node holds it; the message names that node
    */
   static void requireFree(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
@@ -98,13 +100,12 @@ final class DirectoryLock {
     return words.isEmpty() ? "another node" : words;
   }
 
-  /** Says in the file who holds it. */
+  /** Writes a description of the holder to the lock file. */
   void sign(String self) throws IOException {
     channel.truncate(0);
     channel.write(ByteBuffer.wrap(self.getBytes(StandardCharsets.UTF_8)), 0);
   }
 
-  /** Gives the directory up. */
   void release() throws IOException {
     channel.close();
   }

@@ -5,48 +5,34 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The file operations that a log needs, and no others, so that a test can put a disk beneath it
- * that tears, forgets, fills or fails.
+ * The file operations that a log needs. Tests substitute a disk that tears writes, loses unflushed
+ * data, fills up or fails.
  *
- * <p>Promises what a file system promises: what was written can be read back by this process and
- * its successors; it survives a power loss only after {@link DiskFile#force}, and a file's
- * creation, renaming or deletion only after {@link #forceDirectory}.
- *
- * @implSpec Any method may throw IOException, also after it has taken effect. Safe for use by
- *     several threads on different files.
+ * <p>The guarantees are those of a file system. Written data is visible to this process and to
+ * later ones, but survives a power loss only after {@link DiskFile#force}. The creation, renaming
+ * or deletion of a file survives a power loss only after {@link #forceDirectory}. @implSpec Any
+ * method may throw IOException, even after it has taken effect. Several threads may use the disk
+ * concurrently on different files.
  */
 public interface Disk {
-  /** Opens a file for reading and writing, creating it when absent. */
+  /** Opens a file for reading and writing, and creates it if it does not exist. */
   DiskFile open(Path file) throws IOException;
 
-  /**
-   * The names of the entries of a directory, in no order.
-   *
-   * @param directory which exists
-   */
+  /** Returns the names of the entries of an existing directory, in no particular order. */
   List<String> list(Path directory) throws IOException;
 
-  /** Whether there is a file or directory. */
+  /** Whether a file or directory exists at the path. */
   boolean exists(Path path);
 
-  /** Creates a directory and those above it, where absent. */
+  /** Creates a directory and any missing parent directories. */
   void createDirectories(Path directory) throws IOException;
 
-  /**
-   * Renames a file atomically, replacing the target.
-   *
-   * @param source which exists
-   * @param target in the same directory
-   */
+  /** Atomically renames an existing file within its directory, replacing the target. */
   void replace(Path source, Path target) throws IOException;
 
-  /** Deletes a file; one that is absent already is fine. */
+  /** Deletes a file if it exists. */
   void delete(Path file) throws IOException;
 
-  /**
-   * Makes creations, renamings and deletions in a directory durable.
-   *
-   * @param directory which exists
-   */
+  /** Fsyncs an existing directory, which makes creations, renames and deletions in it durable. */
   void forceDirectory(Path directory) throws IOException;
 }

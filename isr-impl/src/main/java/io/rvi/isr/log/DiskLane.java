@@ -11,13 +11,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does slow disk work, one piece after another, on a thread of a shared pool. Used by the owner
- * thread; each piece is prepared there just before it runs, and ends there.
+ * Runs slow disk tasks one at a time, in order, on a shared thread pool. Only the owner thread uses
+ * the lane. Each task is prepared on the owner thread just before it runs, and its completion
+ * callback runs there too.
  */
 public final class DiskLane {
-  /**
-   * How long a close waits for the piece under way: a disk that takes longer is as good as dead.
-   */
+  /** How long {@link #await} waits for the running task before it treats the disk as failed. */
   private static final long CLOSE_MS_MAX = 10_000;
 
   private final Executor pool;
@@ -27,15 +26,15 @@ public final class DiskLane {
   private @Nullable CountDownLatch underWay;
   private boolean closed;
 
-  /** Why a piece failed; set before its latch opens, and thus before the owner is told. */
+  /** Why a task failed. It is set before the task's latch opens and the owner is notified. */
   private volatile @Nullable IOException broken;
 
   /**
-   * A lane with nothing to do.
+   * Creates an idle lane.
    *
-   * @param pool does the work
-   * @param owner runs a task on the owner's thread
-   * @param failed told there when a piece failed; no other is done then
+   * @param pool runs the blocking work
+   * @param owner runs callbacks on the owner thread
+   * @param failed called on the owner thread if a task fails; no further task runs after that
    */
   public DiskLane(Executor pool, Executor owner, Consumer<IOException> failed) {
     this.pool = pool;
@@ -43,19 +42,19 @@ public final class DiskLane {
     this.failed = failed;
   }
 
-  /** Work that may block; runs on a pool thread and touches no state of the owner's. */
+  /** Work that may block. It runs on a pool thread and must not touch the owner's state. */
   public interface Work {
-    /** Does it. */
     void run() throws IOException;
   }
 
   private record Task(Supplier<Work> prepare, Runnable done) {}
 
   /**
-   * Queues a piece of work.
+   * Queues a task.
    *
-   * @param prepare called on the owner thread when its turn comes: captures what it needs
-   * @param done called on the owner thread when it succeeded
+   * @param prepare called on the owner thread just before the task runs, to capture the state that
+   *     the work needs
+   * @param done called on the owner thread if the task succeeds
    */
   public void submit(Supplier<Work> prepare, Runnable done) {
     if (!closed) {
@@ -83,7 +82,7 @@ public final class DiskLane {
       failure = e;
       broken = e;
     } catch (RuntimeException | Error e) {
-      // Whatever it was, nobody knows what is on disk now; and who waits has to hear of it.
+      // After any exception the state on disk is unknown, and waiting callers must be told.
       failure = new IOException("the disk operation failed with " + e, e);
       broken = failure;
     } finally {
@@ -93,7 +92,7 @@ public final class DiskLane {
     try {
       owner.execute(() -> ended(task, outcome));
     } catch (RejectedExecutionException e) {
-      // The owner has ended, and with it everybody who could wait for this.
+      // The owner thread has shut down, so nothing is waiting for the result.
     }
   }
 
@@ -113,9 +112,9 @@ public final class DiskLane {
   }
 
   /**
-   * Waits until no piece is under way; those queued stay queued.
+   * Waits for the running task, if there is one. Queued tasks stay queued.
    *
-   * @throws IOException when that piece failed, or takes too long
+   * @throws IOException if the running task fails or takes too long
    */
   public void await() throws IOException {
     CountDownLatch latch = underWay;
@@ -133,7 +132,7 @@ public final class DiskLane {
     }
   }
 
-  /** Takes no more work and forgets what is queued; what is under way goes on unheard. */
+  /** Discards queued tasks and ignores new ones. A running task continues without callbacks. */
   public void close() {
     closed = true;
     queue.clear();

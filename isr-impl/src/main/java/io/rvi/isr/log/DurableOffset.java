@@ -3,21 +3,22 @@ package io.rvi.isr.log;
 import java.util.ArrayDeque;
 
 /**
- * Knows up to where a log is durable: each flush captures the log's end when it begins and raises
- * the durable offset to it when it ends. A truncation in between lowers what was captured, so that
- * bytes written anew behind it are never taken for flushed.
+ * Tracks the offset up to which a log is durable. Each flush captures the log end offset when it
+ * starts and raises the durable offset to that value when it completes. A truncation in between
+ * lowers the captured offset, so that records appended after the truncation are never mistaken for
+ * flushed ones.
  */
 final class DurableOffset {
   private final ArrayDeque<Capture> captures = new ArrayDeque<>();
 
-  /** {@code value <= the log's end}. */
+  /** Never exceeds the log end offset. */
   private long value;
 
   DurableOffset(long value) {
     this.value = value;
   }
 
-  /** What one flush makes durable. */
+  /** The offset up to which one flush makes the log durable. */
   static final class Capture {
     private long endOffset;
 
@@ -25,7 +26,7 @@ final class DurableOffset {
       this.endOffset = endOffset;
     }
 
-    /** Captures a later end: of a flush that was queued and begins now. */
+    /** Sets the captured offset to the current log end when a queued flush starts. */
     void raise(long laterEndOffset) {
       endOffset = laterEndOffset;
     }
@@ -46,7 +47,7 @@ final class DurableOffset {
     value = Math.max(value, capture.endOffset);
   }
 
-  /** The log was begun anew at an offset, durably: no flush under way is of its records. */
+  /** Records a durable reset of the log to an offset. No flush in flight covers the new records. */
   void beganAt(long offset) {
     truncated(offset);
     value = offset;

@@ -1,10 +1,11 @@
 package io.rvi.isr.log;
 
 /**
- * Where a leader epoch begins in a log.
+ * The start of a leader epoch in a log.
  *
- * @param epoch the epoch, 0 or more
- * @param startOffset the offset of its first record, or the log's end when it has none yet
+ * @param epoch 0 or more
+ * @param startOffset the offset of the epoch's first record, or the log end offset if the epoch has
+ *     no records yet
  */
 public record EpochStart(long epoch, long startOffset) {
   public EpochStart {

@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The epoch history of a log: strictly growing in epoch and not falling in offset. Kept in a file
- * that also knows epochs without records; the rest can be rebuilt from the batches (rule R17). With
- * it the last epoch in which the replica led or followed, which no cut of the log changes (R19).
+ * A log's leader epoch history, in which epochs strictly increase and start offsets never decrease.
+ * Its file also lists epochs without records; all other entries can be rebuilt from the batches
+ * (R17).
+ *
+ * <p>The file also holds the <em>accepted epoch</em>: the last epoch in which the replica led or
+ * followed. Truncation never lowers it (R19).
  */
 final class Epochs {
   static final String KIND = "rvi-epochs";
@@ -40,7 +43,7 @@ final class Epochs {
     return epochs;
   }
 
-  /** What its file is to hold now. */
+  /** The content lines of the epochs file for the current state. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(ACCEPTED + accepted());
@@ -48,12 +51,12 @@ final class Epochs {
     return lines;
   }
 
-  /** The last epoch that was accepted, or that a record was found of; -1 for none. */
+  /** The highest epoch that was accepted or found in a record, or -1 if there is none. */
   long accepted() {
     return Math.max(accepted, newest());
   }
 
-  /** Notes that an epoch is accepted; a lower one than before changes nothing. */
+  /** Raises the accepted epoch. A lower epoch is ignored. */
   void accept(long epoch) {
     accepted = Math.max(accepted, epoch);
   }
@@ -62,16 +65,16 @@ final class Epochs {
     return List.copyOf(starts);
   }
 
-  /** The newest epoch, -1 for none. */
+  /** The newest epoch in the history, or -1 if the history is empty. */
   long newest() {
     return starts.isEmpty() ? -1 : starts.get(starts.size() - 1).epoch();
   }
 
   /**
-   * Notes where an epoch starts. An epoch that is known already keeps its start; entries that the
-   * new one contradicts are dropped.
+   * Records the start offset of an epoch and drops the entries that conflict with it. If the epoch
+   * is already the newest one, it keeps its start offset.
    *
-   * @return whether anything changed
+   * @return whether the history changed
    */
   boolean assign(long epoch, long startOffset) {
     accept(epoch);
@@ -84,9 +87,9 @@ final class Epochs {
   }
 
   /**
-   * Takes notice of a batch that is in the log. Where the history says otherwise, it is the history
-   * that is wrong, say because a power loss undid a cut: it is corrected, and what it says of later
-   * offsets or epochs is dropped.
+   * Reconciles the history with a batch found in the log. If they disagree, for example because a
+   * power loss undid a truncation, the batch wins: the history is corrected, and its entries for
+   * later offsets or epochs are dropped.
    */
   void observe(long epoch, long offset) {
     accept(epoch);
@@ -105,10 +108,11 @@ final class Epochs {
   }
 
   /**
-   * Forgets everything: the log begins at an offset now.
+   * Clears the history because the log is reset to a new start offset.
    *
    * @param offset above 0
-   * @param epochBefore the epoch of the record before it, which stays known; -1 when it is not
+   * @param epochBefore the epoch of the record before {@code offset}, which stays in the history,
+   *     or -1 if it is unknown
    */
   void beginAt(long offset, long epochBefore) {
     starts.clear();
@@ -117,14 +121,14 @@ final class Epochs {
     }
   }
 
-  /** Forgets epochs that start at or after an offset: what a truncation to it removes. */
+  /** Drops the epochs that start at or after an offset to which the log is truncated. */
   boolean truncateFrom(long offset) {
     return !starts.isEmpty()
         && starts.get(starts.size() - 1).startOffset() >= offset
         && starts.removeIf(start -> start.startOffset() >= offset);
   }
 
-  /** Forgets epochs that start after an offset: what a log that ends there can't hold. */
+  /** Drops the epochs that start beyond the log end offset. */
   boolean dropBeyond(long endOffset) {
     return starts.removeIf(start -> start.startOffset() > endOffset);
   }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Makes a log durable, one flush at a time, on a pool thread, with the log's end as it was when the
- * flush began. Used by the owner thread.
+ * Fsyncs a log on a pool thread, one flush at a time. A flush covers no more than the records that
+ * were appended before it started. Only the owner thread uses this class.
  */
 final class Flusher {
   private final LogPlace place;
@@ -16,10 +16,10 @@ final class Flusher {
   private final LongConsumer flushed;
   private boolean groupQueued;
 
-  /** Whether a power loss may take a new file away, or bring back what was cut or deleted. */
+  /** Whether a power loss could still undo a file creation, truncation or deletion. */
   private boolean directoryChanged;
 
-  /** Cuts so far, those that the flush under way covers, and those that are durable. */
+  /** Truncation counts: all so far, those covered by the last flush started, and durable ones. */
   private long cuts;
 
   private long cutsBegun;
@@ -40,12 +40,12 @@ final class Flusher {
     return durable.value();
   }
 
-  /** The directory has a new entry, which the next flush makes durable too. */
+  /** Records that the directory has a new entry, so that the next flush also fsyncs it. */
   void directoryChanged() {
     directoryChanged = true;
   }
 
-  /** Flushes what was appended until the flush begins; one that is queued already will do. */
+  /** Queues a flush of all records appended before it starts. Callers share a queued flush. */
   void flush() {
     if (groupQueued) {
       return;
@@ -61,7 +61,7 @@ final class Flusher {
         () -> ended(capture));
   }
 
-  /** Flushes what was appended until now, with an fsync of its own. */
+  /** Queues a separate fsync for the records appended so far. */
   void flushAlone() {
     DurableOffset.Capture capture = durable.capture(chain.endOffset());
     lane.submit(this::work, () -> ended(capture));
@@ -73,10 +73,11 @@ final class Flusher {
     flushed.accept(durable.value());
   }
 
-  /** The work of one flush. */
+  /** Captures what the next flush must cover and returns the blocking work. */
   private DiskLane.Work work() {
     boolean withDirectory = directoryChanged;
-    // Where a cut ended a segment the next one may begin: that before it is flushed too.
+    // The durable offset may be on a segment boundary after a truncation. In that case, also flush
+    // the truncated segment before it.
     List<Segment> segments = chain.from(durable.value() - (withDirectory ? 1 : 0));
     directoryChanged = false;
     cutsBegun = cuts;
@@ -90,7 +91,7 @@ final class Flusher {
     };
   }
 
-  /** Flushes, blocking, what no flush has covered; nothing in a log that is durable as it is. */
+  /** Flushes whatever is not durable yet, if anything. Blocks. */
   void finish() throws IOException {
     if (directoryChanged || durable.value() < chain.endOffset()) {
       DurableOffset.Capture capture = durable.capture(chain.endOffset());
@@ -100,19 +101,21 @@ final class Flusher {
   }
 
   /**
-   * Prepares for another segment where the next batch needs one. None may begin while a power loss
-   * may undo a cut: what was cut off could then be followed by it, as if both were of one log. So
-   * the newest segment grows beyond its size until a flush has ended, and only one that has grown
-   * too large waits for that.
+   * Prepares to roll a new segment if the next batch calls for one.
    *
-   * @return whether another segment is to begin now
+   * <p>The log must not roll while a power loss could undo a truncation, because the truncated
+   * records could reappear in front of the new segment and pass for part of the log. The active
+   * segment therefore grows beyond its configured size until a flush completes. The call blocks for
+   * that flush only if the segment has reached its hard limit.
+   *
+   * @return whether the caller should roll now
    */
   boolean prepareRoll(int bytes) throws IOException {
     if (!chain.wantsRoll(bytes)) {
       return false;
     }
     if (cuts > cutsDurable && chain.mustRoll(bytes)) {
-      lane.await(); // An fsync that fails is reported once, so none may follow it unheard.
+      lane.await(); // An fsync error is reported only once, so check the last one first.
       chain.active().force();
       cutsDurable = cuts;
     } else if (cuts > cutsBegun) {
@@ -122,9 +125,9 @@ final class Flusher {
   }
 
   /**
-   * The log is cut at an offset.
+   * Records that the log is truncated to an offset.
    *
-   * @return to be run when the segment that was cut has been flushed
+   * @return a callback to run once the truncated segment has been flushed
    */
   Runnable truncated(long offset) {
     directoryChanged = true;
@@ -133,7 +136,7 @@ final class Flusher {
     return () -> cutsDurable = Math.max(cutsDurable, cut);
   }
 
-  /** The log was begun anew at an offset. */
+  /** Records that the log was reset to a new start offset. */
   void beganAt(long offset) {
     durable.beganAt(offset);
   }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the index of a segment: see the package documentation for its bytes. */
+/** Reads and writes a segment's index file. The package documentation gives the format. */
 final class IndexFile {
   static final String SUFFIX = ".index";
 
@@ -24,7 +24,7 @@ final class IndexFile {
     return segment.resolveSibling(base + SUFFIX);
   }
 
-  /** The bytes of the index file of a segment as it is now. */
+  /** Encodes the current index of a segment. */
   static ByteBuffer encode(Segment segment) {
     SegmentIndex index = segment.index();
     ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + index.size() * ENTRY_BYTES);
@@ -50,8 +50,8 @@ final class IndexFile {
   }
 
   /**
-   * Writes the index of the newest segment unless it is there. Not durably: without it recovery
-   * reads the segment.
+   * Writes the index of the active segment unless the file is up to date. There is no fsync,
+   * because recovery scans the segment if the index is lost.
    */
   static void update(Disk disk, Segment newest) throws IOException {
     Path path = path(newest.path());
@@ -66,9 +66,9 @@ final class IndexFile {
   }
 
   /**
-   * Reads a segment's index into it.
+   * Loads a segment's index and end offset from its index file.
    *
-   * @return what is wrong with the file, or null when the segment now has its end and its index
+   * @return null on success, otherwise a description of what is wrong with the file
    */
   static @Nullable String restore(Disk disk, Segment segment, int intervalBytes)
       throws IOException {

@@ -7,28 +7,24 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a log directory in words, changing nothing: for people, and for bug reports. */
+/** Prints a log directory as text, for debugging and bug reports. It never modifies the log. */
 public final class LogDump {
   private final Disk disk;
   private final PrintStream out;
 
-  /**
-   * Creates the printer.
-   *
-   * @param out where the lines go
-   */
+  /** Creates a printer that writes to {@code out}. */
   public LogDump(Disk disk, PrintStream out) {
     this.disk = disk;
     this.out = out;
   }
 
   /**
-   * Prints the checkpoint, the epochs, each batch of each segment, and the first damage. Bytes that
-   * a crash explains count as damage too: nothing is repaired here.
+   * Prints the checkpoint, the epoch history, every batch of every segment, and the first damage.
+   * Nothing is repaired, so a torn tail is also reported as damage.
    *
-   * @param directory of one log
-   * @return whether every byte was as it should be; of a log in use, a file that is begun meanwhile
-   *     may seem to be missing
+   * @param directory the directory of one log
+   * @return whether the log is intact; if the log is in use, a segment created during the dump may
+   *     be reported as missing
    */
   public boolean print(Path directory) throws IOException {
     out.println("log " + directory);
@@ -61,7 +57,7 @@ public final class LogDump {
     return isWhole(directory, checkpoint, end) && readable;
   }
 
-  /** Whether nothing is gone from the end of a log, as far as its checkpoint tells. */
+  /** Whether the log reaches its checkpointed recovery point and high watermark. */
   private boolean isWhole(Path directory, @Nullable Checkpoint checkpoint, long end) {
     long promised =
         checkpoint == null ? end : Math.max(checkpoint.recoveryPoint(), checkpoint.highWatermark());

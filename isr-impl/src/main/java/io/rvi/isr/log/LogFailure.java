@@ -4,39 +4,37 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log that can't do what it was asked, for a reason of its disk or its bytes. Its one-line
- * message names the file, and the offset where there is one. After a failed write or flush the log
- * is failed for good (rule R16): it refuses everything until it is opened anew.
+ * A log operation failed because of a disk error or invalid data. The one-line message names the
+ * file and, if there is one, the offset. After a failed write or flush, the log rejects all
+ * operations until it is reopened (R16).
  */
 public final class LogFailure extends IOException {
-  /** What kind of failure. */
+  /** The category of a failure. */
   public enum Kind {
-    /** The disk refused a read, a write or a flush. */
+    /** A read, write or flush failed. */
     DISK,
-    /** Bytes on the disk are not what was written there. */
+    /** The data on disk is corrupt or missing. */
     DAMAGED,
-    /** The files are of a format that a later version of this software wrote. */
+    /** The files are in the format of a later version of this software. */
     NEWER_FORMAT,
-    /** Bytes that were offered for an append do not belong at the log's end. */
+    /** An append was rejected because its batches are invalid or do not continue the log. */
     REFUSED,
-    /** The directory belongs to somebody else, or is in use. */
+    /** The directory belongs to another node or program, or is in use. */
     NOT_OURS
   }
 
   private final Kind kind;
 
   /**
-   * Creates the failure.
+   * Creates a failure.
    *
-   * @param message one line that names file, offset and what to do
-   * @param cause what led to it, or null
+   * @param message one line that names the file and offset and says what to do
    */
   public LogFailure(Kind kind, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.kind = kind;
   }
 
-  /** What kind of failure. */
   public Kind kind() {
     return kind;
   }

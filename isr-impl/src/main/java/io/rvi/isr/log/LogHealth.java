@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a log may be used. The first failure ends everything, for good (rule R16); damage that
- * its opening found ends appends until it is set aside.
+ * Tracks whether a log is usable. The first failure disables the log until it is reopened (R16).
+ * Damage found by recovery blocks appends until it is set aside.
  */
 final class LogHealth {
   private @Nullable Damage damage;
@@ -32,7 +32,7 @@ final class LogHealth {
     return failure == null && damage == null;
   }
 
-  /** What has to be set aside. */
+  /** The damage that has not been set aside yet, if any. */
   Optional<Damage> damage() {
     return Optional.ofNullable(damage);
   }
@@ -41,7 +41,7 @@ final class LogHealth {
     damage = null;
   }
 
-  /** What failed first. */
+  /** The first failure, or null if there was none. */
   @Nullable LogFailure failure() {
     return failure;
   }

@@ -1,18 +1,14 @@
 package io.rvi.isr.log;
 
-/** Learns what becomes of a log's background work. Called on the log's owner thread. */
+/** Receives the results of a log's background work, on the log's owner thread. */
 public interface LogListener {
   /**
-   * Everything before an offset is durable.
+   * Reports that all records below an offset are durable.
    *
-   * @param durableOffset grows from call to call, but for truncations in between
+   * @param durableOffset never decreases from one call to the next, unless the log was truncated
    */
   void flushed(long durableOffset);
 
-  /**
-   * A write or flush failed: the log is failed for good (rule R16).
-   *
-   * @param failure what failed; called once
-   */
+  /** Reports the failure that disabled the log (R16). It is called at most once. */
   void failed(LogFailure failure);
 }

@@ -5,17 +5,18 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 
 /**
- * Where a log lies and on which threads it works.
+ * The location, settings and threads of a log.
  *
- * @param directory of this log alone; its name is made durable by {@link StorageDirectory#hold}
- * @param settings the shape of its files
- * @param owner runs a task on the owner's thread
- * @param pool runs tasks that block on the disk; two threads or more, shared by all logs
+ * @param directory the log's own directory; {@link StorageDirectory#hold} makes its entry in the
+ *     parent directory durable
+ * @param owner runs tasks on the owner thread
+ * @param pool runs tasks that block on the disk; it has at least two threads and is shared by all
+ *     logs
  */
 public record LogPlace(
     Disk disk, Path directory, LogSettings settings, Executor owner, Executor pool) {
 
-  /** The failure of an operation on the log here. */
+  /** Wraps an I/O error of an operation on this log, unless it already is a {@link LogFailure}. */
   LogFailure failure(String what, IOException cause) {
     return cause instanceof LogFailure already
         ? already

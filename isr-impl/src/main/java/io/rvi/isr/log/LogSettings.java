@@ -1,19 +1,19 @@
 package io.rvi.isr.log;
 
 /**
- * The shape of a log's files.
+ * The segment, index and retention settings of a log.
  *
- * @param segmentBytes size at which a segment is followed by a new one; bounds the recovery after a
- *     kill, which reads the newest segment. A larger batch gets a segment of its own
- * @param indexIntervalBytes distance between two entries of a segment's index; a read walks at most
- *     so far to find its offset
- * @param retention what is kept
+ * @param segmentBytes the size at which the log rolls to a new segment. It bounds the recovery time
+ *     after a kill, because recovery scans the newest segment. A larger batch gets a segment of its
+ *     own
+ * @param indexIntervalBytes the distance between two index entries, and thus how far a read may
+ *     have to scan to find its offset
  */
 public record LogSettings(int segmentBytes, int indexIntervalBytes, Retention retention) {
-  /** 128 MiB: read in a fraction of a second; 4 KiB: one page. */
+  /** A 128 MiB segment is scanned in a fraction of a second, and 4 KiB is one page. */
   public static final LogSettings DEFAULT = new LogSettings(128 << 20, 4 << 10);
 
-  /** Keeps everything. */
+  /** Creates settings with unlimited retention. */
   public LogSettings(int segmentBytes, int indexIntervalBytes) {
     this(segmentBytes, indexIntervalBytes, Retention.ALL);
   }

@@ -3,7 +3,7 @@ package io.rvi.isr.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Consecutive whole batches of a log, found and not yet read; valid until the log is truncated. */
+/** A range of whole batches that has been located but not read. Truncation invalidates it. */
 public final class LogSlice {
   private final Segment segment;
   private final int position;
@@ -11,15 +11,15 @@ public final class LogSlice {
   private final long fromOffset;
   private final long nextOffset;
 
-  /** Whether this process wrote the bytes a moment ago, so that reading them needs no check. */
+  /** Whether this process wrote the batches recently, in which case a read skips validation. */
   private final boolean fresh;
 
-  /** Batches that this process wrote a moment ago. */
+  /** Creates a slice of batches that this process wrote recently. */
   static LogSlice fresh(Segment segment, int position, int bytes, long from, long next) {
     return new LogSlice(segment, position, bytes, from, next, true);
   }
 
-  /** Batches that have to be checked when they are read. */
+  /** Creates a slice whose batches must be validated when they are read. */
   static LogSlice unchecked(Segment segment, int position, int bytes, long from, long next) {
     return new LogSlice(segment, position, bytes, from, next, false);
   }
@@ -34,22 +34,24 @@ public final class LogSlice {
     this.fresh = fresh;
   }
 
-  /** How many bytes the batches take, 0 when there are none. */
+  /** The total size of the batches, or 0 if the slice is empty. */
   public int bytes() {
     return bytes;
   }
 
-  /** The offset after the last record; meaningless when there is none. */
+  /** The offset after the last record. It is undefined for an empty slice. */
   public long nextOffset() {
     return nextOffset;
   }
 
-  /** The offset of the first record; meaningless when there is none. */
+  /** The offset of the first record. It is undefined for an empty slice. */
   public long fromOffset() {
     return fromOffset;
   }
 
-  /** Reads the batches at the target's position, and checks them unless they are fresh. */
+  /**
+   * Reads the batches into the target at its position, and validates them unless they are fresh.
+   */
   void read(ByteBuffer target) throws IOException {
     int at = target.position();
     int limit = target.limit();

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The log of one replica of one partition: batches in segment files, its epoch history and its
- * checkpoints. All methods are called on one thread, the owner; the listener is called there too.
- * An append is one positional write to the page cache, on the owner's thread. Flushes and side
- * files are written by a pool, with what the owner captured, so a slow disk stops only who waits.
+ * The log of one partition replica: its segment files, leader epoch history and checkpoint.
  *
- * <p>The first failed read, write or flush fails the log for good (rule R16): all later calls throw
- * that failure. Nothing here decides what is committed, or whether to truncate; the protocol does.
+ * <p>One thread, the <em>owner</em>, calls all methods and receives the listener's callbacks. An
+ * append is a single positional write to the page cache on that thread. Flushes and side file
+ * writes run on a thread pool with state that the owner captured, so a slow disk delays only the
+ * operations that wait for them.
+ *
+ * <p>After the first failed read, write or flush, all later reads and writes throw that failure
+ * (R16). The log never decides what is committed or when to truncate; the protocol does.
  */
 public final class PartitionLog {
   private final LogPlace place;
@@ -27,7 +29,7 @@ public final class PartitionLog {
   private final SideFiles sideFiles;
   private final LogHealth health;
 
-  /** {@code startOffset <= highWatermark <= endOffset}; what the next checkpoint writes. */
+  /** The value for the next checkpoint; {@code startOffset <= highWatermark <= endOffset}. */
   private long highWatermark;
 
   private PartitionLog(
@@ -61,12 +63,12 @@ public final class PartitionLog {
   }
 
   /**
-   * Opens a log, creating it when absent. Blocks while it reads what may not have been flushed.
+   * Opens a log, and creates it if it does not exist. Blocks while recovery scans the data that may
+   * not have been flushed.
    *
-   * @param powerLossPossible whether unflushed bytes may be gone: the machine, or what counts as
-   *     it, stopped since the log was used last (rule R12)
-   * @param listener learns of flushes and of the failure
-   * @throws LogFailure when the disk fails or the format is newer
+   * @param powerLossPossible whether unflushed data may have been lost because the machine, real or
+   *     simulated, restarted since the log was last used (R12)
+   * @throws LogFailure if the disk fails or the files have a newer format
    */
   public static PartitionLog open(LogPlace place, boolean powerLossPossible, LogListener listener)
       throws LogFailure {
@@ -79,7 +81,7 @@ public final class PartitionLog {
     }
   }
 
-  /** What opening found. */
+  /** The result of the recovery that ran when the log was opened. */
   public RecoveryReport recovery() {
     return recovery;
   }
@@ -94,34 +96,40 @@ public final class PartitionLog {
     return chain.endOffset();
   }
 
-  /** Where a segment begins so that at least these bytes, if there are so many, follow. */
+  /**
+   * Returns the base offset of the newest segment from which the rest of the log takes at least
+   * {@code bytes} bytes, or the start offset if the whole log is smaller.
+   */
   public long tailOffset(long bytes) {
     return chain.tailOffset(bytes);
   }
 
-  /** Everything before it survives a power loss; at most {@link #endOffset}. */
+  /** The offset below which records survive a power loss; at most {@link #endOffset}. */
   public long durableOffset() {
     return flusher.durableOffset();
   }
 
-  /** The epochs with records here, and those that {@link #startEpoch} noted; oldest first. */
+  /** The epochs that have records or were passed to {@link #startEpoch}, oldest first. */
   public List<EpochStart> epochs() {
     return epochs.starts();
   }
 
   /**
-   * Notes that this replica leads in a new epoch from the log's end on (rule R5).
+   * Records that this replica leads a new epoch, starting at the log end offset (R5).
    *
-   * @param epoch larger than all before
-   * @param durablyNoted called when a power loss can't take the note any more; nothing may be
-   *     appended in the epoch before
+   * @param epoch higher than all earlier epochs
+   * @param durablyNoted called once the entry is durable; the caller must not append in the epoch
+   *     before that
    */
   public void startEpoch(long epoch, Runnable durablyNoted) throws LogFailure {
     epochs.assign(epoch, endOffset());
     acceptEpoch(epoch, durablyNoted);
   }
 
-  /** Notes that this replica follows in an epoch (R19); as {@link #startEpoch}, without a start. */
+  /**
+   * Records that this replica follows in an epoch (R19). Unlike {@link #startEpoch}, it adds no
+   * entry to the epoch history.
+   */
   public void acceptEpoch(long epoch, Runnable durablyNoted) throws LogFailure {
     health.checkUsable();
     epochs.accept(epoch);
@@ -129,14 +137,14 @@ public final class PartitionLog {
   }
 
   /**
-   * Appends a client's batch as the leader: stamps it where it lies, then writes it.
+   * Appends a client's batch as the leader. The batch is stamped in place with its base offset,
+   * epoch and timestamp, and then written.
    *
-   * @param batch from position to limit one batch that {@link BatchBytes#checked} has passed;
-   *     stamped in place, position and limit unchanged
-   * @param epoch the leader's epoch
-   * @param timestampMs the wall clock, ms since 1970
-   * @return the offset of its first record
-   * @throws LogFailure when the write failed; the log is then failed
+   * @param batch one batch, from position to limit, that has passed {@link BatchBytes#checked};
+   *     position and limit are preserved
+   * @param timestampMs the wall-clock time in milliseconds since 1970
+   * @return the offset of the batch's first record
+   * @throws LogFailure if the write fails, which disables the log
    */
   public long appendAsLeader(ByteBuffer batch, long epoch, long timestampMs) throws LogFailure {
     health.checkUsable();
@@ -149,13 +157,15 @@ public final class PartitionLog {
   /**
    * Appends batches as a follower, byte for byte as the leader stored them.
    *
-   * @param batches from position to limit whole batches that {@link BatchBytes#checked} has passed
-   * @throws LogFailure of kind REFUSED when they do not continue the log: nothing is appended then
-   *     and the log stays usable; else the write failed
+   * @param batches whole batches, from position to limit, that have passed {@link
+   *     BatchBytes#checked}
+   * @throws LogFailure if the write fails, or with kind {@code REFUSED} if the batches do not
+   *     continue the log; in that case nothing is appended and the log stays usable
    */
   public void appendAsFollower(ByteBuffer batches) throws LogFailure {
     health.checkUsable();
-    // This replica may have led an epoch without records, and its successor may have older ones.
+    // This replica may have led an epoch without appending to it, and the new leader may send
+    // records of an older epoch.
     sideFiles.epochsChanged(epochs.truncateFrom(endOffset()));
     write(batches, BatchValidator.check(batches, endOffset(), epochs.newest(), place.directory()));
   }
@@ -186,12 +196,12 @@ public final class PartitionLog {
   }
 
   /**
-   * Finds whole batches without reading them.
+   * Locates whole batches without reading their records.
    *
-   * @param from first offset wanted, {@code startOffset <= from <= endOffset}; the first batch may
-   *     begin before it
-   * @param upTo only batches that end at or before it
-   * @param bytesMax bound on the bytes; one larger batch comes alone
+   * @param from the first offset wanted, {@code startOffset <= from <= endOffset}; the first batch
+   *     may start before it
+   * @param upTo the offset at or before which all returned batches end
+   * @param bytesMax the size limit; a first batch that exceeds it is returned on its own
    */
   public LogSlice find(long from, long upTo, int bytesMax) throws LogFailure {
     health.checkReadable();
@@ -204,11 +214,11 @@ public final class PartitionLog {
   }
 
   /**
-   * Reads what was found. Bytes that this process did not write a moment ago are checked.
+   * Reads a slice. The batches are validated unless this process wrote them recently.
    *
-   * @param slice from {@link #find}, with no truncation since
-   * @param target takes {@link LogSlice#bytes} bytes at its position, which moves past them
-   * @throws LogFailure when the disk fails or the bytes are damaged, naming file and offset
+   * @param slice a result of {@link #find}; the log must not have been truncated since
+   * @param target receives {@link LogSlice#bytes} bytes at its position, which advances past them
+   * @throws LogFailure if the disk fails or the data is damaged
    */
   public void read(LogSlice slice, ByteBuffer target) throws LogFailure {
     health.checkReadable();
@@ -219,7 +229,7 @@ public final class PartitionLog {
     }
   }
 
-  /** Fails the log, and sees to it that the next start reads the segment, whatever it trusts. */
+  /** Fails the log and deletes the segment's index, so that the next recovery scans the segment. */
   private LogFailure unreadable(Segment segment, IOException cause) {
     LogFailure first = fail("read", cause);
     try {
@@ -231,8 +241,8 @@ public final class PartitionLog {
   }
 
   /**
-   * Makes everything appended so far durable; one fsync may serve many calls (class {@code group}).
-   * The listener learns when it is.
+   * Starts making all appended records durable, and notifies the listener when they are. Many calls
+   * may share one fsync (flush class {@code group}).
    */
   public void flush() {
     if (health.isUsable()) {
@@ -240,7 +250,7 @@ public final class PartitionLog {
     }
   }
 
-  /** Makes everything appended so far durable with an fsync of its own (class {@code each}). */
+  /** Like {@link #flush}, but with one fsync per call (flush class {@code each}). */
   public void flushAlone() {
     if (health.isUsable()) {
       flusher.flushAlone();
@@ -248,11 +258,12 @@ public final class PartitionLog {
   }
 
   /**
-   * Removes everything at and after an offset, in memory and file at once. An offset inside a batch
-   * removes the whole batch. Blocks when the recovery point has to be lowered first.
+   * Removes all records at and after an offset, from memory and from the files, before it returns.
+   * An offset inside a batch removes the whole batch. Blocks if the checkpoint has to be lowered
+   * first.
    *
-   * @param offset {@code startOffset <= offset}; at or above the end nothing happens
-   * @return the log's end afterwards
+   * @param offset at least the start offset; an offset at or beyond the log end has no effect
+   * @return the new log end offset
    */
   public long truncateTo(long offset) throws LogFailure {
     health.checkUsable();
@@ -277,10 +288,11 @@ public final class PartitionLog {
   }
 
   /**
-   * Removes everything and goes on at another offset, durably. Blocks.
+   * Durably removes all records and restarts the log at another offset. Blocks.
    *
    * @param offset above 0, and at or above the high watermark
-   * @param epochBefore the epoch of the record before it, which is remembered; -1 if unknown
+   * @param epochBefore the epoch of the record before {@code offset}, which stays in the epoch
+   *     history, or -1 if it is unknown
    */
   public void resetTo(long offset, long epochBefore) throws LogFailure {
     health.checkUsable();
@@ -296,9 +308,9 @@ public final class PartitionLog {
   }
 
   /**
-   * Moves a damaged file aside, with all that follow it, keeping the intact records before the
-   * damage. From then on the log takes appends at its end. Only for storage that is no longer
-   * counted for what it promised before (rules R12, R15).
+   * Sets the damaged segment and all later ones aside, and keeps the intact records before the
+   * damage. The log then accepts appends again. Call this only once the cluster no longer relies on
+   * what this storage acknowledged earlier (R12, R15).
    */
   public void setAsideDamage() throws LogFailure {
     Damage damage = health.damage().orElseThrow();
@@ -314,7 +326,7 @@ public final class PartitionLog {
   }
 
   /**
-   * Writes the checkpoint soon, on a pool thread: the high watermark, and the recovery point.
+   * Schedules a checkpoint of the high watermark and the recovery point on a pool thread.
    *
    * @param newHighWatermark {@code startOffset <= newHighWatermark <= endOffset}
    */
@@ -330,8 +342,9 @@ public final class PartitionLog {
   }
 
   /**
-   * Where the log would begin without the segments that it need not keep: never the newest, and
-   * none with a record that is not committed, by the high watermark, and durable.
+   * Returns the start offset that the log would have after deleting the segments that are past
+   * retention. The active segment is always kept, and so is any segment with a record that is not
+   * both committed and durable.
    */
   public long expired(long committed, long nowMs) {
     return chain.expired(place.settings().retention(), Math.min(committed, durableOffset()), nowMs);
@@ -351,9 +364,9 @@ public final class PartitionLog {
   }
 
   /**
-   * Closes the log in order: flushes and writes what is not on disk yet, and no more. Blocks.
+   * Closes the log cleanly, flushing and writing only what is not on disk yet. Blocks.
    *
-   * @throws LogFailure when it could not, or had failed before: then the stop is not clean
+   * @throws LogFailure if that fails or the log failed earlier; the shutdown is then unclean
    */
   public void close() throws LogFailure {
     try {
@@ -377,7 +390,7 @@ public final class PartitionLog {
     close();
   }
 
-  /** Lets go of the files as a killed process would: nothing is flushed or written. */
+  /** Closes the files without flushing or writing anything, as if the process had been killed. */
   public void abandon() {
     flusher.close();
     sideFiles.close();

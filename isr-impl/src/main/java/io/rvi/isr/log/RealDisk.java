@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The file system of this machine. */
+/** A {@link Disk} backed by the local file system. */
 public final class RealDisk implements Disk {
   private static final Set<OpenOption> READ = Set.of(StandardOpenOption.READ);
   private static final Set<OpenOption> CHANGE =
@@ -20,7 +20,7 @@ public final class RealDisk implements Disk {
 
   private final Set<OpenOption> options;
 
-  /** All of it. */
+  /** Creates a disk with read and write access. */
   public RealDisk() {
     this(CHANGE);
   }
@@ -30,8 +30,8 @@ public final class RealDisk implements Disk {
   }
 
   /**
-   * For whoever only looks: files are opened without the right to change them, and one that is
-   * absent is not made. What changes a directory is not meant to be called.
+   * Returns a disk that opens files read-only and does not create missing ones. The methods that
+   * modify a directory are not blocked, so callers must avoid them.
    */
   public static Disk toRead() {
     return new RealDisk(READ);

@@ -3,11 +3,12 @@ package io.rvi.isr.log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last batches of the active segment: offset and position of each, in a ring. Followers that
- * keep up fetch these alone, so their fetches search no index and read no header.
+ * A ring buffer of the offsets and file positions of the active segment's latest batches. A
+ * caught-up follower fetches only these batches, so its fetches need no index lookup and no header
+ * reads.
  */
 final class RecentBatches {
-  /** A power of two: covers a follower that trails by this many batches. */
+  /** Must be a power of two. The ring serves followers that lag by up to this many batches. */
   private static final int CAPACITY = 1_024;
 
   private final long[] offsets = new long[CAPACITY];
@@ -33,7 +34,7 @@ final class RecentBatches {
     return (int) (number & (CAPACITY - 1));
   }
 
-  /** The number of the batch that holds an offset below the log's end, or -1. */
+  /** The number of the batch that holds an offset below the log end, or -1 if not in the ring. */
   private long holding(long offset) {
     for (long i = next - 1; i >= first; i--) {
       if (offsets[slot(i)] <= offset) {
@@ -44,13 +45,13 @@ final class RecentBatches {
   }
 
   /**
-   * Finds batches from the one that holds an offset.
+   * Locates batches, starting with the one that contains {@code from}.
    *
    * @param segment the active segment
-   * @param from an offset below its end
-   * @param upTo only batches that end at or before it
-   * @param bytesMax bound, that the first batch may exceed
-   * @return the slice, or null when the ring does not reach back so far
+   * @param from an offset below the segment's end
+   * @param upTo the offset at or before which all returned batches end
+   * @param bytesMax the size limit, which only the first batch may exceed
+   * @return the slice, or null if {@code from} is older than the batches in the ring
    */
   @Nullable LogSlice find(Segment segment, long from, long upTo, int bytesMax) {
     long start = holding(from);

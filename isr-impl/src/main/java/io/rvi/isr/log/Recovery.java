@@ -9,15 +9,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the files of a log: finds the segments, reads what was not flushed for certain, cuts a torn
- * tail, and tells damage from it. Nothing is deleted because a side file is unreadable, but without
- * a checkpoint a log that starts above 0 counts as damaged.
+ * Recovers a log when it is opened: finds the segments, scans those that may not have been flushed,
+ * truncates a torn tail, and detects damage. An unreadable side file never causes data to be
+ * deleted, but without a checkpoint, a log that starts above offset 0 counts as damaged.
  *
- * <p>Bytes behind the last intact batch are a <em>torn tail</em>, and cut, when a crash explains
- * them: they lie at or above both the recovery point and the checkpointed high watermark, and are
- * what a killed process leaves, the beginning of a batch; or, where power may have been lost, no
- * intact batch follows, or the bad place has a hole of unwritten zeros. Anything else is
- * <em>damage</em>, and left where it is.
+ * <p>Bytes after the last intact batch are a <em>torn tail</em> if a crash explains them. They must
+ * lie at or above both the recovery point and the checkpointed high watermark, and one of the
+ * following must hold:
+ *
+ * <ul>
+ *   <li>They are all zeros, or they are an incomplete last batch, as a killed process leaves it.
+ *   <li>Power may have been lost, and either no intact batch follows or there is a hole of
+ *       unwritten zeros at or shortly after the bad batch.
+ * </ul>
+ *
+ * <p>Anything else is <em>damage</em>, which recovery reports and leaves in place.
  */
 final class Recovery {
   private final Disk disk;
@@ -38,10 +44,10 @@ final class Recovery {
   private long cutBytes;
   private @Nullable Damage damage;
 
-  /** Whether a torn tail was cut, with all that lay behind it. */
+  /** Whether a torn tail was truncated and all later segments were set aside. */
   private boolean endFound;
 
-  /** Whether the newest segment had to be read to know its end. */
+  /** Whether any segment had to be scanned, or reinitialized, to find its end. */
   private boolean endRead;
 
   Recovery(Disk disk, Path directory, LogSettings settings, boolean powerLossPossible) {
@@ -61,27 +67,25 @@ final class Recovery {
     return epochs;
   }
 
-  /**
-   * Everything before it is durable: the recovery point, or the end of a log that was cut since.
-   */
+  /** The durable offset: the recovery point, or the log end offset if that is lower. */
   long durableOffset() {
     return Math.min(checkpoint.recoveryPoint(), endOffset());
   }
 
   /**
-   * Whether a killed process may have cut the newest segment where it ends, and not made that
-   * durable. Not where its index is there: that goes with a cut, and comes after a flush.
+   * Whether a killed process may have truncated the newest segment without an fsync. A valid index
+   * rules this out, because truncation deletes the index and it is rewritten only after a flush.
    */
   boolean mayBeCut() {
     return endRead;
   }
 
-  /** What the checkpoint on disk promises. */
+  /** The high watermark in the checkpoint on disk. */
   long highWatermarkStored() {
     return checkpoint.highWatermark();
   }
 
-  /** Whether the batches told of epochs what their file does not say. */
+  /** Whether recovery changed the epoch history, so that it differs from its file. */
   boolean epochsCorrected() {
     return !epochs.lines().equals(epochsStored);
   }
@@ -92,7 +96,9 @@ final class Recovery {
         : segments.get(segments.size() - 1).endOffset();
   }
 
-  /** Leaves the segments open for the caller, unless it fails. */
+  /**
+   * Runs recovery. On success the segments stay open for the caller; on failure they are closed.
+   */
   RecoveryReport run() throws IOException {
     try {
       return recover();
@@ -110,7 +116,7 @@ final class Recovery {
     readEpochs(existed && !bases.isEmpty());
     deleteOld(bases);
     if (bases.isEmpty() && !checkpointFile.exists()) {
-      checkpoint.write(checkpointFile); // Before the first segment: from now on it is never absent.
+      checkpoint.write(checkpointFile); // Written first, so that no segment exists without it.
     }
     for (int i = 0; i < bases.size() && damage == null && !endFound; i++) {
       long following = i + 1 < bases.size() ? bases.get(i + 1) : -1;
@@ -120,9 +126,9 @@ final class Recovery {
       checkNothingIsMissing();
     }
     if (!segments.isEmpty()) {
-      // A killed process may have created or removed a segment and not made that durable: what was
-      // found here must be what a later power loss finds. A log without any gets its first next,
-      // which sees to that too.
+      // A killed process may have created or removed a segment without an fsync of the directory,
+      // and a later power loss must not change what recovery found. For a log without segments,
+      // SegmentChain does this fsync when it creates the first one.
       disk.forceDirectory(directory);
     }
     long start = segments.isEmpty() ? checkpoint.startOffset() : segments.get(0).baseOffset();
@@ -156,10 +162,11 @@ final class Recovery {
     return bases;
   }
 
-  /** Ends a deletion that a crash cut short. */
+  /** Completes a deletion of old segments that a crash interrupted. */
   private void deleteOld(List<Long> bases) throws IOException {
     if (!bases.isEmpty() && checkpoint.isOld(bases.get(bases.size() - 1))) {
-      // A reset was cut short. A directory without a segment would count as lost (holdsLog).
+      // A crash interrupted a reset. Create the new segment first, because StorageDirectory treats
+      // a log without segments as lost.
       long start = checkpoint.startOffset();
       disk.open(directory.resolve(Segment.fileName(start, Segment.SUFFIX))).close();
       disk.forceDirectory(directory);
@@ -197,12 +204,13 @@ final class Recovery {
   private void load(long baseOffset, long followingBase) throws IOException {
     Path path = directory.resolve(Segment.fileName(baseOffset, Segment.SUFFIX));
     long expected = endOffset();
-    // Without a checkpoint, the log must start at 0: a lost segment would pass for retention.
+    // Without a checkpoint, the log must start at 0. Otherwise a lost segment would look as if
+    // retention had deleted it.
     if (baseOffset != expected) {
       boolean startKnown = checkpointKnown || !segments.isEmpty();
       boolean blank = startKnown && baseOffset > expected && isBlank(path, baseOffset);
       if (blank && followingBase < 0 && segmentsMayEndAt(expected)) {
-        disk.delete(path); // A segment begun behind a tail that was torn and cut.
+        disk.delete(path); // This empty segment was created after a tail that a crash tore off.
         return;
       }
       String unproven = startKnown ? "" : ", and no checkpoint shows that retention deleted them";
@@ -237,7 +245,7 @@ final class Recovery {
     }
   }
 
-  /** Makes a blank newest segment an empty one, whatever space was set aside for it. */
+  /** Reinitializes a blank newest segment as an empty one, discarding any allocated space. */
   private void startAnew(Segment segment) throws IOException {
     endRead = true;
     segment.file().truncate(0);
@@ -245,8 +253,8 @@ final class Recovery {
   }
 
   /**
-   * Takes a segment's end from its index file where all of the segment was flushed and all side
-   * files can be believed.
+   * Loads a segment's end and index from its index file instead of scanning it. This requires that
+   * the whole segment was flushed and that the checkpoint and epochs files are valid.
    */
   private boolean restoreFromIndex(Segment segment, long followingBase) throws IOException {
     boolean flushed =
@@ -310,7 +318,10 @@ final class Recovery {
     }
   }
 
-  /** Whether a crash may have ended the log here: nothing beyond was flushed or committed. */
+  /**
+   * Whether a crash may have ended the log here: no later record is checkpointed as flushed or
+   * committed.
+   */
   private boolean segmentsMayEndAt(long offset) {
     return offset >= checkpoint.recoveryPoint() && offset >= checkpoint.highWatermark();
   }
@@ -328,7 +339,7 @@ final class Recovery {
     return fault == BatchFault.ZEROS && scan.onlyZerosFollow();
   }
 
-  /** A segment that others follow is complete, unless power was lost before it was flushed. */
+  /** A sealed segment can be incomplete only if power was lost before it was flushed. */
   private boolean tornBeforeFollowing(@Nullable BatchFault fault, SegmentScan scan)
       throws IOException {
     return powerLossPossible
@@ -339,7 +350,7 @@ final class Recovery {
             || scan.holeExplains());
   }
 
-  /** Cuts the torn tail off, and the segments behind it, which a power loss left without it. */
+  /** Truncates a torn tail and renames later segments, which no longer continue the log. */
   private void cut(Segment segment, SegmentScan scan) throws IOException {
     cutBytes += scan.fileBytes() - segment.bytes();
     disk.delete(IndexFile.path(segment.path()));
@@ -355,7 +366,7 @@ final class Recovery {
     endFound = true;
   }
 
-  /** Records that were flushed, or committed, and are not there any more. */
+  /** Reports damage if records that were checkpointed as flushed or committed are missing. */
   private void checkNothingIsMissing() {
     long promised = Math.max(checkpoint.recoveryPoint(), checkpoint.highWatermark());
     boolean unpromised = powerLossPossible && endOffset() >= checkpoint.recoveryPoint();

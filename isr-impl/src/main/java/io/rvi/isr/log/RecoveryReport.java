@@ -4,21 +4,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What opening a log found.
+ * The result of recovering a log.
  *
- * @param startOffset the first offset
+ * @param startOffset the log start offset
  * @param endOffset the offset after the last intact record
- * @param highWatermark the high watermark as last checkpointed, in {@code startOffset..endOffset};
+ * @param highWatermark the checkpointed high watermark, clamped to {@code startOffset..endOffset};
  *     a lower bound of the true one
- * @param scannedBytes bytes that were read and checked
- * @param cutBytes bytes of a torn tail that were cut: never flushed, so never promised
- * @param damage the first damage, if any. The storage is then unverified (rule R15): the log can be
- *     read below {@code endOffset}, and takes no append before {@link PartitionLog#setAsideDamage}
- * @param acceptedEpoch the last epoch that was accepted, or that a record was found of; -1 for none
- * @param epochForgotten whether the log has records and a higher epoch may have been accepted: the
- *     file that says so is gone or unreadable, which no crash explains. The storage is then
- *     unverified too
- * @param warnings one line for each side file that was unreadable and rebuilt
+ * @param scannedBytes the number of bytes that were read and validated
+ * @param cutBytes the size of the torn tail that was truncated; those bytes were never flushed
+ * @param damage the first damage, if any. It makes the storage unverified (R15): the log can be
+ *     read below {@code endOffset}, but rejects appends until {@link PartitionLog#setAsideDamage}
+ *     is called
+ * @param acceptedEpoch the highest epoch that was accepted or found in a record, or -1 if there is
+ *     none
+ * @param epochForgotten whether the log has records but its epochs file is missing or unreadable,
+ *     which no crash explains. The replica may then have accepted a higher epoch, so this also
+ *     makes the storage unverified
+ * @param warnings one line for each file that was rebuilt or ignored
  */
 public record RecoveryReport(
     long startOffset,

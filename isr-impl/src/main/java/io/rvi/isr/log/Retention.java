@@ -1,21 +1,23 @@
 package io.rvi.isr.log;
 
 /**
- * How much of a log is kept. Segments go as a whole, the oldest first; the newest always stays.
+ * The retention policy of a log. Whole segments are deleted, oldest first, and the active segment
+ * is always kept. A segment's age is that of its newest record.
  *
- * @param bytesMax delete while the log without its oldest segment is as large, above 0
- * @param ageMsMax delete what was appended longer ago, above 0
- * @param ageMsMin keep what was appended since, however large the log is: producers may still
- *     repeat it; 0 or more
+ * @param bytesMax the oldest segment is deleted if the rest of the log has at least this size;
+ *     above 0
+ * @param ageMsMax segments older than this are deleted; above 0
+ * @param ageMsMin segments up to this age are exempt from {@code bytesMax}, because producers may
+ *     still retry their batches; 0 or more
  */
 public record Retention(long bytesMax, long ageMsMax, long ageMsMin) {
-  /** Everything, for ever. */
+  /** Keeps all records forever. */
   public static final Retention ALL = new Retention(Long.MAX_VALUE, Long.MAX_VALUE, 0);
 
   /**
-   * Whether a segment may go that is the oldest one left.
+   * Whether the oldest remaining segment is past retention.
    *
-   * @param bytesWithout size of the log without it
+   * @param bytesWithout the size of the log without that segment
    */
   boolean wantsGone(Segment oldest, long bytesWithout, long nowMs) {
     long ageMs = nowMs - oldest.newestTimestampMs();

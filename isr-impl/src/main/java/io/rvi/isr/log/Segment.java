@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * One file of a log: batches one after another, from its base offset on. Used by the log's owner
- * thread; only {@link #force} runs elsewhere.
+ * One file of a log, which holds contiguous batches starting at its base offset. Only the log's
+ * owner thread uses it, except that {@link #force} also runs on pool threads.
  */
 final class Segment {
   static final String SUFFIX = ".log";
 
-  /** Enough for the headers within one index interval of small batches. */
+  /** Large enough for one read to cover all batch headers in a default index interval. */
   private static final int WALK_BYTES = 8 << 10;
 
   private final Path path;
@@ -26,12 +26,12 @@ final class Segment {
   /** {@code baseOffset <= endOffset}; rebuilt when the log is opened. */
   private long endOffset;
 
-  /** End of the last whole batch in the file; {@code SegmentHeader.BYTES <= bytes}. */
+  /** The file position after the last whole batch; at least {@code SegmentHeader.BYTES}. */
   private int bytes = SegmentHeader.BYTES;
 
   private long newestTimestampMs;
 
-  /** Set before the file is closed, so that a flush under way knows why its file is gone. */
+  /** Set before the file is closed, so that a flush in flight can ignore the resulting error. */
   private volatile boolean discarded;
 
   Segment(Path path, long baseOffset, DiskFile file, int indexIntervalBytes) {
@@ -74,7 +74,7 @@ final class Segment {
     return index;
   }
 
-  /** Takes an index that was read from its file. */
+  /** Adopts the state that was read from the index file. */
   void restore(SegmentIndex restored, long restoredEnd, int restoredBytes, long timestampMs) {
     index = restored;
     endOffset = restoredEnd;
@@ -86,12 +86,14 @@ final class Segment {
     return endOffset == baseOffset;
   }
 
-  /** Writes bytes behind the last batch; {@link #note} has to follow for each batch of them. */
+  /**
+   * Writes batches after the last one. The caller must then call {@link #note} for each of them.
+   */
   void write(ByteBuffer batches) throws IOException {
     file.write(batches, bytes);
   }
 
-  /** Takes notice of the next batch. */
+  /** Advances the segment's end and index past the next batch. */
   void note(BatchHeader header) {
     index.note((int) (header.baseOffset() - baseOffset), bytes);
     bytes += header.bytes();
@@ -100,11 +102,11 @@ final class Segment {
   }
 
   /**
-   * Finds batches from the one that holds an offset.
+   * Locates batches, starting with the one that contains {@code from}.
    *
    * @param from {@code baseOffset <= from < endOffset}
-   * @param upTo only batches that end at or before it
-   * @param bytesMax bound, that the first batch may exceed
+   * @param upTo the offset at or before which all returned batches end
+   * @param bytesMax the size limit, which only the first batch may exceed
    */
   LogSlice find(long from, long upTo, int bytesMax) throws LogFailure {
     Walk walk = new Walk(Math.max(0, index.floorByOffset((int) (from - baseOffset))));
@@ -142,7 +144,7 @@ final class Segment {
     return walk.seek(offset).baseOffset();
   }
 
-  /** Forgets the batches from a position on, and cuts the file there. */
+  /** Truncates the file and the index at a position, and sets the end offset to {@code offset}. */
   void truncate(int position, long offset) throws IOException {
     file.truncate(position);
     index.truncate(position);
@@ -150,7 +152,7 @@ final class Segment {
     endOffset = offset;
   }
 
-  /** Makes the file durable. Runs on a flusher thread. */
+  /** Fsyncs the file. It may be called from a pool thread. */
   void force() throws IOException {
     try {
       file.force();
@@ -166,7 +168,7 @@ final class Segment {
     file.close();
   }
 
-  /** Closes the file of a segment that no log will own, and returns the failure to be rethrown. */
+  /** Closes the file after a failed open or create, and returns the failure for rethrowing. */
   IOException discardAfter(IOException failure) {
     try {
       discard();
@@ -181,7 +183,7 @@ final class Segment {
         LogFailure.Kind.DAMAGED, new Damage(path, position, offset, what).toString(), null);
   }
 
-  /** Steps from batch to batch by reading headers. */
+  /** A cursor that moves from batch to batch by reading only their headers. */
   private final class Walk {
     private final ByteBuffer window = ByteBuffer.allocate(WALK_BYTES);
     private int windowStart;

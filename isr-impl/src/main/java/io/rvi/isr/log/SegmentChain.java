@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The segments of a log, oldest first, without a gap; the last one is active and never absent. Used
- * by the owner thread alone.
+ * The contiguous segments of a log, oldest first. There is always at least one, and the last one is
+ * the active segment. Only the owner thread uses this class.
  */
 final class SegmentChain {
-  /** How many times its size a segment may have, when the next one has to wait. */
+  /** How far a segment may grow while a roll is delayed, as a multiple of its configured size. */
   private static final int OVERSIZE_MAX = 16;
 
   private final Disk disk;
@@ -44,7 +44,7 @@ final class SegmentChain {
     DiskFile file = disk.open(path);
     Segment segment = new Segment(path, baseOffset, file, settings.indexIntervalBytes());
     try {
-      file.truncate(0); // A file of this name can only be one that was begun and holds no record.
+      file.truncate(0); // An existing file of this name cannot hold any records.
       SegmentHeader.write(file, baseOffset);
       return segment;
     } catch (IOException e) {
@@ -68,18 +68,18 @@ final class SegmentChain {
     return active().endOffset();
   }
 
-  /** Whether these bytes should go to a new segment. */
+  /** Whether an append of this size would take a non-empty active segment past its size limit. */
   boolean wantsRoll(int bytes) {
     return !active().isEmpty() && (long) active().bytes() + bytes > settings.segmentBytes();
   }
 
-  /** Whether the next batch must go to a new segment, whatever speaks against one. */
+  /** Whether an append of this size would pass the hard limit, so that the roll cannot wait. */
   boolean mustRoll(int bytes) {
     long bytesMax = Math.min(Integer.MAX_VALUE, (long) OVERSIZE_MAX * settings.segmentBytes());
     return !active().isEmpty() && (long) active().bytes() + bytes > bytesMax;
   }
 
-  /** Begins a new segment. */
+  /** Starts a new active segment at the log end offset. */
   void roll() throws IOException {
     segments.add(create(endOffset()));
     recent.clear();
@@ -89,13 +89,13 @@ final class SegmentChain {
     active().write(batches);
   }
 
-  /** Takes notice of the next batch that was written. */
+  /** Registers the next batch after it has been written. */
   void note(BatchHeader header) {
     recent.add(header.baseOffset(), active().bytes());
     active().note(header);
   }
 
-  /** The segment that holds an offset of the log, its end included. */
+  /** The segment that holds an offset. The log end offset maps to the active segment. */
   Segment holding(long offset) {
     int i = segments.size() - 1;
     while (i > 0 && segments.get(i).baseOffset() > offset) {
@@ -105,11 +105,11 @@ final class SegmentChain {
   }
 
   /**
-   * Finds whole batches.
+   * Locates whole batches within one segment.
    *
-   * @param from {@code startOffset <= from < endOffset}
-   * @param upTo only batches that end at or before it
-   * @param bytesMax bound, that the first batch may exceed
+   * @param from {@code startOffset <= from <= endOffset}
+   * @param upTo the offset at or before which all returned batches end
+   * @param bytesMax the size limit, which only the first batch may exceed
    */
   LogSlice find(long from, long upTo, int bytesMax) throws LogFailure {
     if (from >= Math.min(upTo, endOffset())) {
@@ -120,19 +120,19 @@ final class SegmentChain {
     return slice != null ? slice : segment.find(from, upTo, bytesMax);
   }
 
-  /** The segments that hold offsets at or after one, oldest first; at least the active one. */
+  /** The segment that holds an offset and all later ones, oldest first; never empty. */
   List<Segment> from(long offset) {
     Segment first = holding(offset);
     return List.copyOf(segments.subList(segments.indexOf(first), segments.size()));
   }
 
-  /** The start of the batch that holds an offset: where a truncation to it really cuts. */
+  /** Rounds a truncation offset down to the base offset of the batch that contains it. */
   long cutOffset(long offset) throws LogFailure {
     Segment segment = holding(offset);
     return offset < segment.endOffset() ? segment.batchStart(offset) : offset;
   }
 
-  /** Removes everything at and after an offset at which a batch starts, newest segments first. */
+  /** Removes all records at and after a batch boundary, deleting the newest segments first. */
   void truncate(long offset) throws IOException {
     boolean removed = active().baseOffset() > offset;
     while (active().baseOffset() > offset) {
@@ -149,16 +149,17 @@ final class SegmentChain {
   }
 
   /**
-   * Gives up all segments for an empty one that need not continue them.
+   * Replaces all segments with an empty one at an offset that need not continue them.
    *
-   * @param noted makes it durable that the log begins there: what was before stays until then
-   * @return the files of the segments before, to be deleted
+   * @param noted durably records the new start offset; the segments before it must stay on disk
+   *     until then
+   * @return the files of those earlier segments, which the caller must delete
    */
   List<Path> beginAt(long offset, DiskLane.Work noted) throws IOException {
     while (!segments.isEmpty() && active().baseOffset() >= offset) {
       remove(segments.size() - 1);
     }
-    disk.forceDirectory(directory); // A power loss must not bring them back behind the new one.
+    disk.forceDirectory(directory); // A power loss must not restore them after the new segment.
     noted.run();
     List<Path> files = new ArrayList<>();
     for (Segment segment : segments) {
@@ -173,8 +174,8 @@ final class SegmentChain {
   }
 
   /**
-   * Where the log would begin without the oldest segments that retention wants gone, and that end
-   * at or before an offset.
+   * Returns the start offset that the log would have after deleting the oldest segments that are
+   * past retention and end at or before {@code removable}.
    */
   long expired(Retention retention, long removable, long nowMs) {
     long bytesLeft = bytes();
@@ -190,7 +191,7 @@ final class SegmentChain {
     return segments.get(gone).baseOffset();
   }
 
-  /** Lets go of the segments before one that begins by an offset; returns their files. */
+  /** Closes and drops the sealed segments that end at or before an offset; returns their files. */
   List<Path> forgetBefore(long offset) throws IOException {
     List<Path> files = new ArrayList<>();
     while (segments.size() > 1 && segments.get(1).baseOffset() <= offset) {
@@ -226,7 +227,7 @@ final class SegmentChain {
     return segments.get(i).baseOffset();
   }
 
-  /** Closes the files; their content stays. */
+  /** Closes the files without deleting them. */
   void close() throws IOException {
     for (Segment segment : segments) {
       segment.discard();

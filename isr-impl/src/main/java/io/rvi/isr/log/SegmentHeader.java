@@ -6,11 +6,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/** The first bytes of a segment file: see the package documentation. */
+/** Reads and writes the header of a segment file. The package documentation gives the format. */
 final class SegmentHeader {
   static final int BYTES = 32;
 
-  /** The magic of every version, in letters. */
+  /** The magic number as ASCII text. It is the same in all versions. */
   static final String FIRST_BYTES = "RVSG";
 
   private static final int MAGIC = 0x52565347;
@@ -22,13 +22,13 @@ final class SegmentHeader {
 
   private SegmentHeader() {}
 
-  /** What a file's first bytes are. */
+  /** The condition of a segment's header. */
   enum State {
-    /** As it should be. */
+    /** The header is valid. */
     GOOD,
-    /** Nothing or zeros in the whole file: it was created, perhaps given space, and no more. */
+    /** The file is empty or all zeros: it was created, and perhaps allocated, but not written. */
     BLANK,
-    /** Something else; all it says is in the file's name too, so it can be written anew. */
+    /** The header is invalid. It can be rewritten, because the file name has the base offset. */
     UNREADABLE
   }
 
@@ -47,7 +47,8 @@ final class SegmentHeader {
       blank &= header.get(i) == 0;
     }
     if (blank) {
-      // Zeros here alone are damage, or a sector lost with the power: what follows may be intact.
+      // A zeroed header in a file with other data is damage, or a sector lost in a power failure.
+      // The batches after it may be intact.
       return isZeroFrom(file, read) ? State.BLANK : State.UNREADABLE;
     }
     if (read < BYTES || header.getInt(0) != MAGIC || header.getInt(AT_CRC) != crc(header)) {

@@ -3,8 +3,8 @@ package io.rvi.isr.log;
 import java.util.Arrays;
 
 /**
- * Where some batches of a segment begin, in memory: offsets and positions, both strictly growing.
- * Derived from the segment and rebuilt from it when in doubt.
+ * A sparse in-memory index from offsets to file positions in a segment. Both strictly increase. The
+ * index is derived data, and is rebuilt from the segment whenever it cannot be trusted.
  */
 final class SegmentIndex {
   private static final int CAPACITY_FIRST = 64;
@@ -30,7 +30,7 @@ final class SegmentIndex {
     return positions[entry];
   }
 
-  /** Notes a batch if it lies far enough behind the last one noted; the first always is. */
+  /** Adds an entry if the batch is the first one, or at least one interval past the last entry. */
   void note(int offsetDelta, int position) {
     if (size == 0 || position - positions[size - 1] >= intervalBytes) {
       add(offsetDelta, position);
@@ -47,20 +47,20 @@ final class SegmentIndex {
     size++;
   }
 
-  /** The last entry at or before an offset, -1 for none. */
+  /** The last entry at or before an offset, or -1 if there is none. */
   int floorByOffset(int offsetDelta) {
     int found = Arrays.binarySearch(offsetDeltas, 0, size, offsetDelta);
     return found >= 0 ? found : -found - 2;
   }
 
-  /** The last entry at or before a position, -1 for none. */
+  /** The last entry at or before a position, or -1 if there is none. */
   int floorByPosition(long position) {
     int key = (int) Math.min(Integer.MAX_VALUE, position);
     int found = Arrays.binarySearch(positions, 0, size, key);
     return found >= 0 ? found : -found - 2;
   }
 
-  /** Forgets the entries at or after a position. */
+  /** Removes the entries at or after a position. */
   void truncate(int position) {
     size = floorByPosition(position - 1L) + 1;
   }

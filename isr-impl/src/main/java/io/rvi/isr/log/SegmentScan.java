@@ -10,16 +10,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a segment file from its beginning, batch by batch, checking every byte, until it ends or a
- * batch is not what it should be. The segment then knows its end and its index.
+ * Reads and validates a segment file batch by batch, from its start up to its end or the first
+ * invalid batch. The scan rebuilds the segment's end offset and index.
  */
 final class SegmentScan {
   private static final int WINDOW_BYTES = 1 << 20;
 
-  /** Unit in which a file system leaves bytes unwritten when power is lost. */
+  /** The unit in which a power loss can leave data unwritten. */
   private static final int SECTOR_BYTES = 512;
 
-  /** How far behind a bad batch's start a hole is looked for: a few pages. */
+  /** How far past the start of a bad batch to search for a hole: a few pages. */
   private static final int HOLE_BYTES_LOOK = 16 << 10;
 
   private final Segment segment;
@@ -27,7 +27,7 @@ final class SegmentScan {
   private ByteBuffer window;
   private long windowStart;
 
-  /** Why the scan stopped before the end of the file, or null when it did not. */
+  /** Why the scan stopped before the end of the file, or null if it reached the end. */
   private @Nullable BatchFault fault;
 
   SegmentScan(Segment segment) throws IOException {
@@ -39,11 +39,7 @@ final class SegmentScan {
     window.limit(0);
   }
 
-  /**
-   * Scans.
-   *
-   * @param eachBatch takes the header of each intact batch
-   */
+  /** Runs the scan and passes the header of each intact batch to {@code eachBatch}. */
   void run(Consumer<BatchHeader> eachBatch) throws IOException {
     while (segment.bytes() < fileBytes && fault == null) {
       try {
@@ -61,7 +57,7 @@ final class SegmentScan {
     }
   }
 
-  /** An intact batch of another offset than the next one. */
+  /** Signals an intact batch whose base offset is not the expected one. */
   private static final class UnexpectedOffset extends Exception {
     UnexpectedOffset() {
       super("", null, false, false);
@@ -87,7 +83,7 @@ final class SegmentScan {
     return BatchBytes.checked(window, (int) (position - windowStart));
   }
 
-  /** Sees to it that the window holds these bytes, or all up to the end of the file. */
+  /** Loads a byte range into the window, or as much of it as the file has. */
   private void ensure(long position, int bytes) throws IOException {
     long end = Math.min(fileBytes, position + bytes);
     if (position >= windowStart && end <= windowStart + window.limit()) {
@@ -102,7 +98,7 @@ final class SegmentScan {
     windowStart = position;
   }
 
-  /** Whether nothing but zeros follows the last intact batch: space that was never written. */
+  /** Whether only zeros follow the last intact batch, which means that the space is unwritten. */
   boolean onlyZerosFollow() throws IOException {
     long position = segment.bytes();
     while (position < fileBytes) {
@@ -116,7 +112,7 @@ final class SegmentScan {
     return true;
   }
 
-  /** Whether an intact batch that belongs behind the last intact one follows somewhere. */
+  /** Whether the rest of the file has an intact batch at or beyond the segment's end offset. */
   boolean laterBatchFollows() throws IOException {
     for (long position = segment.bytes() + 1L;
         position + BatchBytes.HEADER_BYTES <= fileBytes;
@@ -138,9 +134,9 @@ final class SegmentScan {
   }
 
   /**
-   * Whether the first bad batch begins with zeros up to the end of its sector, or has a whole
-   * sector of zeros soon after: sectors that a power loss kept from being written, while some
-   * behind them were.
+   * Whether the first bad batch starts with zeros up to a sector boundary, or a whole sector of
+   * zeros follows shortly after its start. A power loss leaves such a hole when it strikes after
+   * later sectors were written but before earlier ones were.
    */
   boolean holeExplains() throws IOException {
     long first = (segment.bytes() + SECTOR_BYTES - 1L) / SECTOR_BYTES * SECTOR_BYTES;

@@ -10,14 +10,15 @@ import java.util.Locale;
 import java.util.zip.CRC32C;
 
 /**
- * A small text file that is only ever replaced as a whole: first line {@code <kind> <version>},
- * then the content, last line {@code crc32c <8 hex digits>} over all bytes before it.
+ * A small text file that is always replaced atomically. Its first line is {@code <kind> <version>},
+ * and the content follows. Its last line is {@code crc32c <8 hex digits>}, the checksum of all
+ * preceding bytes.
  */
 final class SideFile {
-  /** Far more than a partition's epochs or the names of a node's replicas take. */
+  /** Far more than a partition's epoch history or a node's replica list needs. */
   private static final int BYTES_MAX = 16 << 20;
 
-  /** Ends the name of the next content while it is written. */
+  /** The suffix of the temporary file that holds new content until it is renamed into place. */
   static final String TEMPORARY_SUFFIX = ".tmp";
 
   private final Disk disk;
@@ -36,7 +37,7 @@ final class SideFile {
     return path;
   }
 
-  /** A file that is there and can't be used; its message names the file and says why. */
+  /** The file is missing or invalid. The message names the file and the reason. */
   static final class Unreadable extends Exception {
     Unreadable(String message) {
       super(message, null, false, false);
@@ -50,8 +51,8 @@ final class SideFile {
   /**
    * Reads the content lines.
    *
-   * @throws Unreadable when the file is absent, damaged or not of this kind
-   * @throws LogFailure when it is of a newer version
+   * @throws Unreadable if the file is missing, damaged or of another kind
+   * @throws LogFailure if the file has a newer format version
    */
   List<String> read() throws Unreadable, IOException {
     if (!disk.exists(path)) {
@@ -102,7 +103,7 @@ final class SideFile {
     }
   }
 
-  /** Replaces the file, durably: when this returns, a power loss leaves the new one. */
+  /** Replaces the file atomically. The new content is durable when the call returns. */
   void write(List<String> lines) throws IOException {
     StringBuilder text = new StringBuilder(kind).append(' ').append(version).append('\n');
     lines.forEach(line -> text.append(line).append('\n'));

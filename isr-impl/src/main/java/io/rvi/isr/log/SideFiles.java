@@ -7,10 +7,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Writes a log's side files, one at a time, on a pool thread. Order is what matters here: the epoch
- * history is durable before a recovery point that lets recovery skip the batches it came from, and
- * a truncation is durable before an epoch history without the epochs it removed. (Not where a kill
- * came between the two: recovery then corrects a history that is newer than its log.)
+ * Writes a log's side files and indexes, one at a time, on a pool thread. It enforces two ordering
+ * rules:
+ *
+ * <ul>
+ *   <li>The epoch history is durable before a recovery point that lets recovery skip the batches
+ *       from which the history came.
+ *   <li>A truncation is durable before an epoch history that lacks the truncated epochs. A process
+ *       kill between the two can break this order; recovery then corrects the history from the log.
+ * </ul>
  */
 final class SideFiles {
   private final Disk disk;
@@ -21,10 +26,10 @@ final class SideFiles {
   private boolean checkpointQueued;
   private boolean epochsChanged;
 
-  /** The largest recovery point that a checkpoint on disk may have. */
+  /** An upper bound of the recovery point in the checkpoint on disk. */
   private long recoveryPointMax;
 
-  /** The largest high watermark that one may have. */
+  /** An upper bound of the high watermark in the checkpoint on disk. */
   private long highWatermarkMax;
 
   SideFiles(LogPlace place, DiskLane lane, Recovery recovery) {
@@ -38,7 +43,7 @@ final class SideFiles {
     this.epochsChanged = recovery.epochsCorrected();
   }
 
-  /** Notes whether the history now differs from its file; the next checkpoint writes it. */
+  /** Marks the epoch history as dirty if {@code changed}, so that the next checkpoint writes it. */
   void epochsChanged(boolean changed) {
     epochsChanged |= changed;
   }
@@ -50,7 +55,8 @@ final class SideFiles {
   void writeEpochsAfter(DiskLane.Work first, Epochs epochs, Runnable done) {
     lane.submit(
         () -> {
-          // As they are by then: the checkpoint before this may rely on epochs noted since.
+          // Capture the history when the task starts, not when it is queued: a checkpoint ahead of
+          // it in the queue may rely on epochs that were added in between.
           List<String> lines = epochs.lines();
           return () -> {
             first.run();
@@ -61,9 +67,11 @@ final class SideFiles {
   }
 
   /**
-   * Notes, blocking, that a log begins anew at an offset; after {@link #lowerCheckpoint}. The
-   * checkpoint decides which log a crash leaves. The epochs go first, as those of the log before
-   * can be read from its batches.
+   * Durably records that the log is reset to an offset. Blocks, and must follow {@link
+   * #lowerCheckpoint}.
+   *
+   * <p>The checkpoint determines whether recovery finds the old log or the new one. The epochs file
+   * is written first, because the old log's epochs can be rebuilt from its batches.
    */
   void reset(Epochs epochs, long offset) throws IOException {
     epochsFile.write(epochs.lines());
@@ -73,14 +81,14 @@ final class SideFiles {
   }
 
   /**
-   * Deletes segments that the last checkpoint that was written or queued says are old: after a
-   * crash in between recovery knows what to do with them.
+   * Queues the deletion of segments. They must lie before the start offset of the last checkpoint
+   * written or queued, so that recovery can complete the deletion after a crash.
    */
   void delete(List<Path> segments) {
     if (segments.isEmpty()) {
       return;
     }
-    // One at a time: others wait for this lane, and for the pool's threads.
+    // Delete one segment per task, because other work is waiting for this lane and for the pool.
     Path oldest = segments.get(0);
     lane.submit(
         () -> () -> SegmentChain.delete(disk, oldest),
@@ -92,12 +100,12 @@ final class SideFiles {
   }
 
   /**
-   * Deletes, blocking, the index of a segment that could not be read, durably: recovery takes a
-   * segment with an index for whole. Only after {@link #close}, or it may be written again.
+   * Durably deletes the index of an unreadable segment, because recovery assumes that an indexed
+   * segment is intact. Blocks. Call {@link #close} first, or a queued task may rewrite the index.
    */
   void forgetIndex(Segment segment) throws IOException {
     Path index = IndexFile.path(segment.path());
-    disk.delete(index); // Before waiting: this fails at once on a disk that was given up.
+    disk.delete(index); // Before waiting, so that a disk marked as failed throws immediately.
     lane.await();
     disk.delete(index);
     disk.forceDirectory(directory);
@@ -126,7 +134,10 @@ final class SideFiles {
     };
   }
 
-  /** Sees to it, blocking, that no checkpoint on disk promises more than these two offsets. */
+  /**
+   * Ensures that the checkpoint on disk has a recovery point of at most {@code offset} and a high
+   * watermark of at most {@code highWatermark}. Blocks.
+   */
   void lowerCheckpoint(long startOffset, long offset, long highWatermark) throws IOException {
     lane.await();
     if (recoveryPointMax > offset || highWatermarkMax > highWatermark) {
@@ -137,8 +148,8 @@ final class SideFiles {
   }
 
   /**
-   * Writes, blocking, what the files do not say yet. What they say is durable: recovery has seen to
-   * that, and who fails to write one fails the log.
+   * Writes the files that are out of date. Blocks. A side file that is already up to date needs no
+   * fsync: recovery made it durable, and any failed write since then would have failed the log.
    */
   void writeAllNow(Segment newest, Epochs epochs, Checkpoint checkpoint) throws IOException {
     IndexFile.update(disk, newest);

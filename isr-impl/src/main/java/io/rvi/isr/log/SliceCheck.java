@@ -4,15 +4,14 @@ import io.rvi.isr.batch.BatchBytes;
 import io.rvi.isr.batch.BatchException;
 import java.nio.ByteBuffer;
 
-/** Checks bytes that came from the disk before anybody believes them. */
+/** Validates batches that were read from disk before they are used. */
 final class SliceCheck {
   private SliceCheck() {}
 
   /**
-   * Checks that bytes are whole, intact batches.
+   * Checks that a buffer holds whole, intact batches at the offsets of a slice.
    *
-   * @param slice what was to be read
-   * @param bytes from position to limit what was read
+   * @param bytes the data that was read for the slice, from position to limit
    */
   static void check(LogSlice slice, ByteBuffer bytes) throws LogFailure {
     int start = bytes.position();

@@ -17,9 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of a log whose node does not run, batch by batch. Changes nothing, repairs nothing:
- * bytes behind the last intact batch of the newest segment count as a torn tail unless an intact
- * batch follows them, and anything else that is not what was written is an error.
+ * Reads the log of a stopped node, batch by batch, without modifying or repairing it. Bytes after
+ * the last intact batch of the newest segment are ignored as a torn tail, unless an intact batch
+ * follows them. Any other corruption is an error.
  */
 public final class StoppedLog implements OfflineLog {
   private final Disk disk;
@@ -30,16 +30,18 @@ public final class StoppedLog implements OfflineLog {
   private final Deque<Entry> entries = new ArrayDeque<>();
   private int nextSegment;
 
-  /** The segment that is being read; null before the first and behind the last. */
+  /** The segment being read; null before the first segment and after the last. */
   private @Nullable Segment segment;
 
-  /** Where the next batch of it starts; {@code position <= segment.bytes()}. */
+  /** The file position of the next batch; {@code position <= segment.bytes()}. */
   private int position;
 
-  /** What follows its last intact batch; null when that is nothing, or a torn tail. */
+  /**
+   * The damage after the segment's last intact batch; null if there is none or just a torn tail.
+   */
   private @Nullable Damage damage;
 
-  /** The offset after the last record returned or due. */
+  /** The offset after the last record that was returned or buffered. */
   private long end;
 
   private StoppedLog(
@@ -53,10 +55,9 @@ public final class StoppedLog implements OfflineLog {
   }
 
   /**
-   * Opens a log.
+   * Opens the log in a directory.
    *
-   * @param directory of this log alone
-   * @throws IOException when the directory can't be read
+   * @throws IOException if the directory cannot be read
    */
   public static StoppedLog open(Disk disk, Path directory) throws IOException {
     List<Long> bases = new ArrayList<>();
@@ -99,7 +100,7 @@ public final class StoppedLog implements OfflineLog {
     return segment != null && position < segment.bytes();
   }
 
-  /** Opens the next segment; false behind the last. */
+  /** Opens the next segment, or returns false if there is none. */
   private boolean openNext() throws IOException {
     if (damage != null) {
       throw new LogFailure(LogFailure.Kind.DAMAGED, damage.toString(), null);

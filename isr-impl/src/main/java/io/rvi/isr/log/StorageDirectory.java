@@ -12,18 +12,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's directory: who may use it, whose storage it is, of which replicas it has promised
- * something, and whether the last stop was clean. Used by one thread at a time.
+ * A node's data directory. It tracks the lock, the storage identity, the replicas for which the
+ * storage may have acknowledged records, and whether the last shutdown was clean. One thread at a
+ * time may use it.
  *
- * <p>Whoever opens it opens the logs next and replaces the identity if they may lack what was
- * promised; then says {@link #judged}. Until that is durable every start sees the same doubts, also
- * one after a start that was cut short, as opening a log may remove what led to them.
+ * <p>After opening the directory, the caller opens the logs, replaces the storage id if they may
+ * have lost acknowledged records, and then calls {@link #judged}. Opening a log can destroy the
+ * evidence of a loss. Until {@code judged} is durable, every start therefore suspects the same
+ * losses, even if the previous start was interrupted.
  *
  * <p>The replica list is part of the identity file so that the two cannot be lost or updated
  * separately.
  */
 public final class StorageDirectory {
-  /** The directory in it with one directory for each replica. */
+  /** The subdirectory that holds one log directory per replica. */
   public static final String LOGS = "logs";
 
   static final String CLEAN_STOP = "clean-stop";
@@ -34,7 +36,7 @@ public final class StorageDirectory {
   private static final int VERSION = 1;
   private static final String STORAGE_ID = "storage-id ";
 
-  /** Stands for the boot token of an identity that cannot be read: equals no machine's. */
+  /** The boot token used if the identity file is unreadable. It matches no real boot token. */
   private static final String NEVER_JUDGED = "(never judged)";
 
   private final Disk disk;
@@ -44,23 +46,23 @@ public final class StorageDirectory {
   private final SideFile identityFile;
   private final SideFile cleanStopFile;
 
-  /** Says in {@link #LOGS} whose logs they are, as that may be a mount point of its own. */
+  /** Names the storage that owns {@link #LOGS}, because that may be a separate mount point. */
   private final SideFile ownerFile;
 
   private final List<String> warnings = new ArrayList<>();
 
-  /** As it is on the disk, durably. */
+  /** Always matches the durable content of the identity file. */
   private StorageIdentity identity;
 
   private final boolean cleanStop;
   private final boolean powerLossPossible;
 
   /**
-   * Who opens the directory.
+   * The node that opens the directory.
    *
-   * @param bootToken changes when unflushed bytes may have been lost: the kernel's boot id, or what
-   *     stands for it
-   * @param newStorageIds draws random storage ids
+   * @param bootToken a value that changes whenever unflushed data may have been lost, such as the
+   *     kernel's boot id
+   * @param newStorageIds generates random storage ids
    */
   public record Tenant(String cluster, int node, String bootToken, Supplier<UUID> newStorageIds) {
     private String words() {
@@ -86,12 +88,13 @@ public final class StorageDirectory {
     if (found != null) {
       checkOurs(found, tenant);
     }
-    lock.sign(tenant.process()); // Not before it is known to be ours.
+    lock.sign(tenant.process()); // Only after the ownership check has passed.
     this.cleanStop = found != null && readCleanStop(found);
     this.powerLossPossible =
         !cleanStop && (found == null || !found.bootToken().equals(tenant.bootToken()));
     this.identity = found != null ? found : formatted(tenant, blank);
-    // Nothing is in doubt after a clean stop, and the mark that says so goes in a moment.
+    // A clean stop rules out data loss. Record the new boot token now, because the clean-stop
+    // marker is about to be deleted.
     StorageIdentity begun = cleanStop ? identity.withBootToken(bootToken) : identity;
     if (!begun.equals(found)) {
       begun.write(identityFile);
@@ -112,17 +115,16 @@ public final class StorageDirectory {
   }
 
   /**
-   * Takes a directory into use, creating it when absent. A lock that a dead process left is taken
-   * over. The mark of a clean stop is removed, durably, before this returns.
+   * Opens and locks a directory, and creates it if it does not exist. A lock file left by a dead
+   * process is reused. The clean-stop marker is durably deleted before the call returns.
    *
-   * @throws LogFailure when another node uses it or owned it, when it holds files and none shows
-   *     that it is a node's, or when the disk fails, naming what; nothing in it is changed in the
-   *     first three cases
+   * @throws LogFailure if the directory is in use, belongs to another node or holds only foreign
+   *     files, in which cases its contents are unchanged; or if the disk fails
    */
   public static StorageDirectory open(Disk disk, Path path, Tenant tenant) throws LogFailure {
     try {
       disk.createDirectories(path);
-      DirectoryContents.of(path).requireOurs(); // Before the lock, which may be a new file.
+      DirectoryContents.of(path).requireOurs(); // Before locking, which may create a file.
       DirectoryLock lock = DirectoryLock.take(path, tenant.process());
       try {
         return new StorageDirectory(disk, path, lock, tenant);
@@ -139,9 +141,9 @@ public final class StorageDirectory {
   }
 
   /**
-   * Makes sure that no node uses a directory. Changes nothing in it.
+   * Checks that no node is using a directory, without changing anything.
    *
-   * @throws LogFailure when a node uses it, naming the node
+   * @throws LogFailure if a node is using it; the message names that node
    */
   public static void requireUnused(Path path) throws IOException {
     DirectoryLock.requireFree(path);
@@ -189,24 +191,22 @@ public final class StorageDirectory {
     }
   }
 
-  /** The directory. */
   public Path path() {
     return path;
   }
 
-  /** Whose storage it is. */
   public StorageIdentity identity() {
     return identity;
   }
 
-  /** Whether every log was closed well when the directory was used last. */
+  /** Whether all logs were closed cleanly the last time the directory was used. */
   public boolean cleanStop() {
     return cleanStop;
   }
 
   /**
-   * Whether bytes that were never flushed may be gone: the stop was not clean, and the boot token
-   * has changed since the logs were {@link #judged} last, or is not known.
+   * Whether unflushed data may have been lost: the last stop was unclean, and the boot token is
+   * unknown or has changed since the last call to {@link #judged}.
    */
   public boolean powerLossPossible() {
     return powerLossPossible;
@@ -218,10 +218,10 @@ public final class StorageDirectory {
   }
 
   /**
-   * What is gone of the replicas that the storage holds, one line for each loss, naming the
-   * directory. To be asked before any log is opened, as opening makes what is not there.
+   * Checks that the log of every listed replica is present, and returns one message per loss that
+   * names the directory. Call this before opening any log, because opening creates missing files.
    *
-   * @throws LogFailure when the disk fails
+   * @throws LogFailure if the disk fails
    */
   public List<String> losses() throws LogFailure {
     List<String> losses = new ArrayList<>();
@@ -247,9 +247,7 @@ public final class StorageDirectory {
     return losses;
   }
 
-  /**
-   * Whether there is a segment: from the moment that a log was opened first it is never without.
-   */
+  /** Whether a directory has a segment. Once created, a log always has at least one. */
   private boolean holdsLog(Path directory) throws IOException {
     return disk.exists(directory)
         && disk.list(directory).stream().anyMatch(name -> name.matches("\\d{20}\\.log"));
@@ -259,19 +257,20 @@ public final class StorageDirectory {
     return ownerFile.holds(List.of(STORAGE_ID + identity.storageId()));
   }
 
-  /** Replaces the storage id, durably: what the old one promised does not count any more. */
+  /** Durably replaces the storage id, which invalidates all acknowledgements under the old id. */
   public void replaceIdentity(UUID storageId) throws LogFailure {
     write(identity.withStorageId(storageId));
   }
 
   /**
-   * Ends the doubts of a start, durably: all logs were opened, and the storage has the identity
-   * that it deserves.
+   * Durably records that the startup check for data loss is complete: all logs were opened, and the
+   * storage id was replaced if necessary.
    *
-   * @param replicas the names of their directories; what else was held is given up
+   * @param replicas the directory names of the replicas that the storage holds; they replace the
+   *     previous list
    */
   public void judged(Set<String> replicas) throws LogFailure {
-    // In this order: replicas that are held without this file count as lost.
+    // Write the owner file first, because listed replicas count as lost without it.
     try {
       if (!ownsLogs()) {
         disk.createDirectories(path.resolve(LOGS));
@@ -285,10 +284,10 @@ public final class StorageDirectory {
   }
 
   /**
-   * Notes durably that the storage holds more replicas: from now on their directories may not be
-   * missing. Takes as many fsyncs for many as for one.
+   * Durably adds replicas to the identity file. From then on, a missing directory of one of them
+   * counts as data loss. The number of fsyncs does not depend on the number of replicas.
    *
-   * @param replicas the names of their directories, each with a durable log in it
+   * @param replicas the names of the replicas' directories, each of which must hold a durable log
    */
   public void hold(Collection<String> replicas) throws LogFailure {
     Set<String> more = new TreeSet<>(identity.replicas());
@@ -296,7 +295,9 @@ public final class StorageDirectory {
     writeHeld(identity.withReplicas(more));
   }
 
-  /** Names no replica before a power loss leaves its directory where it is. */
+  /**
+   * Fsyncs the logs directory first, so that no replica is listed before its directory is durable.
+   */
   private void writeHeld(StorageIdentity changed) throws LogFailure {
     Path logs = path.resolve(LOGS);
     try {
@@ -308,9 +309,10 @@ public final class StorageDirectory {
   }
 
   /**
-   * Notes durably that a replica is about to be deleted: from now on its directory may be missing.
+   * Durably removes a replica from the identity file, so that its directory can be deleted without
+   * counting as data loss.
    *
-   * @param replica the name of its directory
+   * @param replica the name of the replica's directory
    */
   public void release(String replica) throws LogFailure {
     Set<String> fewer = new TreeSet<>(identity.replicas());
@@ -335,9 +337,10 @@ public final class StorageDirectory {
   }
 
   /**
-   * Marks the stop as clean, and gives the directory up. Not while a power loss is in doubt.
+   * Writes the clean-stop marker and releases the directory. If the boot token has changed since an
+   * unclean stop, {@link #judged} must have been called first.
    *
-   * @throws LogFailure when the mark could not be written: the stop then counts as unclean
+   * @throws LogFailure if the marker cannot be written; the stop then counts as unclean
    */
   public void closeClean() throws LogFailure {
     if (!identity.bootToken().equals(bootToken)) {
@@ -352,7 +355,7 @@ public final class StorageDirectory {
     }
   }
 
-  /** Gives the directory up without a mark, as a killed process would. */
+  /** Releases the directory without writing the clean-stop marker, as a killed process would. */
   public void abandon() {
     try {
       lock.release();

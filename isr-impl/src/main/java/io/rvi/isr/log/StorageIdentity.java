@@ -10,25 +10,26 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Whose storage a directory is, and which: rule R12. What the storage has promised hangs on its id,
- * so the replicas that it promised something of are named in the same file: the one cannot be lost
- * without the other, and both change as one.
+ * Identifies a data directory and the node that owns it (R12). Acknowledgements are tied to the
+ * storage id, so the same file also lists the replicas that made them. The id and the list thus
+ * change atomically, and neither can be lost without the other.
  *
- * @param storageId drawn at format, replaced when what it promised may be lost
- * @param bootToken says in which life of the machine all that the storage had promised was last
- *     known to be there
- * @param replicas the names of the directories of all replicas that may have acknowledged anything
- *     under the storage id; sorted
+ * @param storageId a random id that is generated when the directory is formatted, and replaced if
+ *     acknowledged records may have been lost
+ * @param bootToken identifies the last boot of the machine in which all acknowledged records were
+ *     known to be present
+ * @param replicas the sorted directory names of all replicas that may have acknowledged records
+ *     under the storage id
  */
 public record StorageIdentity(
     String cluster, int node, UUID storageId, String bootToken, Set<String> replicas) {
   static final String FILE = "identity";
   static final String KIND = "rvi-identity";
 
-  /** Version 1 had no replicas. */
+  /** A version 1 file has no replica lines. */
   private static final int VERSION = 2;
 
-  /** Before the replicas. */
+  /** The number of lines before the replica lines. */
   private static final int LINES = 4;
 
   private static final String CLUSTER = "cluster ";
@@ -37,7 +38,7 @@ public record StorageIdentity(
   private static final String BOOT_TOKEN = "boot-token ";
   private static final String REPLICA = "replica ";
 
-  /** Sorts the replicas, and checks that all texts fit on a line. */
+  /** Sorts the replicas and checks that each value fits on one line. */
   public StorageIdentity {
     replicas = Collections.unmodifiableSet(new TreeSet<>(replicas));
     if (cluster.isBlank() || cluster.lines().count() > 1 || bootToken.lines().count() > 1) {
@@ -68,7 +69,7 @@ public record StorageIdentity(
             replicas);
       }
     } catch (IllegalArgumentException e) {
-      // Reported below: a file whose checksum is right and whose content is not.
+      // The checksum is valid but the content is not, which is reported below.
     }
     throw new SideFile.Unreadable(file.path() + " has invalid content");
   }

@@ -10,11 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that shows what it is asked for, so that a thread which never touches it can see that it
- * hangs; and that can be failed for good, so that what returns from it late is not believed.
+ * A disk that publishes its operations in progress, so that a watchdog thread can detect a hang
+ * without touching the disk. It can also be marked as permanently failed, so that an operation that
+ * returns late is not treated as successful.
  *
- * <p>Each thread that uses it has an entry of its own, which it alone writes: an operation costs
- * two ordered stores and no lock.
+ * <p>Each thread that uses the disk writes only to its own {@link Worker} entry, so an operation
+ * costs two ordered stores and no lock.
  */
 public final class WatchedDisk implements Disk {
   private static final String FSYNC = "fsync of";
@@ -22,19 +23,15 @@ public final class WatchedDisk implements Disk {
   private final Disk disk;
   private final List<Worker> workers = new CopyOnWriteArrayList<>();
 
-  @SuppressWarnings("ThreadLocalUsage") // A thread has an entry for each disk, and uses one or two.
+  @SuppressWarnings("ThreadLocalUsage") // One entry per disk, and a thread uses one or two.
   private final ThreadLocal<Worker> mine = ThreadLocal.withInitial(this::enlist);
 
-  /** Why every operation fails; null until {@link #fail}, and never null again. */
+  /** The reason why all operations fail. It is null until {@link #fail}, and is never cleared. */
   private volatile @Nullable String failure;
 
   private volatile @Nullable String writeError;
 
-  /**
-   * Watches a disk.
-   *
-   * @param disk does what is asked
-   */
+  /** Wraps the disk that performs the operations. */
   public WatchedDisk(Disk disk) {
     this.disk = disk;
   }
@@ -45,13 +42,13 @@ public final class WatchedDisk implements Disk {
     return enlisted;
   }
 
-  /** One thread's work on the disk. Written by that thread, read by any. */
+  /** One thread's disk activity. Only that thread writes it, and any thread may read it. */
   public static final class Worker {
-    /** Odd while an operation is under way; grows by one as it begins and as it ends. */
+    /** Incremented when an operation starts and when it ends, so it is odd during an operation. */
     private final AtomicLong steps = new AtomicLong();
 
-    // Written before the step that begins the operation: who has seen that step sees these, or what
-    // came later.
+    // Written before the increment that starts the operation. A reader that has seen the increment
+    // therefore sees these values or later ones.
     private String what = "nothing";
     private Path where = Path.of("");
 
@@ -67,17 +64,17 @@ public final class WatchedDisk implements Disk {
       steps.setRelease(steps.getPlain() + 1);
     }
 
-    /** How many operations have ended. */
+    /** The number of operations that have ended. */
     public long ended() {
       return steps.getAcquire() / 2;
     }
 
-    /** How many operations have begun: one more than have ended while one is under way. */
+    /** The number of operations that have started, including the one in progress, if any. */
     public long begun() {
       return (steps.getAcquire() + 1) / 2;
     }
 
-    /** Whether the last operation is one that makes durable what was written before. */
+    /** Whether the latest operation is an fsync. */
     public boolean isFsync() {
       return what.equals(FSYNC);
     }
@@ -88,28 +85,30 @@ public final class WatchedDisk implements Disk {
     }
   }
 
-  /** The threads that have used the disk, each for ever. */
+  /** One entry for each thread that has ever used the disk. */
   public List<Worker> workers() {
     return List.copyOf(workers);
   }
 
   /**
-   * Fails the disk for good. Every later operation fails, and so does each that is under way, when
-   * it ends, as a failed write does (rule R16): what became of it shows when the log is opened
-   * anew. Returns at once.
+   * Marks the disk as permanently failed, without blocking. All later operations fail, and so do
+   * those in progress when they return. As with any failed write, their outcome is unknown until
+   * the log is reopened (R16).
    *
-   * @param reason one line
+   * @param reason a one-line error message
    */
   public void fail(String reason) {
     failure = reason;
   }
 
-  /** Whether it was failed. */
+  /** Whether {@link #fail} has been called. */
   public boolean isFailed() {
     return failure != null;
   }
 
-  /** The last change or fsync that the underlying disk itself failed, or null if there was none. */
+  /**
+   * Describes the last write or fsync error of the underlying disk, or is null if there was none.
+   */
   public @Nullable String writeError() {
     return writeError;
   }
@@ -121,7 +120,7 @@ public final class WatchedDisk implements Disk {
     }
   }
 
-  /** What the disk is asked for. */
+  /** A disk operation that returns a value. */
   private interface Operation<T> {
     T run() throws IOException;
   }
@@ -203,9 +202,7 @@ public final class WatchedDisk implements Disk {
     run(FSYNC, directory, () -> disk.forceDirectory(directory));
   }
 
-  /**
-   * A file of the disk. Closing it is neither watched nor refused: it gives up, and adds nothing.
-   */
+  /** A file on the watched disk. Closing writes nothing, so it is neither watched nor rejected. */
   private final class WatchedFile implements DiskFile {
     private final Path path;
     private final DiskFile file;

@@ -1,9 +1,10 @@
 /**
  * A replica's log on disk: segments of record batches, plus the metadata needed to recover them
- * after a crash or to detect that they were lost. {@link io.rvi.isr.log.PartitionLog} is one log,
- * {@link io.rvi.isr.log.StorageDirectory} is a node's data directory, and {@link
- * io.rvi.isr.log.LogDump} prints the contents of both. A <em>side file</em> is a small checksummed
- * text file; the last section gives its format.
+ * after a crash or to detect that they were lost. Start with {@link io.rvi.isr.log.PartitionLog},
+ * which is one log. {@link io.rvi.isr.log.StorageDirectory} is a node's data directory, and {@link
+ * io.rvi.isr.log.LogDump} prints a log. A <em>side file</em> is a small checksummed text file,
+ * whose format is given below. Rules such as R12 are listed in {@code
+ * docs/internals/isr-protocol.md}.
  *
  * <h2>A node's directory</h2>
  *
