@@ -5,7 +5,7 @@ import io.rvi.api.Consistency;
 import java.util.List;
 import java.util.UUID;
 
-/** What clients and nodes say to each other. Node ids are 1 or more; 0 means none. */
+/** The messages between clients and nodes. Node ids are 1 or more, and 0 means no node. */
 public sealed interface ClientMessage extends Message {
   private static void requirePartition(int partition) {
     if (partition < 0) {
@@ -20,8 +20,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Asks any node what it knows of a topic. Replies: {@link MetadataReply}, or a failure with
-   * {@link WireError#UNKNOWN_TOPIC}.
+   * Requests a topic's metadata from any node. The reply is a {@link MetadataReply}, or a failure
+   * with {@link WireError#UNKNOWN_TOPIC}.
    */
   record MetadataRequest(String topic) implements ClientMessage {
     @Override
@@ -40,10 +40,10 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * A topic as the answering node knows it; may be stale.
+   * The responding node's view of a topic, which may be stale.
    *
-   * @param topicId the topic's identity; another topic of the same name has another
-   * @param partitions its partitions, by number
+   * @param topicId distinguishes the topic from any other topic that has had the same name
+   * @param partitions ordered by partition number
    */
   record MetadataReply(UUID topicId, List<PartitionMetadata> partitions) implements ClientMessage {
     public MetadataReply {
@@ -69,9 +69,10 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Creates a topic, sent to any node. Replies: {@link SessionMessage.Done} once it exists (also
-   * when it existed with this shape), or a failure: {@link WireError#NOT_CONTROLLER} with a hint,
-   * {@link WireError#TOPIC_EXISTS}, {@link WireError#INVALID_ARGUMENT}.
+   * Creates a topic, and may be sent to any node. The reply is {@link SessionMessage.Done} once the
+   * topic exists, even if it already existed with the same partition and replica counts. Otherwise
+   * it is a failure with {@link WireError#NOT_CONTROLLER} and a hint, {@link
+   * WireError#TOPIC_EXISTS} or {@link WireError#INVALID_ARGUMENT}.
    *
    * @param partitions 1 or more
    * @param replicas 1 or more
@@ -95,13 +96,13 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Moves a partition to other nodes, sent to any node, again until it is done. Replies: {@link
-   * SessionMessage.Done}; {@link WireError#NOT_READY} while it is under way, saying what it waits
-   * for; or a failure: {@link WireError#NOT_CONTROLLER} with a hint, {@link
-   * WireError#INVALID_ARGUMENT}.
+   * Reassigns a partition to other nodes. The client sends it to any node and repeats it until the
+   * reply is {@link SessionMessage.Done}. While the reassignment is in progress, the reply is
+   * {@link WireError#NOT_READY} and says what the reassignment is waiting for. Other failures are
+   * {@link WireError#NOT_CONTROLLER} with a hint and {@link WireError#INVALID_ARGUMENT}.
    *
-   * @param wish names the wish: drawn at random once, and the same each time it is sent
-   * @param replicas node ids, the preferred leader first
+   * @param wish a random id of the reassignment request, which is the same in every attempt
+   * @param replicas the target node ids, preferred leader first
    */
   record ReassignRequest(String topic, int partition, long wish, List<Integer> replicas)
       implements ClientMessage {
@@ -132,10 +133,10 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Hands the leadership of a partition over, sent to any node, again until it is done. Replies: as
-   * {@link ReassignRequest}.
+   * Transfers a partition's leadership. It is repeated and answered in the same way as {@link
+   * ReassignRequest}.
    *
-   * @param leader the node that shall lead
+   * @param leader the node id of the new leader
    */
   record TransferRequest(String topic, int partition, int leader) implements ClientMessage {
     public TransferRequest {
@@ -160,7 +161,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Asks a node about its own replicas of a topic. Replies: {@link DescribeReply}. */
+  /** Asks a node about its own replicas of a topic. The reply is a {@link DescribeReply}. */
   record DescribeRequest(UUID topicId) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -178,9 +179,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * The answering node's own replicas of a topic.
+   * The state of the responding node's replicas of a topic.
    *
-   * @param replicas one entry for each partition that has a replica there
+   * @param replicas one entry for each partition that the node hosts
    */
   record DescribeReply(List<ReplicaReport> replicas) implements ClientMessage {
     public DescribeReply {
@@ -203,8 +204,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Appends the batch that is the frame's payload. Replies: {@link ProduceReply} once committed, or
-   * a failure whose error says what became of the batch.
+   * Appends the batch in the frame's payload. The reply is a {@link ProduceReply} once the batch is
+   * committed, or a failure whose error code says whether the batch may have been stored.
    */
   record ProduceRequest(UUID topicId, int partition) implements ClientMessage {
     @Override
@@ -224,10 +225,10 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Where a batch was committed.
+   * Acknowledges a committed batch.
    *
-   * @param baseOffset offset of its first record; of a repeated batch, the offset it had
-   * @param epoch epoch of the leader that acknowledges
+   * @param baseOffset the offset of its first record; for a duplicate, the offset of the original
+   * @param epoch the epoch of the acknowledging leader
    */
   record ProduceReply(long baseOffset, long epoch) implements ClientMessage {
     @Override
@@ -247,13 +248,14 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Reads committed records, or only the high watermark. Replies: {@link ReadReply} with whole
-   * batches as payload, the first of which may begin before the offset; or a failure.
+   * Reads committed records, or only the high watermark. The reply is a failure, or a {@link
+   * ReadReply} whose payload holds whole batches. The first batch may start before the requested
+   * offset.
    *
-   * @param fromOffset first offset wanted; -1 asks for the high watermark alone
-   * @param bytesMax bound on the payload; one larger batch comes alone
-   * @param consistency how fresh the answer must be
-   * @param waitMaxMs how long to wait for a record when there is none yet, 0 or more
+   * @param fromOffset the first offset wanted, or -1 to request only the high watermark
+   * @param bytesMax the payload size limit; a first batch that exceeds it is returned on its own
+   * @param consistency how fresh the result must be
+   * @param waitMaxMs how long to wait for records if there are none yet; 0 or more
    */
   record ReadRequest(
       UUID topicId,
@@ -292,11 +294,11 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * The answer to a read; the batches are the payload. A read from before the first offset is
-   * answered without any.
+   * The reply to a read, with the batches as the frame's payload. The payload is empty if the
+   * requested offset is below the log start offset.
    *
-   * @param startOffset the log's first offset
-   * @param highWatermark the high watermark when it was read
+   * @param startOffset the log start offset
+   * @param highWatermark the high watermark at the time of the read
    */
   record ReadReply(long startOffset, long highWatermark) implements ClientMessage {
     @Override

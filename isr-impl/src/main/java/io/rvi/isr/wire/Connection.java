@@ -13,18 +13,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a TCP connection after {@code Hello} and {@code Welcome}. Used on its event loop
- * alone.
+ * One end of a TCP connection that has completed the handshake. It may be used only on its event
+ * loop.
  *
- * <p>What is written in one turn of the event loop leaves the process in one system call at the end
- * of that turn: nothing waits longer than the turn, and nothing is flushed twice.
+ * <p>All messages written in one iteration of the event loop are flushed together at the end of
+ * that iteration, normally in one system call.
  *
- * <p>Promises: each request ends with exactly one call of its handler; requests leave in the order
- * of the calls. Does not promise that a request arrives, nor that replies come in order.
+ * <p>Requests are sent in call order, and each ends with exactly one call to its handler. A request
+ * may never arrive, and replies may arrive in any order.
  *
- * <p>A request does not time out while its reply may be arriving, or queued behind other replies on
- * a slow link. After its timeout, the request is lost once the peer has been silent for that same
- * time, or once a ping shows that the peer had not sent the reply.
+ * <p>A request does not time out while its reply may still be arriving, or may be queued behind
+ * other replies on a slow link. After its timeout has passed, the request fails once the peer has
+ * been silent for a whole timeout, or once a ping shows that the peer had not sent the reply.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
 public final class Connection {
@@ -33,7 +33,7 @@ public final class Connection {
   /** The correlation id of messages that are not matched to a request. */
   private static final int UNMATCHED = 0;
 
-  /** What Netty counts for a message that waits beside its bytes. */
+  /** The overhead that Netty adds to the size of each queued outbound message. */
   private static final int ENTRY_BYTES = 96;
 
   private final Channel channel;
@@ -44,18 +44,19 @@ public final class Connection {
 
   private final IntObjectHashMap<Pending> pending = new IntObjectHashMap<>();
 
-  /**
-   * The requests in the order they were sent; those answered are dropped when they reach the head.
-   */
+  /** The requests in send order. Answered ones are removed when they reach the head. */
   private final ArrayDeque<Pending> overdueOrder = new ArrayDeque<>();
 
-  /** When the peer was last heard, or first given a reason to speak; valid while requests wait. */
+  /**
+   * The start of the peer's current silence: the last read, or the last request sent while none was
+   * in flight. It is valid only while requests are in flight.
+   */
   private long heardNanos;
 
   /** When bytes last arrived, even if they did not complete a frame. */
   private long readNanos = System.nanoTime();
 
-  /** Whether the peer has reported progress since {@link #isStuck} was last asked. */
+  /** Whether the peer has reported progress since the last call to {@link #isStuck}. */
   private boolean progressReported;
 
   private boolean pinging;
@@ -66,16 +67,16 @@ public final class Connection {
   private long overdueCheckNanos;
   private @Nullable String closedBecause;
 
-  /** Requests of the peer that have no reply yet, 0 or more; volatile state of this connection. */
+  /** The number of the peer's requests that have not been answered yet. */
   private int owed;
 
-  /** Bytes of records that the peer has not taken yet. */
+  /** The bytes of large record payloads that are queued and not yet written to the socket. */
   private long held;
 
-  /** All that was ever sent, as Netty counts it, whether or not the peer has taken it. */
+  /** The total size of all messages ever queued for sending, by Netty's accounting. */
   private long sent;
 
-  /** What it had taken when {@link #isStuck} was last asked. */
+  /** How much of {@link #sent} the socket had accepted at the last call to {@link #isStuck}. */
   private long takenBefore = NOTHING_WAITED;
 
   Connection(Channel channel, int peer, String peerName, OutboundRecords outbound) {
@@ -91,7 +92,7 @@ public final class Connection {
     final long deadlineNanos;
     final ReplyHandler handler;
 
-    /** Whether the request is a ping, or a ping has been sent to find out about it. */
+    /** Whether the request is itself a ping, or a ping has been sent because it is overdue. */
     boolean probed;
 
     Pending(int correlation, long timeoutNanos, ReplyHandler handler, boolean ping) {
@@ -103,7 +104,7 @@ public final class Connection {
     }
   }
 
-  /** The peer's node id, 0 for a client. */
+  /** The peer's node id, or 0 for a client. */
   public int peer() {
     return peer;
   }
@@ -113,7 +114,7 @@ public final class Connection {
     return peerName;
   }
 
-  /** The event loop that everything here happens on. */
+  /** The event loop to which this connection is confined. */
   public EventLoop eventLoop() {
     return channel.eventLoop();
   }
@@ -126,9 +127,9 @@ public final class Connection {
   /**
    * Sends a request.
    *
-   * @param payload record batches beside it, or null; taken over
-   * @param timeoutNanos how long to wait for a reply that is not arriving, above 0
-   * @param handler learns the end; called at once when the connection is closed
+   * @param payload record batches, or null; the connection takes ownership of the buffer
+   * @param timeoutNanos how long to wait for a reply that is not arriving; above 0
+   * @param handler receives the outcome, immediately if the connection is closed
    */
   public void request(
       Message message, @Nullable ByteBuf payload, long timeoutNanos, ReplyHandler handler) {
@@ -162,9 +163,9 @@ public final class Connection {
   }
 
   /**
-   * Answers a request with record batches. Does nothing when the connection is closed.
+   * Answers a request with record batches. Does nothing if the connection is closed.
    *
-   * @param payload record batches beside it, or null; taken over
+   * @param payload record batches, or null; the connection takes ownership of the buffer
    */
   public void reply(int correlation, Message message, @Nullable ByteBuf payload) {
     if (closedBecause != null) {
@@ -179,8 +180,8 @@ public final class Connection {
   }
 
   /**
-   * Whether a reply may carry so many bytes of records now; asked before memory is taken for them.
-   * If not, {@link WireError#OVERLOADED} is the answer.
+   * Whether a reply may carry this many bytes of records now. Call it before allocating the buffer,
+   * and reply with {@link WireError#OVERLOADED} if it returns false.
    */
   public boolean hasRoom(int bytes) {
     boolean fits = held == 0 || held + bytes <= ConnectionLimits.RECORD_BYTES_MAX;
@@ -191,17 +192,13 @@ public final class Connection {
    * Answers a request with a failure.
    *
    * @param hint the node to ask instead, or 0
-   * @param detail one line, possibly empty
+   * @param detail a one-line explanation, possibly empty
    */
   public void refuse(int correlation, WireError error, int hint, String detail) {
     reply(correlation, new SessionMessage.Failure(error, hint, detail));
   }
 
-  /**
-   * Closes the connection: each pending request is lost at once, with this reason.
-   *
-   * @param reason one line
-   */
+  /** Closes the connection and immediately fails all requests in flight with a one-line reason. */
   public void close(String reason) {
     if (closedBecause == null) {
       channel.close();
@@ -242,8 +239,9 @@ public final class Connection {
   }
 
   /**
-   * Whether something waits for the peer and it has taken nothing since the last call. A socket
-   * with a large buffer takes bytes in rare bursts on a slow link, so the peer's reports count too.
+   * Whether data is queued for the peer and none has been consumed since the last call. On a slow
+   * link, a socket with a large buffer accepts data only in rare bursts, so the peer's progress
+   * reports also count as consumption.
    */
   boolean isStuck() {
     ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
@@ -262,7 +260,7 @@ public final class Connection {
     }
   }
 
-  /** Counts a request of the peer, and stops reading from it while it has too many. */
+  /** Counts a request from the peer, and pauses reading if too many are unanswered. */
   void owes() {
     owed++;
     if (owed >= ConnectionLimits.OWED_MAX) {
@@ -270,7 +268,7 @@ public final class Connection {
     }
   }
 
-  /** Notes that bytes have arrived. */
+  /** Records that bytes have arrived. */
   void read(long nowNanos) {
     readNanos = nowNanos;
     heardNanos = nowNanos;
@@ -281,7 +279,7 @@ public final class Connection {
     tell(new SessionMessage.Done());
   }
 
-  /** Takes a reply of the peer. One that nobody waits for is late, or forged: it is dropped. */
+  /** Passes a reply to its request's handler. A late or otherwise unmatched reply is dropped. */
   void replied(Frame frame) {
     progressReported |= frame.correlation() == UNMATCHED;
     Pending request = pending.remove(frame.correlation());
@@ -293,7 +291,7 @@ public final class Connection {
     }
   }
 
-  /** Ends all requests. */
+  /** Marks the connection as closed and fails all requests in flight. */
   void closed(String reason) {
     if (closedBecause != null) {
       return;
@@ -316,10 +314,11 @@ public final class Connection {
   }
 
   /**
-   * Closes the connection when requests wait and the peer says nothing for a while, not even to a
-   * ping sent halfway: it is dead, paused or out of reach.
+   * Starts a liveness check. It closes the connection if requests are in flight and the peer stays
+   * silent for too long, despite a ping sent halfway through. Such a peer is dead, paused or
+   * unreachable.
    *
-   * @param silenceNanosMax how long it may be silent; noticed at most a quarter later
+   * @param silenceNanosMax the longest silence allowed; detection takes up to a quarter longer
    */
   void watchLife(long silenceNanosMax) {
     long every = silenceNanosMax / 4;
@@ -343,7 +342,7 @@ public final class Connection {
     }
   }
 
-  /** The end of a ping; what matters of it is that something was heard. */
+  /** Handles the outcome of a liveness ping. The read itself has already ended the silence. */
   private final class PingEnd implements ReplyHandler {
     @Override
     public void replied(Message reply, ByteBuf payload) {
@@ -356,9 +355,7 @@ public final class Connection {
     }
   }
 
-  /**
-   * Sees to it that a check runs at or before the deadline; one that is planned earlier will do.
-   */
+  /** Ensures that a timeout check is scheduled at or before the deadline. */
   private void watch(long deadlineNanos) {
     if (overdueCheck != null && overdueCheckNanos - deadlineNanos <= 0) {
       return;
@@ -402,7 +399,10 @@ public final class Connection {
     }
   }
 
-  /** The ping's reply follows all that the peer has sent, so what is missing then was not sent. */
+  /**
+   * Pings the peer about overdue requests. The ping's reply arrives after everything that the peer
+   * sent earlier, so any reply that is still missing then had not been sent.
+   */
   private void probe(List<Pending> overdue) {
     long timeoutNanos = overdue.stream().mapToLong(one -> one.timeoutNanos).max().orElseThrow();
     request(

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Netty's side of a connection: bytes to frames, greetings, requests to the node, replies to their
- * requests, and the end of the connection. {@code AWAITING_GREETING -> OPEN -> CLOSED}.
+ * The Netty handler of one connection. It decodes frames, performs the handshake, passes requests
+ * to the node and replies to the {@link Connection}, and closes the connection. Its states are
+ * {@code AWAITING_GREETING -> OPEN -> CLOSED}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write or close ends in channelInactive.
 final class ConnectionHandler extends ChannelInboundHandlerAdapter implements FrameReader.Sink {
@@ -28,21 +29,21 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
   private @Nullable ChannelHandlerContext context;
   private @Nullable ScheduledFuture<?> stallCheck;
 
-  /** Set by the greeting, then never again. */
+  /** Set once, when the handshake completes. */
   private @Nullable Connection connection;
 
   private boolean ended;
 
   private long bytesRead;
 
-  /** When progress was last reported, or a read last began between two frames. */
+  /** When progress was last reported, or a read last started at a frame boundary. */
   private long progressNanos;
 
-  // As the last stall check had them.
+  // The values at the last stall check.
   private long bytesReadBefore;
   private long unfinishedBefore = NONE;
 
-  /** How many checks in a row saw the same frame unfinished, after the first. */
+  /** How many consecutive checks, after the first, have seen the same incomplete frame. */
   private int stalls;
 
   ConnectionHandler(
@@ -58,33 +59,33 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
     this.requests = requests;
   }
 
-  /** How a connection begins; one form for the side that dials, one for the side that listens. */
+  /** One side of the handshake. The connecting and listening sides each implement it. */
   interface Greeting {
-    /** What to say first, or null to wait for the other side. */
+    /** The message to send first, or null to wait for the peer's message. */
     @Nullable Message first();
 
     /**
-     * Judges the other side's greeting.
+     * Validates the peer's handshake message.
      *
-     * @param reply sends an answer to it
-     * @return who it is
-     * @throws WireFormatException when it is not welcome, saying why
+     * @param reply sends a response to the peer
+     * @return the peer's identity
+     * @throws WireFormatException if the peer is rejected; the message gives the reason
      */
     Peer judge(Frame frame, Reply reply) throws WireFormatException;
 
-    /** The connection is open. */
+    /** Called when the handshake has completed. */
     default void opened(Connection connection) {}
 
-    /** The connection ended, or never came about. */
+    /** Called when the connection has closed or could not be established. */
     default void ended(String reason) {}
   }
 
-  /** Sends the answer to a greeting. */
+  /** Sends the response to a handshake message. */
   interface Reply {
     void send(Message message);
   }
 
-  /** Who the other side is. */
+  /** The peer's node id and name. */
   record Peer(int node, String name) {}
 
   @Override
@@ -180,9 +181,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
   }
 
   /**
-   * Ends a connection that has not greeted, that began a frame and does not end it, or that does
-   * not read: what it holds is missing to others. A frame may take some time as long as some of it
-   * comes; a greeting is too short for that.
+   * Closes the connection if the peer has stalled in the handshake, in the middle of a frame, or in
+   * reading, because it ties up memory that other connections need. A frame may take several check
+   * intervals as long as bytes keep arriving. The handshake is too small to need that allowance.
    */
   private void endStalled() {
     boolean greets = connection == null;

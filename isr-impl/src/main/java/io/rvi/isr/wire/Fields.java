@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Reads and writes the field types that messages share, each within a bound. */
+/** Encodes and decodes the field types that messages share, and enforces their size limits. */
 final class Fields {
-  /** A text of a message: topic names and one-line explanations. */
+  /** The size limit of a string, such as a topic name or a one-line explanation. */
   private static final int TEXT_BYTES_MAX = 4 << 10;
 
-  /** A list of a message: partitions of a topic, replicas of a partition. */
+  /** The length limit of a list, such as a topic's partitions or a partition's replicas. */
   private static final int LIST_SIZE_MAX = 100_000;
 
   private Fields() {}
@@ -56,7 +56,7 @@ final class Fields {
     return new UUID(in.readLong(), in.readLong());
   }
 
-  /** Writes a constant's place among its kind; the wire test pins the order of each kind. */
+  /** Writes an enum constant as its ordinal. A test pins the order of each enum's constants. */
   @SuppressWarnings("EnumOrdinal") // The order is part of protocol version 1.
   static void writeEnum(ByteBuf out, Enum<?> constant) {
     out.writeByte(constant.ordinal());
@@ -75,9 +75,7 @@ final class Fields {
     list.forEach(element -> writer.write(out, element));
   }
 
-  /**
-   * Reads a list; its claimed size is checked against the bytes there are before memory is taken.
-   */
+  /** Reads a list. Its declared size is checked against the available bytes before allocation. */
   static <T> List<T> readList(ByteBuf in, int elementBytesMin, Reader<T> reader)
       throws WireFormatException {
     int size = in.readInt();

@@ -6,18 +6,17 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frame that arrived whole and intact: see the package documentation for its bytes.
+ * A complete, validated frame. The package documentation gives the format.
  *
- * @param type the type of its message
- * @param correlation matches a reply to its request
- * @param payload the record batches beside it, readable bytes only; valid as long as the frame's
- *     buffer is
+ * @param correlation the id that matches a reply to its request
+ * @param payload the record batches that follow the message, as a slice that is valid only as long
+ *     as the frame's buffer
  */
 record Frame(MessageType type, int correlation, Message message, ByteBuf payload) {
-  /** The longest frame before {@code Hello} and {@code Welcome} were exchanged. */
+  /** The maximum frame size before the handshake has completed. */
   static final int HELLO_BYTES_MAX = 4 << 10;
 
-  /** Bytes before the fields. */
+  /** The size of the header, which precedes the message's fields. */
   static final int HEADER_BYTES = 20;
 
   private static final short MAGIC = 0x5256;
@@ -29,21 +28,19 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
   private static final int AT_FIELDS_BYTES = 12;
   private static final int AT_CRC = 16;
 
-  /**
-   * A payload up to this size is copied behind the fields: cheaper than a second buffer to write.
-   */
+  /** A payload up to this size is copied after the fields, which is cheaper than a second write. */
   private static final int COPY_BYTES_MAX = 8 << 10;
 
-  /** Room for the fields of the common messages; the buffer grows for others. */
+  /** The initial capacity for the fields. It fits the common messages and grows for others. */
   private static final int FIELDS_BYTES_TYPICAL = 108;
 
   /**
-   * Checks the header's mark, version and length.
+   * Checks the header's magic number, version and length.
    *
-   * @param in bytes of which {@link #HEADER_BYTES} are there
-   * @param at index of the frame's first byte
-   * @param bytesMax the longest frame that the connection takes now
-   * @return the bytes of the whole frame
+   * @param in a buffer that holds at least {@link #HEADER_BYTES} bytes of the frame
+   * @param at the index of the frame's first byte
+   * @param bytesMax the connection's current frame size limit
+   * @return the size of the whole frame
    */
   static int totalBytes(ByteBuf in, int at, int bytesMax) throws WireFormatException {
     if (in.getShort(at + AT_MAGIC) != MAGIC) {
@@ -62,10 +59,10 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
   }
 
   /**
-   * Reads a whole frame.
+   * Decodes a complete frame.
    *
-   * @param at index of the frame's first byte
-   * @param totalBytes its length, as {@link #totalBytes} checked it
+   * @param at the index of the frame's first byte
+   * @param totalBytes the frame's size, as returned by {@link #totalBytes}
    */
   static Frame decode(ByteBuf in, int at, int totalBytes) throws WireFormatException {
     int fieldsBytes = in.getInt(at + AT_FIELDS_BYTES);
@@ -83,12 +80,11 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
   }
 
   /**
-   * Writes a frame. A small payload is copied into the returned buffer and released; a larger one
-   * has to be written right behind the returned buffer, see {@link #travelsApart}.
+   * Encodes a frame. A small payload is copied into the returned buffer and released. If {@link
+   * #travelsApart} is true, the caller must instead write the payload directly after that buffer.
    *
-   * @param allocator where the buffer comes from
-   * @param correlation of the request, or of the request that is answered
-   * @param payload the record batches beside it, or null; its readable bytes are taken over
+   * @param correlation the id of this request, or of the request being answered
+   * @param payload record batches, or null
    */
   static ByteBuf encode(
       ByteBufAllocator allocator, int correlation, Message message, @Nullable ByteBuf payload) {
@@ -112,7 +108,7 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
     return out;
   }
 
-  /** Whether a payload is too large to be copied behind its message. */
+  /** Whether a payload is too large to copy, and so is written as a separate buffer. */
   static boolean travelsApart(@Nullable ByteBuf payload) {
     return payload != null && payload.readableBytes() > COPY_BYTES_MAX;
   }

@@ -5,15 +5,15 @@ import io.netty.buffer.ByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream of bytes into frames. Frames that lie whole in what the socket delivered are read
- * in place; one that is split is gathered in a buffer that grows with the bytes that arrived, at
- * most to the frame's own length.
+ * Splits a byte stream into frames. A frame that is complete within one socket read is decoded in
+ * place. A frame that spans reads is gathered in a buffer that grows as bytes arrive, up to the
+ * frame's length.
  *
- * <p>Netty's {@code ByteToMessageDecoder} is not used because its cumulation buffer takes memory
- * ahead of the bytes received.
+ * <p>Netty's {@code ByteToMessageDecoder} is not used because its cumulation buffer allocates
+ * memory ahead of the bytes received.
  */
 final class FrameReader {
-  /** The first size of a gathering buffer: no claim of a length takes more before bytes arrive. */
+  /** The most that is allocated for a frame on the strength of its declared length alone. */
   private static final int GATHER_BYTES_FIRST = 64 << 10;
 
   private final ByteBufAllocator allocator;
@@ -23,19 +23,19 @@ final class FrameReader {
   /** The bytes of an incomplete frame, or null; {@code 0 < readableBytes < the frame's length}. */
   private @Nullable ByteBuf gathered;
 
-  /** How many frames came in pieces, the incomplete one included. */
+  /** The number of frames that have spanned reads, including the current incomplete one. */
   private long split;
 
-  /** What of {@link #inbound} the incomplete frame holds. */
+  /** How much of the {@link #inbound} budget the incomplete frame holds. */
   private long held;
 
   private int bytesMax = Frame.HELLO_BYTES_MAX;
   private boolean ofClient = true;
 
   /**
-   * Reads greetings at first.
+   * Creates a reader that accepts only handshake-sized frames until {@link #greeted} is called.
    *
-   * @param inbound room for unfinished frames, shared by all connections
+   * @param inbound the memory budget for incomplete frames, shared by all connections
    */
   FrameReader(ByteBufAllocator allocator, Sink sink, InboundFrames inbound) {
     this.allocator = allocator;
@@ -43,37 +43,32 @@ final class FrameReader {
     this.inbound = inbound;
   }
 
-  /** Takes frames in their order. */
+  /** Receives frames in order. */
   interface Sink {
-    /** Takes a frame, whose payload is valid during the call unless retained. */
+    /** Handles a frame. Its payload is valid only during the call, unless it is retained. */
     void accept(Frame frame) throws WireFormatException;
 
-    /** Whether frames are still wanted: a sink that closed its connection takes no more. */
+    /** Whether the sink accepts more frames. It does not after it has closed its connection. */
     boolean open();
   }
 
   /**
-   * Takes longer frames from now on.
+   * Raises the frame size limit after the handshake.
    *
-   * @param frameBytesMax their greatest length
-   * @param client whether a client sends them; what a node sends always has room, as replicas would
-   *     fall behind else
+   * @param client whether the peer is a client; nodes are exempt from the memory budget, so that
+   *     replicas do not fall behind
    */
   void greeted(int frameBytesMax, boolean client) {
     bytesMax = frameBytesMax;
     ofClient = client;
   }
 
-  /** The number of the frame that has begun and is not complete, 1 or more; 0 for none. */
+  /** The sequence number of the current incomplete frame, starting at 1, or 0 if there is none. */
   long unfinished() {
     return gathered == null ? 0 : split;
   }
 
-  /**
-   * Takes bytes from the socket.
-   *
-   * @param in the bytes; not released here
-   */
+  /** Consumes bytes from the socket. The caller remains responsible for releasing the buffer. */
   void read(ByteBuf in) throws WireFormatException {
     while (in.isReadable() && sink.open()) {
       if (gathered != null) {
@@ -154,7 +149,7 @@ final class FrameReader {
     }
   }
 
-  /** Frees what was gathered. */
+  /** Releases the buffer of an incomplete frame, if there is one. */
   void close() {
     if (gathered != null) {
       gathered.release();

@@ -18,15 +18,16 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the addresses of host names, never on an event loop: a name server that is out of reach
- * holds up whoever asks it for seconds, and a node has one loop for everything.
+ * Resolves host names off the event loop. An unreachable DNS server blocks a lookup for seconds,
+ * and a node does all its work on a single loop.
  *
- * <p>A name that was found once stays usable. When its lookup fails, or takes longer than {@link
- * #PATIENCE_MS}, the last good address is dialled, and what is found later serves the next dial.
- * Each name is looked up once at a time, so there are no more threads than names.
+ * <p>Once resolved, a name stays usable. If a later lookup fails or takes longer than {@link
+ * #PATIENCE_MS}, the last good address is used, and a late result becomes the last good address for
+ * the next connection. Each name has at most one lookup in flight, so there are never more threads
+ * than names.
  */
 final class HostNames extends AddressResolverGroup<InetSocketAddress> {
-  /** Longer than a name server within reach takes, and a small part of any connect timeout. */
+  /** Longer than a reachable DNS server needs, and much shorter than any connect timeout. */
   private static final long PATIENCE_MS = 200;
 
   private final ThreadFactory threads;
@@ -34,7 +35,7 @@ final class HostNames extends AddressResolverGroup<InetSocketAddress> {
   private final Map<String, InetAddress> lastGood = new ConcurrentHashMap<>();
   private final Map<String, CompletableFuture<InetAddress>> underWay = new ConcurrentHashMap<>();
 
-  /** Asks for the address of a name, and may block. */
+  /** Resolves a host name. It may block. */
   interface Lookup {
     InetAddress find(String host) throws UnknownHostException;
   }
@@ -44,7 +45,7 @@ final class HostNames extends AddressResolverGroup<InetSocketAddress> {
     this.lookup = lookup;
   }
 
-  /** Where an endpoint is, as far as that can be said without asking anybody. */
+  /** An endpoint's socket address, which is unresolved unless the host is an IP literal. */
   static InetSocketAddress addressOf(Endpoint endpoint) {
     String host = endpoint.host();
     boolean literal = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
@@ -68,7 +69,7 @@ final class HostNames extends AddressResolverGroup<InetSocketAddress> {
     }.asAddressResolver();
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Both end in the promise, whichever comes first.
+  @SuppressWarnings("FutureReturnValueIgnored") // Whichever finishes first sets the promise.
   private void answer(String host, EventExecutor loop, Promise<InetAddress> promise) {
     InetAddress known = lastGood.get(host);
     if (known != null) {

@@ -4,9 +4,9 @@ import io.netty.util.internal.PlatformDependent;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the memory that unfinished frames of clients hold on all connections of one node, and says
- * whether there may be more: a few clients that begin a long frame and stop must not take the
- * memory that a node answers and replicates with.
+ * Limits the memory that clients' incomplete frames hold across all connections of a node. Without
+ * it, a few clients that start a large frame and then stall could take the memory that the node
+ * needs for replies and replication.
  *
  * <p>A client over the limit is disconnected. Pausing reads could deadlock, with every client
  * holding part of a frame. Nodes are exempt so that replication keeps up.
@@ -15,26 +15,22 @@ final class InboundFrames {
   private final long bytesMax;
   private final AtomicLong bytes = new AtomicLong();
 
-  /**
-   * Nothing is held.
-   *
-   * @param bytesMax what all connections of clients together may hold
-   */
+  /** Creates a budget of {@code bytesMax} bytes for all client connections together. */
   InboundFrames(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** With a quarter of the direct memory that this process may have. */
+  /** Creates a budget of a quarter of the JVM's maximum direct memory. */
   static InboundFrames ofThisProcess() {
     return new InboundFrames(PlatformDependent.maxDirectMemory() / 4);
   }
 
   /**
-   * Takes memory for a frame, if there is room; a frame that is alone may always go on, however
-   * long it is.
+   * Reserves memory for a frame and returns whether that succeeded. A frame may exceed the limit if
+   * no other frame holds any memory.
    *
-   * @param more bytes
-   * @param held bytes that the same frame holds already
+   * @param more the additional bytes
+   * @param held the bytes that the same frame already holds
    */
   boolean take(long more, long held) {
     long all = bytes.addAndGet(more);
@@ -45,7 +41,7 @@ final class InboundFrames {
     return false;
   }
 
-  /** Gives back what a frame held. */
+  /** Releases the bytes that a frame held. */
   void release(long held) {
     bytes.addAndGet(-held);
   }

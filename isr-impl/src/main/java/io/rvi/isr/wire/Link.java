@@ -9,18 +9,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to one node that is dialled when it is needed and dialled again after it broke.
- * {@code DOWN -> DIALLING -> UP -> DOWN ...}. Used on its event loop alone.
+ * A connection to one node that connects on demand and reconnects after a failure: {@code DOWN ->
+ * DIALLING -> UP -> DOWN ...}. It may be used only on its event loop.
  *
- * <p>After a failed dial the next one waits, from {@link #BACKOFF_NANOS_MIN} doubling to {@link
- * #BACKOFF_NANOS_MAX}; requests made meanwhile are lost at once, so that their owner can go
- * elsewhere.
+ * <p>After a failed connection attempt, the link backs off exponentially from {@link
+ * #BACKOFF_NANOS_MIN} to {@link #BACKOFF_NANOS_MAX}. Requests made during the backoff fail
+ * immediately, so that the caller can try another node.
  */
 public final class Link {
   private static final long BACKOFF_NANOS_MIN = 10_000_000L;
   private static final long BACKOFF_NANOS_MAX = 500_000_000L;
 
-  /** Requests that wait for a dial under way; more are lost at once. */
+  /** The most requests that may wait for a connection attempt. Further ones fail immediately. */
   private static final int WAITING_MAX = 1_024;
 
   private final Transport transport;
@@ -53,18 +53,18 @@ public final class Link {
     return target.node();
   }
 
-  /** The connection, or null while there is none. */
+  /** The open connection, or null if there is none. */
   public @Nullable Connection connection() {
     Connection current = connection;
     return current != null && current.isOpen() ? current : null;
   }
 
   /**
-   * Sends a request, dialling first if need be.
+   * Sends a request, connecting first if necessary.
    *
-   * @param payload record batches beside it, or null; taken over
-   * @param timeoutNanos how long to wait for the reply once it is sent, above 0
-   * @param handler learns the end; called at once when there is no connection and none is dialled
+   * @param payload record batches, or null; the link takes ownership of the buffer
+   * @param timeoutNanos how long to wait for the reply once the request is sent; above 0
+   * @param handler receives the outcome, immediately if the request can be neither sent nor queued
    */
   public void request(
       Message message, @Nullable ByteBuf payload, long timeoutNanos, ReplyHandler handler) {
@@ -84,7 +84,7 @@ public final class Link {
     handler.notSent(lastFailure);
   }
 
-  /** Dials if there is no connection, none is being dialled, and the last failure is old enough. */
+  /** Starts connecting, unless the link is connected, connecting, backing off or closed. */
   public void dial() {
     boolean early = System.nanoTime() - dialAgainNanos < 0;
     if (closed || dialling != null || connection() != null || early) {
@@ -101,9 +101,8 @@ public final class Link {
   }
 
   /**
-   * Drops the connection, if there is one: its pending requests are lost. The next request dials.
-   *
-   * @param reason one line
+   * Closes the current connection, if any, and fails its requests in flight with a one-line reason.
+   * The next request reconnects.
    */
   public void drop(String reason) {
     if (connection != null) {
@@ -112,11 +111,7 @@ public final class Link {
     }
   }
 
-  /**
-   * Closes the link for good, and with it a dial that is under way.
-   *
-   * @param reason one line
-   */
+  /** Permanently closes the link with a one-line reason, and aborts any connection attempt. */
   public void close(String reason) {
     closed = true;
     drop(reason);
@@ -137,7 +132,7 @@ public final class Link {
     }
   }
 
-  /** The greeting of the side that dials; one for each dial. */
+  /** The connecting side of the handshake. Each connection attempt has its own instance. */
   private final class DialGreeting implements ConnectionHandler.Greeting {
     private boolean over;
     private @Nullable Channel channel;
@@ -202,8 +197,8 @@ public final class Link {
       failWaiting("node " + target.node() + " at " + target.endpoint() + ": " + reason);
     }
 
-    /** Ends the dial, and leaves no socket behind. */
-    @SuppressWarnings("FutureReturnValueIgnored") // Nothing depends on when it is closed.
+    /** Aborts the connection attempt and closes its socket. */
+    @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for the close.
     private void giveUp(String reason) {
       ended(reason);
       if (channel != null && channel.isOpen()) {

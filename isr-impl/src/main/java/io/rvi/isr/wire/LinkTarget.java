@@ -3,16 +3,16 @@ package io.rvi.isr.wire;
 import io.rvi.spi.Endpoint;
 
 /**
- * A node to keep a connection to.
+ * The node that a {@link Link} connects to, and the link's settings.
  *
- * @param cluster the cluster of both
- * @param node the node's id; another node that answers at the address is refused
- * @param endpoint its address as this process reaches it
- * @param self how to introduce oneself: own node id, 0 for a client
- * @param selfName the own name, for the node's log lines
- * @param connectNanosMax how long connecting and greeting may take together, above 0
- * @param silenceNanosMax how long the node may be silent while a reply is due, before the
- *     connection is given up; above 0
+ * @param cluster the name of the cluster to which both ends belong
+ * @param node the target's node id; the link rejects any other node at the address
+ * @param endpoint the address at which this process reaches the target
+ * @param self the local node id, or 0 for a client
+ * @param selfName the local name, for the target's log messages
+ * @param connectNanosMax the timeout for connecting and the handshake together; above 0
+ * @param silenceNanosMax how long the target may be silent while a request is in flight before the
+ *     connection is closed; above 0
  */
 public record LinkTarget(
     String cluster,
@@ -23,13 +23,7 @@ public record LinkTarget(
     long connectNanosMax,
     long silenceNanosMax) {
 
-  /**
-   * A target that may be silent for as long as connecting may take.
-   *
-   * @param cluster the cluster of both
-   * @param self own node id, 0 for a client
-   * @param connectNanosMax both bounds
-   */
+  /** Creates a target whose silence limit equals its connect timeout. */
   public LinkTarget(
       String cluster,
       int node,

@@ -3,7 +3,7 @@ package io.rvi.isr.wire;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
-/** The types of messages. A type's code on the wire never changes and is never used again. */
+/** The message types. A type's code on the wire must never be changed or reused. */
 public enum MessageType {
   /** {@link SessionMessage.Hello}. */
   HELLO(1, SessionMessage.Hello::decode),
@@ -49,7 +49,7 @@ public enum MessageType {
   LEAVE_REQUEST(38, ReplicaMessage.LeaveRequest::decode),
   /** {@link ReplicaMessage.Report}. */
   REPORT(40, ReplicaMessage.Report::decode),
-  /** {@link ReplicaMessage.StateRequest} whose states end with a prefix and a restore's rank. */
+  /** {@link ReplicaMessage.StateRequest} with each state's {@code prefix} and {@code restored}. */
   STATE_REQUEST_2(42, in -> ReplicaMessage.StateRequest.decode(in, true));
 
   private static final int CODE_MAX = 127;
@@ -63,7 +63,7 @@ public enum MessageType {
 
   private final int code;
 
-  @SuppressWarnings("ImmutableEnumChecker") // Method references without state.
+  @SuppressWarnings("ImmutableEnumChecker") // The decoders are stateless.
   private final Fields.Reader<Message> decoder;
 
   MessageType(int code, Fields.Reader<Message> decoder) {
@@ -76,7 +76,7 @@ public enum MessageType {
     return code;
   }
 
-  /** Whether this is the answer to a request, and not a request. */
+  /** Whether messages of this type are replies. */
   boolean isReply() {
     return switch (this) {
       case WELCOME,
@@ -92,7 +92,7 @@ public enum MessageType {
     };
   }
 
-  /** Whether this is a request that somebody waits for an answer to. */
+  /** Whether messages of this type expect a reply. */
   boolean isRequest() {
     return !isReply() && this != REPORT;
   }
@@ -105,7 +105,7 @@ public enum MessageType {
     return type;
   }
 
-  /** Reads the message whose fields are exactly the readable bytes. */
+  /** Decodes a message, whose fields must take up exactly the readable bytes. */
   Message decode(ByteBuf fields) throws WireFormatException {
     Message message;
     try {

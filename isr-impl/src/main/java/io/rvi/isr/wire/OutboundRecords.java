@@ -4,41 +4,38 @@ import io.netty.util.internal.PlatformDependent;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the records that all connections of one node hold until their peers have read them, and
- * says whether there may be more: together they must leave direct memory for what arrives.
+ * Limits the bytes of records that are queued for sending across all connections of a node, so that
+ * direct memory remains for incoming data.
  *
- * <p>Clients get half of it, so that however much they read, replicas do not fall behind; what
- * nodes hold does not count against that half. A connection may hold a quarter at the most, and no
- * more than it leaves free, so that none keeps the others out. Whoever holds nothing may always
- * have one answer, however large, unless others have used up all there is.
+ * <p>Clients together may use half of the budget, so that heavy reading cannot make replicas fall
+ * behind. Bytes queued for nodes do not count against that half. One connection may hold at most a
+ * quarter of the budget, and no more than it leaves free, so that it cannot starve the others. A
+ * connection with nothing queued is exempt from these two limits. If no connection has anything
+ * queued, one reply of any size is allowed.
  */
 final class OutboundRecords {
   private final long bytesMax;
   private final AtomicLong bytes = new AtomicLong();
 
-  /** Those of {@link #bytes} that clients are to read. */
+  /** The part of {@link #bytes} that is queued for clients. */
   private final AtomicLong clientBytes = new AtomicLong();
 
-  /**
-   * Nothing is held.
-   *
-   * @param bytesMax what all connections together may hold
-   */
+  /** Creates a budget of {@code bytesMax} bytes for all connections together. */
   OutboundRecords(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** With half of the direct memory that this process may have. */
+  /** Creates a budget of half of the JVM's maximum direct memory. */
   static OutboundRecords ofThisProcess() {
     return new OutboundRecords(PlatformDependent.maxDirectMemory() / 2);
   }
 
   /**
-   * Whether a connection may take more.
+   * Whether a connection may queue more records.
    *
-   * @param more bytes
-   * @param held bytes that it holds already
-   * @param client whether a client is at its other end, and not a node
+   * @param more the additional bytes
+   * @param held the bytes that the connection has already queued
+   * @param client whether the peer is a client rather than a node
    */
   boolean haveRoom(int more, long held, boolean client) {
     long all = bytes.get();
@@ -53,10 +50,10 @@ final class OutboundRecords {
   }
 
   /**
-   * Counts bytes that are about to be sent.
+   * Adjusts the count of queued bytes.
    *
-   * @param more how many, or less than 0 once they are taken
-   * @param client whether a client is to read them
+   * @param more positive when bytes are queued, and negative once they are written
+   * @param client whether the peer is a client rather than a node
    */
   void add(int more, boolean client) {
     bytes.addAndGet(more);

@@ -4,13 +4,13 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * A partition as a node knows it; may be stale.
+ * A node's view of a partition, which may be stale.
  *
- * @param partition its number, 0 or more
- * @param leader its leader's node id, 0 for none
+ * @param partition the partition number, 0 or more
+ * @param leader the leader's node id, or 0 if there is no leader
  * @param epoch the leader epoch, 0 or more
- * @param replicas node ids, the preferred leader first
- * @param inSync node ids of the in-sync set
+ * @param replicas the node ids of the replicas, preferred leader first
+ * @param inSync the node ids of the ISR
  */
 public record PartitionMetadata(
     int partition, int leader, long epoch, List<Integer> replicas, List<Integer> inSync) {

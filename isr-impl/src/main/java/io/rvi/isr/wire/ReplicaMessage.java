@@ -10,9 +10,9 @@ import io.rvi.isr.protocol.Metadata;
 import java.util.List;
 import java.util.UUID;
 
-/** What nodes say to each other. */
+/** The messages between nodes. */
 public sealed interface ReplicaMessage extends Message {
-  /** A follower's fetch. Replies: {@link FetchReply}, also for a refusal. */
+  /** A follower's fetch request. The reply is a {@link FetchReply}, even for an error. */
   record Fetch(FetchRequest request) implements ReplicaMessage {
     @Override
     public MessageType type() {
@@ -54,8 +54,8 @@ public sealed interface ReplicaMessage extends Message {
   }
 
   /**
-   * The leader's answer to a fetch. The batches, copied as the leader stored them, are the frame's
-   * payload: {@link FetchResponse#batches()} does not travel and arrives empty.
+   * The leader's reply to a fetch. The frame's payload holds the batches exactly as the leader
+   * stored them. {@link FetchResponse#batches()} is not encoded, and is empty after decoding.
    */
   record FetchReply(FetchResponse response) implements ReplicaMessage {
     private static final FetchError[] ERRORS = FetchError.values();
@@ -94,7 +94,7 @@ public sealed interface ReplicaMessage extends Message {
     }
   }
 
-  /** A follower's news of its durable offset. One way: nothing replies. */
+  /** A follower's report of its durable offset. It has no reply. */
   record Report(DurableReport report) implements ReplicaMessage {
     @Override
     public MessageType type() {
@@ -124,10 +124,10 @@ public sealed interface ReplicaMessage extends Message {
   }
 
   /**
-   * The controller tells a node the state of partitions. Replies: {@link SessionMessage.Done}, or a
-   * failure with {@link WireError#STALE_CONTROLLER} or {@link WireError#STALE_INCARNATION}.
+   * Sends partition states from the controller to a node. The reply is {@link SessionMessage.Done},
+   * or a failure with {@link WireError#STALE_CONTROLLER} or {@link WireError#STALE_INCARNATION}.
    *
-   * @param states one for each partition
+   * @param states one entry per partition
    */
   record StateRequest(List<Metadata> states) implements ReplicaMessage {
     public StateRequest {
@@ -157,7 +157,7 @@ public sealed interface ReplicaMessage extends Message {
   }
 
   /**
-   * A leader tells the controller that it changed a partition's in-sync set. Replies: {@link
+   * A leader's notice to the controller that it has changed a partition's ISR. The reply is {@link
    * SessionMessage.Done}.
    */
   record ChangeNotice(UUID topicId, int partition) implements ReplicaMessage {
@@ -178,9 +178,9 @@ public sealed interface ReplicaMessage extends Message {
   }
 
   /**
-   * A node that stops in order, or whose storage failed, asks the controller to hand its
-   * leaderships over. Replies: {@link SessionMessage.Done} once it leads nothing that another could
-   * lead.
+   * Asks the controller to move leadership away from a node that is shutting down gracefully or
+   * whose storage has failed. The reply is {@link SessionMessage.Done} once the node leads no
+   * partition that another node could lead.
    */
   record LeaveRequest(NodeId node, long incarnation) implements ReplicaMessage {
     @Override

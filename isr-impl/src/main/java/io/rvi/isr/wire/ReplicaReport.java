@@ -4,14 +4,13 @@ import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
- * What a replica says of itself.
+ * The state that a replica reports about itself.
  *
- * @param partition its partition's number
- * @param leads whether it leads now
- * @param epoch the newest leader epoch it knows
- * @param highWatermark the high watermark it knows
- * @param logEnd the offset after its last record
- * @param inSync of a leader: node ids of the in-sync set as committed; else empty
+ * @param leads whether the replica is currently the leader
+ * @param epoch the latest leader epoch that the replica knows
+ * @param highWatermark the replica's own high watermark
+ * @param logEnd the offset after the replica's last record
+ * @param inSync the node ids of the committed ISR if the replica is the leader, otherwise empty
  */
 public record ReplicaReport(
     int partition,

@@ -2,19 +2,19 @@ package io.rvi.isr.wire;
 
 import io.netty.buffer.ByteBuf;
 
-/** What a node does with the requests that arrive. Called on the connection's event loop. */
+/** Handles a node's incoming requests. It is called on the connection's event loop. */
 public interface RequestHandler {
   /**
-   * Takes a request.
+   * Handles a request.
    *
-   * @param connection where it came from, and where {@link Connection#reply} answers it
-   * @param correlation names the request to {@link Connection#reply}
-   * @param payload the record batches beside it; valid during the call unless retained
-   * @implSpec Must not block. Every request but {@link ReplicaMessage.Report} must get exactly one
-   *     reply while the connection is open.
+   * @param connection the connection on which the request arrived and must be answered
+   * @param correlation the id to pass to {@link Connection#reply}
+   * @param payload the request's record batches; valid only during the call, unless retained
+   * @implSpec Must not block. Every request except {@link ReplicaMessage.Report} must get exactly
+   *     one reply, unless the connection closes first.
    */
   void requested(Connection connection, int correlation, Message request, ByteBuf payload);
 
-  /** Learns that a connection is gone: requests of it need no reply. */
+  /** Reports that a connection has closed, so that its requests no longer need replies. */
   default void closed(Connection connection) {}
 }

@@ -2,14 +2,14 @@ package io.rvi.isr.wire;
 
 import io.netty.buffer.ByteBuf;
 
-/** What any two ends of a connection say to each other. */
+/** The messages that all connections use: the handshake, pings and generic replies. */
 public sealed interface SessionMessage extends Message {
   /**
-   * The first message of the side that dialled.
+   * The first message from the connecting side.
    *
-   * @param cluster the cluster it belongs to
-   * @param node its node id, 0 for a client
-   * @param name the client id, or the node's name, for log lines
+   * @param cluster the name of the sender's cluster
+   * @param node the sender's node id, or 0 for a client
+   * @param name the client id or node name, for log messages
    */
   record Hello(String cluster, int node, String name) implements SessionMessage {
     @Override
@@ -30,9 +30,9 @@ public sealed interface SessionMessage extends Message {
   }
 
   /**
-   * The answer to {@link Hello}.
+   * The reply to {@link Hello}.
    *
-   * @param node the node id of the side that listens
+   * @param node the node id of the listening side
    */
   record Welcome(int node) implements SessionMessage {
     @Override
@@ -50,7 +50,7 @@ public sealed interface SessionMessage extends Message {
     }
   }
 
-  /** Asks whether the other side is alive; answered with {@link Done} by the connection itself. */
+  /** Checks that the peer is alive. The peer's transport layer replies with {@link Done}. */
   record Ping() implements SessionMessage {
     @Override
     public MessageType type() {
@@ -65,7 +65,7 @@ public sealed interface SessionMessage extends Message {
     }
   }
 
-  /** The reply to a request that has nothing to tell but that it succeeded. */
+  /** The reply to a successful request that returns no data. */
   record Done() implements SessionMessage {
     @Override
     public MessageType type() {
@@ -81,10 +81,10 @@ public sealed interface SessionMessage extends Message {
   }
 
   /**
-   * The reply to a request that failed.
+   * The reply to a failed request.
    *
-   * @param hint the node to ask instead, 0 when unknown or not applicable
-   * @param detail one line that names what is at fault; may be empty
+   * @param hint the node to ask instead, or 0 if that is unknown or not applicable
+   * @param detail a one-line explanation, possibly empty
    */
   record Failure(WireError error, int hint, String detail) implements SessionMessage {
     private static final WireError[] ERRORS = WireError.values();

@@ -31,23 +31,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loops of one node or client, and its sockets: native epoll where it loads, NIO
- * elsewhere. Everything that belongs to one connection happens on one loop.
+ * The event loops and sockets of one node or client. It uses native epoll if available, and NIO
+ * otherwise. Each connection is confined to one loop.
  */
 public final class Transport implements AutoCloseable {
   /**
-   * The longest frame that is taken, by nodes and clients alike: whoever reads gets batches as
-   * others have written them, whatever its own settings are. Memory is taken as bytes arrive.
+   * The maximum frame size for both nodes and clients. It is not a setting, because a reader
+   * receives batches as other clients wrote them. Memory is allocated only as bytes arrive.
    */
   public static final int FRAME_BYTES_MAX = 64 << 20;
 
-  /** The longest batch that is taken: with any message's fields it fits in a frame. */
+  /** The maximum batch size. Such a batch fits in a frame together with any message's fields. */
   public static final int BATCH_BYTES_MAX = FRAME_BYTES_MAX / 2;
 
-  /** How long a close waits for the loops to end; they have nothing to wait for. */
+  /** How long {@link #close} waits for the loops to terminate, which is normally immediate. */
   private static final long CLOSE_MS_MAX = 5_000;
 
-  /** Connections that wait to be accepted, as after a restart of a node with many clients. */
+  /** The accept backlog, sized for many clients reconnecting at once after a node restart. */
   private static final int BACKLOG = 1_024;
 
   private static final int KEEP_IDLE_S = 30;
@@ -81,18 +81,18 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Starts event loops.
+   * Starts the event loops.
    *
-   * @param name of their threads
+   * @param name the prefix of their thread names
    * @param threads 1 or more
-   * @param frameBytesMax the longest frame that any connection takes
+   * @param frameBytesMax the maximum frame size on any connection
    */
   public static Transport start(String name, int threads, int frameBytesMax) {
     return start(
         name, threads, frameBytesMax, InetAddress::getByName, OutboundRecords.ofThisProcess());
   }
 
-  /** As {@link #start(String, int, int)}, with other names and another bound. */
+  /** Like {@link #start(String, int, int)}, with a custom name resolver and outbound budget. */
   static Transport start(
       String name,
       int threads,
@@ -109,18 +109,18 @@ public final class Transport implements AutoCloseable {
     return new Transport(group, epoll, frameBytesMax, names, outbound);
   }
 
-  /** The next event loop in turn; with one thread, always the same. */
+  /** The next event loop in round-robin order. */
   public EventLoop eventLoop() {
     return group.next();
   }
 
   /**
-   * Serves requests at an address; returns when it is bound.
+   * Starts serving requests at an address, and returns once the address is bound.
    *
-   * @param cluster only peers of this cluster are welcome
-   * @param node the own node id
-   * @param requests takes the requests of all connections
-   * @throws IOException when the address can't be bound, naming it
+   * @param cluster the cluster's name; peers of other clusters are rejected
+   * @param node the local node id
+   * @param requests handles the requests of all accepted connections
+   * @throws IOException if the address cannot be bound; the message names it
    */
   public void listen(Endpoint listen, String cluster, int node, RequestHandler requests)
       throws IOException {
@@ -143,7 +143,7 @@ public final class Transport implements AutoCloseable {
                             inbound,
                             outbound)));
     if (epoll) {
-      // A client whose host went silent is noticed within a minute, and not after hours.
+      // Detect a client whose host has vanished within a minute, rather than after hours.
       bootstrap
           .childOption(EpollChannelOption.TCP_KEEPIDLE, KEEP_IDLE_S)
           .childOption(EpollChannelOption.TCP_KEEPINTVL, KEEP_INTERVAL_S)
@@ -159,21 +159,21 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Keeps a connection to a node. Dials at the first use, and again after it broke.
+   * Creates a link to a node, which connects on first use and reconnects after a failure.
    *
-   * @param target where the node is and who it should be
-   * @param loop the event loop that the link is used on
-   * @param requests takes requests that the node sends over this connection
+   * @param loop the event loop on which the link is used
+   * @param requests handles requests that the node sends over this link
    */
   public Link link(LinkTarget target, EventLoop loop, RequestHandler requests) {
     return new Link(this, target, loop, requests);
   }
 
   /**
-   * Dials a node.
+   * Starts connecting to a node.
    *
-   * @param greeting told when that failed; does not hear of it by a close of the channel alone
-   * @return the channel, for the caller to close when it has waited long enough
+   * @param greeting notified if the attempt fails, because a channel that never became active
+   *     reports no close to its handler
+   * @return the channel, which the caller closes if the attempt times out
    */
   Channel dial(
       LinkTarget target,
@@ -204,8 +204,7 @@ public final class Transport implements AutoCloseable {
             if (loop.inEventLoop()) {
               end.run();
             } else {
-              loop.execute(
-                  end); // Without a free file descriptor there is no channel, nor its loop.
+              loop.execute(end); // Out of file descriptors: the channel has no loop.
             }
           }
         });
@@ -232,8 +231,8 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Closes all connections, so that each pending request is lost, and ends the loops. Returns when
-   * they have ended, unless called on one of them. A second close does nothing.
+   * Closes all connections, which fails all requests in flight, and shuts down the loops. Waits a
+   * bounded time for them to terminate, unless called on one of them. Closing again has no effect.
    */
   @Override
   public void close() {
@@ -244,16 +243,16 @@ public final class Transport implements AutoCloseable {
   }
 
   /**
-   * Begins to close, and returns at once: a loop that is blocked closes its connections and ends as
-   * soon as it is not. No connection is accepted or dialled any more.
+   * Starts closing and returns immediately. No new connections are accepted or opened. A blocked
+   * loop closes its connections and terminates once it is unblocked.
    */
-  @SuppressWarnings("FutureReturnValueIgnored") // The loops end when the channels have.
+  @SuppressWarnings("FutureReturnValueIgnored") // Callers wait on the termination future.
   public void beginClose() {
     channels.close();
     group.shutdownGracefully(0, CLOSE_MS_MAX, TimeUnit.MILLISECONDS);
   }
 
-  /** Waits until all loops have ended, for as long as one is blocked; not for use on a loop. */
+  /** Waits without a timeout until all loops have terminated. Never call it on a loop. */
   public void awaitEnd() {
     var unused = group.terminationFuture().awaitUninterruptibly();
   }
@@ -267,7 +266,7 @@ public final class Transport implements AutoCloseable {
     return false;
   }
 
-  /** The greeting of the side that listens. */
+  /** The listening side of the handshake. */
   record ListenGreeting(String cluster, int node) implements ConnectionHandler.Greeting {
     @Override
     public @Nullable Message first() {

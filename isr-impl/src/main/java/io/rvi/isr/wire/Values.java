@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the protocol's value types, each in the order of its components. */
+/** Encodes and decodes the protocol's value types, each in the order of its components. */
 final class Values {
   private static final int MEMBER_BYTES = 28;
 
-  /** The least that a {@link Metadata} takes. */
+  /** The minimum encoded size of a {@link Metadata}. */
   static final int METADATA_BYTES_MIN = 88;
 
   private Values() {}

@@ -1,58 +1,61 @@
 package io.rvi.isr.wire;
 
-/** Why a node refuses a request. For a produce request it also says what became of the batch. */
+/**
+ * Why a node rejected a request. For a produce request, {@link #outcomeUnknown} tells whether the
+ * batch may have been stored anyway.
+ */
 public enum WireError {
-  /** This node does not lead the partition; the hint names the leader, if known. Not stored. */
+  /** This node does not lead the partition. The hint names the leader, if it is known. */
   NOT_LEADER(Outcome.NOT_STORED),
   /** The batch was appended, but its leader's epoch ended before it was committed. */
   LEADER_CHANGED(Outcome.UNKNOWN),
-  /** No topic of this name or id is known here. Not stored. */
+  /** This node knows no topic with this name or id. */
   UNKNOWN_TOPIC(Outcome.NOT_STORED),
-  /** The topic has no such partition. Not stored. */
+  /** The topic has no such partition. */
   UNKNOWN_PARTITION(Outcome.NOT_STORED),
-  /** Fewer in-sync replicas than demanded, found before the append. Not stored. */
+  /** The ISR was smaller than {@code min.insync.replicas}, so the batch was not appended. */
   NOT_ENOUGH_REPLICAS(Outcome.NOT_STORED),
-  /** Fewer in-sync replicas than demanded, found after the append. */
+  /** The ISR shrank below {@code min.insync.replicas} after the batch was appended. */
   NOT_ENOUGH_REPLICAS_AFTER_APPEND(Outcome.UNKNOWN),
-  /** The batch is not the next of its producer: a batch before it is missing. Not stored now. */
+  /** The batch is out of sequence, because an earlier batch of its producer is missing. */
   OUT_OF_ORDER_SEQUENCE(Outcome.NOT_STORED),
-  /** The producer has a newer epoch. Not stored now. */
+  /** The batch's producer epoch has been superseded by a newer one. */
   STALE_PRODUCER_EPOCH(Outcome.NOT_STORED),
-  /** A repetition of a batch so old that its offset is no longer known. */
+  /** The batch is a duplicate of one so old that its offset is no longer known. */
   FORGOTTEN_DUPLICATE(Outcome.UNKNOWN),
-  /** The bytes are not an intact batch. Not stored. */
+  /** The payload is not a valid batch. */
   CORRUPT_BATCH(Outcome.NOT_STORED),
-  /** A record is larger than the cluster allows. Not stored. */
+  /** A record is larger than the cluster allows. */
   RECORD_TOO_LARGE(Outcome.NOT_STORED),
-  /** The node holds as many unfinished requests as it may. Not stored. */
+  /** The node has reached a limit on pending requests or buffered data. */
   OVERLOADED(Outcome.NOT_STORED),
-  /** The replica's storage failed or is damaged; the detail names file and offset. */
+  /** The replica's storage has failed or is damaged. The detail names the file and offset. */
   STORAGE(Outcome.UNKNOWN),
-  /** The offset lies outside the readable range; the detail names the range. */
+  /** The offset is outside the readable range, which the detail gives. */
   OFFSET_OUT_OF_RANGE(Outcome.NOT_STORED),
-  /** The leader does not know its high watermark yet; ask again soon. */
+  /** The node cannot serve the request yet, or an administrative change is in progress. Retry. */
   NOT_READY(Outcome.NOT_STORED),
-  /** The request's leader epoch is behind the replica's. */
+  /** The request's leader epoch is older than the replica's. */
   FENCED_EPOCH(Outcome.NOT_STORED),
-  /** The request's leader epoch is ahead of the replica's; ask again soon. */
+  /** The request's leader epoch is newer than the replica's. Retry soon. */
   UNKNOWN_EPOCH(Outcome.NOT_STORED),
-  /** This node is not the controller; the hint names it, if known. */
+  /** This node is not the controller. The hint names the controller, if it is known. */
   NOT_CONTROLLER(Outcome.NOT_STORED),
-  /** The sender was the controller of an earlier epoch. */
+  /** The sender's controller epoch is out of date. */
   STALE_CONTROLLER(Outcome.NOT_STORED),
   /** The request is meant for an earlier incarnation of this node. */
   STALE_INCARNATION(Outcome.NOT_STORED),
-  /** A topic of this name exists with another shape. */
+  /** A topic of this name exists with a different partition or replica count. */
   TOPIC_EXISTS(Outcome.NOT_STORED),
-  /** An argument is wrong; the detail says which. */
+  /** An argument is invalid. The detail says which one. */
   INVALID_ARGUMENT(Outcome.NOT_STORED),
   /** The node belongs to another cluster. */
   WRONG_CLUSTER(Outcome.NOT_STORED),
-  /** The node does not do this as it is configured. */
+  /** The node's configuration does not support the request. */
   UNSUPPORTED(Outcome.NOT_STORED),
-  /** The node is stopping. Not stored. */
+  /** The node is shutting down. */
   STOPPING(Outcome.NOT_STORED),
-  /** A fault of the node itself. */
+  /** An unexpected error occurred in the node. */
   INTERNAL(Outcome.UNKNOWN);
 
   private enum Outcome {
@@ -66,7 +69,7 @@ public enum WireError {
     this.outcome = outcome;
   }
 
-  /** Whether a produce request that ended so may have stored its batch. */
+  /** Whether a produce request that failed with this error may have stored its batch. */
   public boolean outcomeUnknown() {
     return outcome == Outcome.UNKNOWN;
   }

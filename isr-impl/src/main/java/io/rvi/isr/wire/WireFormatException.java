@@ -1,8 +1,6 @@
 package io.rvi.isr.wire;
 
-/**
- * Bytes from a socket that are not what they should be; the connection they came from is closed.
- */
+/** A peer sent bytes that violate the protocol. The receiver closes the connection. */
 final class WireFormatException extends Exception {
   WireFormatException(String message) {
     super(message, null, false, false);

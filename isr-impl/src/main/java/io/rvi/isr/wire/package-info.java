@@ -1,5 +1,7 @@
 /**
- * The wire protocol of nodes and clients: framed messages over TCP.
+ * The wire protocol of nodes and clients: framed messages over TCP. Start with {@link
+ * io.rvi.isr.wire.Transport}, which listens and connects. {@link io.rvi.isr.wire.Connection}
+ * carries requests and replies, and {@link io.rvi.isr.wire.MessageType} lists the messages.
  *
  * <h2>Frame, version 1</h2>
  *
