@@ -4,14 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Reads, checks and stamps batches where they lie, without copying them. Positions are absolute; no
- * method moves the buffer's position or limit.
+ * Reads, validates and stamps batches in place, without copying them. A {@code position} parameter
+ * is the absolute index of a batch's first byte. No method changes the buffer's position or limit.
  */
 public final class BatchBytes {
-  /** Bytes of the header. */
+  /** The size of a batch header. */
   public static final int HEADER_BYTES = 64;
 
-  /** Bytes that a record needs beside its payload. */
+  /** The bytes that a record takes in addition to its payload. */
   public static final int RECORD_OVERHEAD_BYTES = 4;
 
   static final int MAGIC = 0x52564201;
@@ -30,12 +30,10 @@ public final class BatchBytes {
   private BatchBytes() {}
 
   /**
-   * Reads the header at a position and checks it: mark, version, checksum, ranges. The body may lie
-   * beyond the buffer's limit.
+   * Reads a batch header and validates its magic number, version, checksum and field ranges. The
+   * body may extend beyond the buffer's limit.
    *
-   * @param buffer where the batch lies
-   * @param position index of its first byte
-   * @throws BatchException saying what is wrong
+   * @throws BatchException if the header is incomplete or invalid
    */
   public static BatchHeader header(ByteBuffer buffer, int position) throws BatchException {
     if (buffer.limit() - position < HEADER_BYTES) {
@@ -65,7 +63,7 @@ public final class BatchBytes {
     return header;
   }
 
-  /** Only an intact header is of a newer version: a flipped bit must not pass for one. */
+  /** Reports a newer version only if the checksum is valid, so a bit flip cannot pass for one. */
   private static BatchFault magicFault(ByteBuffer buffer, int position, int magic) {
     if (magic >>> 8 == MAGIC_WITHOUT_VERSION
         && (magic & 0xff) > (MAGIC & 0xff)
@@ -88,12 +86,10 @@ public final class BatchBytes {
   }
 
   /**
-   * Reads and checks a whole batch but for the framing of its records: what a follower checks
-   * before it appends, and a reader of the disk before it believes.
+   * Validates a batch's header and body checksum, but not the framing of its records. Followers
+   * call this before an append, and the log calls it on data read from disk.
    *
-   * @param buffer where the batch lies
-   * @param position index of its first byte
-   * @throws BatchException saying what is wrong
+   * @throws BatchException if the batch is incomplete or invalid
    */
   public static BatchHeader checked(ByteBuffer buffer, int position) throws BatchException {
     BatchHeader header = header(buffer, position);
@@ -107,13 +103,11 @@ public final class BatchBytes {
   }
 
   /**
-   * Checks that the records of a checked batch fill its body exactly: what a leader checks of a
-   * client's bytes.
+   * Checks that the records of a batch that has passed {@link #checked} fill its body exactly. The
+   * leader applies this check to a client's batches.
    *
-   * @param buffer where the batch lies
-   * @param position index of its first byte
-   * @return the payload bytes of the largest record
-   * @throws BatchException when they do not
+   * @return the payload size of the largest record
+   * @throws BatchException if the record lengths do not match the body
    */
   public static int checkRecords(ByteBuffer buffer, int position, BatchHeader header)
       throws BatchException {
@@ -135,14 +129,10 @@ public final class BatchBytes {
   }
 
   /**
-   * Stamps a batch with its place in the log and renews the header's checksum. The body is neither
-   * read nor changed.
+   * Sets a batch's base offset, leader epoch and timestamp, and recomputes the header checksum. The
+   * body is neither read nor changed.
    *
-   * @param buffer where the batch lies
-   * @param position index of its first byte
-   * @param baseOffset offset of its first record
-   * @param epoch the leader's epoch
-   * @param timestampMs the leader's wall clock, ms since 1970
+   * @param timestampMs the leader's wall-clock time in milliseconds since 1970
    */
   public static void stamp(
       ByteBuffer buffer, int position, long baseOffset, long epoch, long timestampMs) {
@@ -152,7 +142,7 @@ public final class BatchBytes {
     seal(buffer, position);
   }
 
-  /** Renews the header's checksum. */
+  /** Recomputes the header checksum. */
   static void seal(ByteBuffer buffer, int position) {
     buffer.putInt(position + AT_HEADER_CRC, crc(buffer, position, AT_HEADER_CRC));
   }
@@ -163,11 +153,7 @@ public final class BatchBytes {
     return (int) crc.getValue();
   }
 
-  /**
-   * Whether a range holds zeros alone.
-   *
-   * @param position index of the first
-   */
+  /** Whether all bytes in a range are zero. */
   public static boolean isZero(ByteBuffer buffer, int position, int bytes) {
     for (int i = position; i < position + bytes; i++) {
       if (buffer.get(i) != 0) {

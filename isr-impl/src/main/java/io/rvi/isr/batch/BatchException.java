@@ -1,16 +1,15 @@
 package io.rvi.isr.batch;
 
-/** Bytes that should be a batch and are none. */
+/** A sequence of bytes is not a valid batch. */
 public final class BatchException extends Exception {
   private final BatchFault fault;
 
-  /** Creates the exception. */
   public BatchException(BatchFault fault) {
     super(fault.words(), null, false, false);
     this.fault = fault;
   }
 
-  /** What is wrong. */
+  /** Why the batch is invalid. */
   public BatchFault fault() {
     return fault;
   }

@@ -1,22 +1,22 @@
 package io.rvi.isr.batch;
 
-/** What is wrong with bytes that should be a batch. */
+/** The ways in which a batch can be invalid. */
 public enum BatchFault {
-  /** Fewer bytes than a header, or than the header says. */
+  /** The data ends within the header, or before the length that the header declares. */
   SHORT("it is truncated"),
-  /** Nothing but zeros where the header should be: space that was never written. */
+  /** The header is all zeros, as in space that was never written. */
   ZEROS("there are only zeros"),
-  /** Not a batch at all. */
+  /** The magic number is wrong. */
   MAGIC("it does not start with the batch magic number"),
-  /** A batch of a later format than this version of the software reads. */
+  /** The format version is newer than this software can read. */
   NEWER_VERSION("its format version is newer than this software reads; upgrade the software"),
-  /** The header's checksum does not fit the header. */
+  /** The header fails its checksum. */
   HEADER_CRC("its header fails its checksum"),
   /** A field of an intact header is out of range. */
   FIELD("a field of its header is out of range"),
-  /** The body's checksum does not fit the body. */
+  /** The body fails its checksum. */
   BODY_CRC("its records fail their checksum"),
-  /** The records do not fill the body exactly, or are not as many as the header says. */
+  /** The record lengths and the record count do not add up to the size of the body. */
   RECORDS("its record lengths do not match its size");
 
   private final String words;
@@ -25,7 +25,7 @@ public enum BatchFault {
     this.words = words;
   }
 
-  /** The fault as the end of a sentence that begins with "the batch at ...:". */
+  /** A description of the fault, phrased to follow "the batch at ...:" in a message. */
   public String words() {
     return words;
   }

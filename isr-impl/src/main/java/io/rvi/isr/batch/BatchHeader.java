@@ -1,17 +1,17 @@
 package io.rvi.isr.batch;
 
 /**
- * The header of a batch, as read from bytes whose header checksum was right.
+ * A decoded batch header whose checksum was valid.
  *
- * @param bytes length of the whole batch, header included
- * @param baseOffset offset of the first record; meaningless before a leader stamped it
- * @param epoch leader epoch of the append; meaningless before a leader stamped it
- * @param timestampMs leader's wall clock at the append, ms since 1970
- * @param producerId the producer, unique for ever
- * @param producerEpoch the producer's own epoch, 0 or more
- * @param baseSequence the producer's number of the first record, 0 or more
- * @param recordCount number of records, 1 or more
- * @param bodyCrc CRC32C of the body
+ * @param bytes the length of the whole batch, including the header
+ * @param baseOffset the offset of the first record; undefined until a leader stamps the batch
+ * @param epoch the leader epoch of the append; undefined until a leader stamps the batch
+ * @param timestampMs the leader's wall-clock time at the append, in milliseconds since 1970
+ * @param producerId the producer's id, which is never reused
+ * @param producerEpoch 0 or more
+ * @param baseSequence the sequence number of the first record, 0 or more
+ * @param recordCount 1 or more
+ * @param bodyCrc the CRC32C of the body
  */
 public record BatchHeader(
     int bytes,
@@ -29,7 +29,7 @@ public record BatchHeader(
     return baseOffset + recordCount;
   }
 
-  /** The producer's number after that of the last record. */
+  /** The sequence number after that of the last record. */
   public long nextSequence() {
     return baseSequence + recordCount;
   }

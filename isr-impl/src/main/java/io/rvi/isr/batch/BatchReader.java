@@ -4,18 +4,18 @@ import io.rvi.api.LogRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Takes records out of the batches that a read returned. */
+/** Extracts records from the batches that a read returned. */
 public final class BatchReader {
   private BatchReader() {}
 
   /**
-   * Adds the records of consecutive batches to a list, each with its payload copied.
+   * Adds the records of consecutive batches to a list, copying each payload.
    *
-   * @param batches whole batches from position to limit; not moved
-   * @param fromOffset records before it are skipped
-   * @param payloadBytesMax stops before the sum of payloads exceeds it, but not before the first
-   * @param target where the records go
-   * @throws BatchException when the bytes are not whole, intact batches
+   * @param batches whole batches, from position to limit; the buffer is not modified
+   * @param fromOffset records before this offset are skipped
+   * @param payloadBytesMax the limit on the total payload size; the first record added to an empty
+   *     list may exceed it
+   * @throws BatchException if a batch is incomplete or invalid
    */
   public static void records(
       ByteBuffer batches, long fromOffset, long payloadBytesMax, List<LogRecord> target)

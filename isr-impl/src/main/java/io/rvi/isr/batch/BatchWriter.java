@@ -3,8 +3,8 @@ package io.rvi.isr.batch;
 import java.nio.ByteBuffer;
 
 /**
- * Writes one batch into a buffer: records first, then {@link #finish} fills in the header. Used by
- * producers; a leader only stamps what this wrote.
+ * Builds one batch in a buffer. A producer adds records and then calls {@link #finish}, which fills
+ * in the header. The leader later stamps that header and changes nothing else.
  */
 public final class BatchWriter {
   private final ByteBuffer buffer;
@@ -12,10 +12,10 @@ public final class BatchWriter {
   private int recordCount;
 
   /**
-   * Begins a batch at the buffer's position.
+   * Starts a batch at the buffer's position.
    *
-   * @param buffer where to; needs {@link BatchBytes#HEADER_BYTES} and, for each record, {@link
-   *     BatchBytes#RECORD_OVERHEAD_BYTES} and its payload
+   * @param buffer must have room for {@link BatchBytes#HEADER_BYTES}, plus {@link
+   *     BatchBytes#RECORD_OVERHEAD_BYTES} and the payload for each record
    */
   public BatchWriter(ByteBuffer buffer) {
     this.buffer = buffer;
@@ -23,22 +23,18 @@ public final class BatchWriter {
     buffer.position(start + BatchBytes.HEADER_BYTES);
   }
 
-  /**
-   * Adds a record.
-   *
-   * @param payload its bytes, possibly none
-   */
+  /** Adds a record, whose payload may be empty. */
   public void add(byte[] payload) {
     buffer.putInt(payload.length).put(payload);
     recordCount++;
   }
 
   /**
-   * Completes the batch; offset, epoch and time stay 0 until a leader stamps them. The buffer's
-   * position is then the end of the batch.
+   * Completes the batch and leaves the buffer's position at its end. The base offset, leader epoch
+   * and timestamp are 0 until a leader stamps them.
    *
-   * @param baseSequence its number of the first record
-   * @throws IllegalStateException without a record
+   * @param baseSequence the sequence number of the first record
+   * @throws IllegalStateException if no record was added
    */
   public void finish(long producerId, int producerEpoch, long baseSequence) {
     if (recordCount == 0) {
@@ -56,12 +52,11 @@ public final class BatchWriter {
   }
 
   /**
-   * Gives a finished batch another place in its producer's sequence. Only for a batch that no
-   * leader can have stored: a retry of any other must be byte-identical.
+   * Sets the producer id, producer epoch and base sequence of a finished batch. Use this only for a
+   * batch that no leader can have stored, because a retry of any other batch must be
+   * byte-identical.
    *
-   * @param buffer where the batch lies
-   * @param position index of its first byte
-   * @param baseSequence its number of the first record
+   * @param position the index of the batch's first byte
    */
   public static void identify(
       ByteBuffer buffer, int position, long producerId, int producerEpoch, long baseSequence) {
