@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@code dump-log DIRECTORY}: a log directory of an ISR node in words. */
+/** The {@code dump-log DIRECTORY} command, which prints one log of an ISR node as text. */
 public final class DumpLogCommand implements BackendCommand {
-  /** Exit code for a log with damage, as for a bundle that fails its verification. */
+  /** The exit code for a damaged log. The CLI also uses it for a bundle that fails verification. */
   private static final int DAMAGED = 8;
 
   private static final int UNREADABLE = 6;

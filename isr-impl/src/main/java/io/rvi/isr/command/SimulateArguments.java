@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments of {@code simulate}, each name at most once. */
+/** The parsed options of {@code simulate}. Each option may be given at most once. */
 final class SimulateArguments {
   static final String USAGE =
       "usage: rvi simulate [--seed N] [--walks N] [--replicas 3,5] [--faults all|none|KIND,...]\n"
@@ -41,9 +41,9 @@ final class SimulateArguments {
   private final Map<String, String> given = new LinkedHashMap<>();
 
   /**
-   * Takes the arguments.
+   * Parses the arguments.
    *
-   * @throws IllegalArgumentException whose message names the argument at fault
+   * @throws IllegalArgumentException if an argument is invalid; the message names it
    */
   SimulateArguments(List<String> arguments) {
     for (int i = 0; i < arguments.size(); i++) {
@@ -69,7 +69,7 @@ final class SimulateArguments {
     }
   }
 
-  /** The schedule to play, or null for walks. */
+  /** The name of the schedule to run, or null to run random walks. */
   @Nullable String schedule() {
     return given.get(SCHEDULE);
   }
@@ -86,7 +86,7 @@ final class SimulateArguments {
     return given.containsKey("--json");
   }
 
-  /** What to simulate. */
+  /** The simulation options for random walks. */
   Simulation.Options options() {
     return new Simulation.Options(
         number("--seed", value("--seed", "1"), Long.MAX_VALUE),
@@ -99,7 +99,7 @@ final class SimulateArguments {
         ReplicationRules.CURRENT);
   }
 
-  /** The command that walks one seed again. */
+  /** The command line that reproduces the walk of one seed. */
   String repeating(long seed, int replicas) {
     List<String> words = new ArrayList<>(List.of("rvi simulate --walks 1 --seed " + seed));
     words.add(REPLICAS + " " + replicas);

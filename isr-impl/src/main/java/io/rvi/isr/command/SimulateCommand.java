@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * {@code simulate}: random walks of the ISR protocol under faults, from one seed, or the named
- * schedules, under the present rules or those of an earlier design. A violation is told by seed,
- * step and invariant, with the shortest scenario that was found to violate the same; the same
- * arguments print the same to the byte.
+ * The {@code simulate} command. It runs seeded random walks of the ISR protocol under faults, or
+ * named schedules under the current or legacy rules. A violation in a walk is reported with its
+ * seed, step and invariant, and with the shortest scenario found that violates the same invariant.
+ * The same arguments always produce byte-identical output.
  */
 public final class SimulateCommand implements BackendCommand {
-  /** Exit code of a violated invariant: the command line's for a broken promise of safety. */
+  /** The exit code for a violated invariant. The CLI uses it for any safety violation. */
   private static final int VIOLATED = 4;
 
   /** Called by ServiceLoader. */
@@ -108,7 +108,7 @@ public final class SimulateCommand implements BackendCommand {
     out.println("to repeat it: " + given.repeating(failure.seed(), failure.replicas()));
   }
 
-  /** Plays a schedule, or all; prints what happens where an invariant is violated. */
+  /** Runs one schedule or all of them, and prints the trace of any that violates an invariant. */
   private static int play(SimulateArguments given, String schedule, PrintStream out) {
     List<String> names = schedule.equals("all") ? Schedules.names() : List.of(schedule);
     List<Schedules.Outcome> outcomes = new ArrayList<>();
@@ -141,7 +141,7 @@ public final class SimulateCommand implements BackendCommand {
     out.println(JsonMapper.builder().build().writeValueAsString(value));
   }
 
-  /** What is printed of walks with {@code --json}. */
+  /** The {@code --json} output for random walks. */
   private record Walks(
       long seed,
       int walks,
