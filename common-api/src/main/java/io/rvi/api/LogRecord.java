@@ -9,5 +9,5 @@ package io.rvi.api;
  * @param offset 0 or more
  * @param payload possibly empty; the caller owns the array and may modify it
  */
-@SuppressWarnings("ArrayRecordComponent") // The array is handed over, never shared.
+@SuppressWarnings("ArrayRecordComponent") // The caller owns the array.
 public record LogRecord(long offset, byte[] payload) {}

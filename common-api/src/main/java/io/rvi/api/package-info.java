@@ -1,5 +1,6 @@
 /**
- * The client API: replicated logs, their records and their errors.
+ * The client API: replicated logs, their records and their errors. Start with {@link
+ * io.rvi.api.LogClient}, which creates topics and opens a {@link io.rvi.api.ReplicatedLog}.
  *
  * <p>A <em>topic</em> has <em>partitions</em>. Each partition is a log of <em>records</em>,
  * replicated on several <em>nodes</em>. One replica is the <em>leader</em> for an <em>epoch</em>

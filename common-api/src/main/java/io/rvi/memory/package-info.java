@@ -5,7 +5,8 @@
  * ever unknown. A node keeps all its records until its directory is wiped.
  *
  * <p>The backend offers minimal models of the two replication rules that this project compares: a
- * majority of voters, and an in-sync set that shrinks and grows.
+ * majority of voters, and an in-sync set that shrinks and grows. Start with {@code
+ * MemoryPartition}, which implements both.
  */
 @NullMarked
 package io.rvi.memory;

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public record ClientSpec(
     String cluster, String clientId, Map<NodeId, Endpoint> nodes, Settings settings) {
-  /** Copies the map and checks that it names a node. */
+  /** Copies the map and checks that it is not empty. */
   public ClientSpec {
     nodes = Map.copyOf(nodes);
     if (nodes.isEmpty()) {

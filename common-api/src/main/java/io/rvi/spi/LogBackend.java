@@ -47,9 +47,9 @@ public interface LogBackend {
   }
 
   /**
-   * For a backend that never truncates its log, the most heap that a replica keeps for each entry,
-   * which holds one client batch; 0 for any other. Run plans use it to warn of loads that would
-   * exhaust the heap or the disk.
+   * The maximum heap that a replica retains per log entry (one client batch) if the backend never
+   * truncates its log, and otherwise 0. Run plans use it to warn of loads that would exhaust the
+   * heap or the disk.
    */
   default int heapBytesPerEntry() {
     return 0;
@@ -77,10 +77,10 @@ public interface LogBackend {
 
   /**
    * The mean time from a leader's crash until it is detected, or empty if the backend's timeouts
-   * give no simple mean. Outage trials take their waits from it.
+   * give no simple mean. Outage trials derive their wait times from it.
    *
-   * <p>The default serves backends that were written before this method: it accepts a duration at
-   * the start of their text for {@link ParityItem#FAILURE_DETECTION}.
+   * <p>The default implementation parses a duration from the start of the backend's text for {@link
+   * ParityItem#FAILURE_DETECTION}.
    *
    * @throws SettingException if two settings contradict each other
    */
@@ -121,8 +121,8 @@ public interface LogBackend {
   }
 
   /**
-   * The backend's own keys that have no effect in a run, each with the run key that decides
-   * instead. A run notes a value that differs from that key's.
+   * Maps each of the backend's own keys that has no effect in a benchmark run to the run key that
+   * takes its place. A run prints a note if the two values differ.
    */
   default Map<String, String> supersededKeys() {
     return Map.of();

@@ -41,6 +41,6 @@ public interface OfflineLog extends AutoCloseable {
    * @param epoch the leader epoch (Raft: term) in which the record was written
    * @param payload the record's bytes; the caller owns the array
    */
-  @SuppressWarnings("ArrayRecordComponent") // The array is handed over, never shared.
+  @SuppressWarnings("ArrayRecordComponent") // The caller owns the array.
   record Entry(long offset, long epoch, byte[] payload) {}
 }

@@ -49,8 +49,8 @@ public enum ParityItem {
   /** The transport between nodes, and between clients and nodes. */
   TRANSPORT("transport", true),
   /**
-   * The most replication messages in flight to one follower. Each design has its own default, so a
-   * difference does not block a run; to make the backends equal, set {@link
+   * The maximum number of replication messages in flight to one follower. Each design has its own
+   * default, so a difference does not block a run; to make the backends equal, set {@link
    * CommonSettings#REPLICATION_WINDOW}.
    */
   REPLICATION_WINDOW("replicationWindow", true),
@@ -86,8 +86,8 @@ public enum ParityItem {
   }
 
   /**
-   * The items that follow directly from the common settings, and no compression, as a starting
-   * point for {@link LogBackend#effective(Settings)}.
+   * The items that follow directly from the common settings, plus compression {@code none}. This is
+   * a starting point for {@link LogBackend#effective(Settings)}.
    *
    * @return a mutable map of each item's value as text
    */

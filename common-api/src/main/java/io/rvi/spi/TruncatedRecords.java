@@ -5,22 +5,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Records that a replica removed after an unclean election. A node reports them by putting {@link
- * #field} anywhere in a line of its log, and the harness compares them with its own count.
+ * A range of records that a replica truncated after an unclean election. A node reports the range
+ * by including {@link #field} anywhere in a log message, and the harness compares it with its own
+ * count of lost records.
  *
- * @param last inclusive
- * @param wasCommitted whether the replica knew them to be committed; if not, they may have been
+ * @param last the last truncated offset, inclusive
+ * @param wasCommitted whether the replica knew that the records were committed; if false, they may
+ *     still have been committed
  */
 public record TruncatedRecords(long first, long last, boolean wasCommitted) {
   private static final Pattern FIELD =
       Pattern.compile("\\[truncated=(\\d{1,18})\\.\\.(\\d{1,18}) committed=(true|false)]");
 
-  /** The fixed form for programs; the sentence around it is free. */
+  /** The machine-readable form. The log message around it may be worded freely. */
   public String field() {
     return "[truncated=" + first + ".." + last + " committed=" + wasCommitted + "]";
   }
 
-  /** The truncation that a line of a node's log reports, if any. */
+  /** Parses the truncation that a line of a node's log output reports, if any. */
   public static Optional<TruncatedRecords> in(String line) {
     Matcher field = FIELD.matcher(line);
     return field.find()

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A user's settings for the product's own clients. Any value may be a secret, and after a quoting
- * mistake so may any key.
+ * A user's settings for the product's own clients. Any value may be a secret, and a quoting mistake
+ * can put part of a secret into a key.
  *
- * @param common for all clients
+ * @param common the settings for all clients
  * @param producer overrides {@code common} for producers
  * @param consumer overrides {@code common} for consumers
  * @param classPath the jars of login plug-ins

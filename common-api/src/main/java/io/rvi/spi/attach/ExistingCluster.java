@@ -8,19 +8,19 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that rvi did not start. Every wait is bounded.
+ * A cluster that rvi did not start. Every blocking call has a timeout.
  *
- * <p>No exception of this interface, nor of its parts, quotes the {@link ClientConfig} or wraps an
- * exception of the client library, whose messages can hold secrets.
+ * <p>No exception thrown by this interface or its nested types quotes the {@link ClientConfig} or
+ * wraps an exception of the client library, because those messages can contain secrets.
  */
 public interface ExistingCluster extends AutoCloseable {
   /**
-   * What a cluster says of itself.
+   * What a cluster reports about itself.
    *
-   * @param id tells it from other clusters
-   * @param racks how many the brokers name; 0 if they name none
-   * @param version null if it reports none
-   * @param requestNs the median time of a request that needs no disk
+   * @param id the cluster's unique id
+   * @param racks the number of distinct racks that the brokers report, or 0 if they report none
+   * @param version null if the cluster reports no version
+   * @param requestNs the median latency of a request that needs no disk access
    */
   record Description(String id, int brokers, int racks, @Nullable String version, long requestNs) {}
 
@@ -28,10 +28,11 @@ public interface ExistingCluster extends AutoCloseable {
   record Topic(String name, int partitions, int replicas, Map<String, String> settings) {}
 
   /**
-   * What a cluster reports of a topic's acknowledgements; null where it reports nothing.
+   * The durability settings that a cluster reports for a topic. A value that the cluster does not
+   * report is null.
    *
-   * @param minInSync the fewest replicas that hold an acknowledged record
-   * @param fsync whether an acknowledgement waits for it
+   * @param minInSync the minimum number of replicas that hold an acknowledged record
+   * @param fsync whether an acknowledgement waits for an fsync
    * @param uncleanElection whether a replica that lacks acknowledged records may become leader
    */
   record Guarantees(
@@ -44,11 +45,11 @@ public interface ExistingCluster extends AutoCloseable {
   record Placement(Set<Integer> brokers, List<Partition> partitions) {}
 
   /**
-   * What a cluster lacks, as far as the user may see it.
+   * The health of a cluster, as far as the user's permissions reveal it.
    *
    * @param down the brokers that are registered or hold a replica, but are not alive
-   * @param underReplicated the partitions of any topic that have a replica out of sync
-   * @param topics those that the user may see
+   * @param underReplicated the number of partitions, across all topics, with an out-of-sync replica
+   * @param topics the topics that are visible to the user
    */
   record Health(Set<Integer> down, int underReplicated, Set<String> topics) {
     public static final Health WHOLE = new Health(Set.of(), 0, Set.of());
@@ -56,33 +57,37 @@ public interface ExistingCluster extends AutoCloseable {
 
   /** A producer for one topic. Closing it fails its pending appends at once. */
   interface Writer extends AutoCloseable {
-    /** The offset of a record that was acknowledged without one. */
+    /** The value returned for a record that was acknowledged without an offset. */
     long NO_OFFSET = -1;
 
     /**
-     * Completes with the record's offset once it is acknowledged. It copies the payload and never
-     * blocks. A failure has a {@link StartException} as its cause. It is a {@link
-     * io.rvi.api.NotCommittedException} if the client itself refused the record, with the code
-     * {@code OVERLOADED} if its buffer was full.
+     * Appends a record, copying the payload and never blocking. The future completes with the
+     * record's offset once it is acknowledged.
+     *
+     * <p>A failure has a {@link StartException} as its cause. If the client itself rejected the
+     * record, the failure is a {@link io.rvi.api.NotCommittedException}, whose code is {@code
+     * OVERLOADED} if the client's buffer was full.
      */
     CompletableFuture<Long> append(int partition, byte[] payload);
 
-    /** Whether a quota has delayed this producer within the last half minute. */
+    /** Whether a quota has throttled this producer within the last 30 seconds. */
     boolean isThrottled();
 
     @Override
     void close();
   }
 
-  /** A consumer that starts at the oldest record and belongs to no group. For one thread. */
+  /** A consumer that starts at the oldest record and joins no group. It is not thread-safe. */
   interface Reader extends AutoCloseable {
-    /** The payloads of the next records; none after a short wait. */
+    /**
+     * Returns the payloads of the next records, or an empty list if none arrive in a short time.
+     */
     List<byte[]> poll() throws StartException, InterruptedException;
 
     /** The offset below which retention has deleted records, by partition. */
     Map<Integer, Long> startOffsets() throws StartException, InterruptedException;
 
-    /** Whether a quota has delayed it within the last half minute. Any thread may ask. */
+    /** Whether a quota has throttled this consumer within the last 30 seconds. Thread-safe. */
     default boolean isThrottled() {
       return false;
     }
@@ -98,10 +103,10 @@ public interface ExistingCluster extends AutoCloseable {
     return List.of();
   }
 
-  /** The producer's effective settings that bear on its results. None of them is a secret. */
+  /** The producer's effective settings that affect its results. None of them is a secret. */
   Map<String, String> producerSettings();
 
-  /** The user's client settings that are not in effect, by key. None of them is a secret. */
+  /** The keys of the user's client settings that are not in effect. None of them is a secret. */
   List<String> ignoredSettings();
 
   /** The user's keys that no client defines. Never show them, as they may be parts of secrets. */
@@ -113,7 +118,7 @@ public interface ExistingCluster extends AutoCloseable {
   default void prepare(int partitions, int producers, int recordBytes)
       throws StartException, InterruptedException {}
 
-  /** This describes every topic, so ask sparingly. */
+  /** Checks the cluster's health. This describes every topic, so call it sparingly. */
   default Health health() throws StartException, InterruptedException {
     return Health.WHOLE;
   }
@@ -124,12 +129,12 @@ public interface ExistingCluster extends AutoCloseable {
   /** Creates a topic, and waits until all its replicas are in sync. */
   void create(Topic topic) throws StartException, InterruptedException;
 
-  /** Deletes a topic, unless it is absent. Close its writers first: they could recreate it. */
+  /** Deletes a topic if it exists. Close its writers first, because they could recreate it. */
   void delete(String topic) throws StartException, InterruptedException;
 
   Guarantees guarantees(String topic) throws StartException, InterruptedException;
 
-  /** One broker's current view. This gives up after a few seconds. */
+  /** One broker's current view of the topic's placement. It times out after a few seconds. */
   Placement placement(String topic) throws StartException, InterruptedException;
 
   Writer writer(String topic) throws StartException, InterruptedException;

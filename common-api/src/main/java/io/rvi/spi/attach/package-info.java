@@ -1,4 +1,7 @@
-/** How the harness reaches a cluster that somebody else runs. */
+/**
+ * The interface through which the harness measures a cluster that it did not start. Start with
+ * {@link io.rvi.spi.attach.ExistingCluster}.
+ */
 @NullMarked
 package io.rvi.spi.attach;
 

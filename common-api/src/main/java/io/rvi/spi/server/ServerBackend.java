@@ -82,8 +82,9 @@ public interface ServerBackend extends LogBackend {
   }
 
   /**
-   * Why a preset leaves this backend out on this machine. A backend that joins a released preset
-   * needs this, so that the preset still runs where its program is not installed.
+   * The reason, if any, why presets skip this backend on this machine. A backend that is added to
+   * an existing preset must override this, so that the preset still runs where the backend's
+   * program is not installed.
    */
   default Optional<String> leftOutOfPresets(Settings settings) {
     return Optional.empty();

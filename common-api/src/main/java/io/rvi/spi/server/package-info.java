@@ -1,6 +1,7 @@
 /**
  * Backends whose servers are separate programs, such as Kafka. The backend describes each process;
- * the harness starts, supervises and signals it.
+ * the harness starts, supervises and signals it. Start with {@link
+ * io.rvi.spi.server.ServerBackend}.
  */
 @NullMarked
 package io.rvi.spi.server;
