@@ -14,14 +14,14 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Registries that keep nothing. Ratis finds this class through {@link java.util.ServiceLoader}, and
- * makes no decision by what it has measured.
+ * Metric registries that discard everything. Ratis finds this class through {@link
+ * java.util.ServiceLoader}. None of Ratis's behaviour depends on its metrics.
  */
 public final class NoMetrics extends MetricRegistries {
   private static final Timekeeper.Context NOT_TIMED = () -> 0;
   private static final Timekeeper NO_TIMER = () -> NOT_TIMED;
 
-  /** For the service loader. */
+  /** Called by {@link java.util.ServiceLoader}. */
   public NoMetrics() {}
 
   @Override
@@ -29,7 +29,7 @@ public final class NoMetrics extends MetricRegistries {
     return new NoRegistry(info);
   }
 
-  /** Empty, so that whoever looks for a registry makes one. */
+  /** Always empty, so that the caller creates a registry. */
   @Override
   public Optional<RatisMetricRegistry> get(MetricRegistryInfo info) {
     return Optional.empty();

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** File operations that survive a power loss once they return. */
+/** File operations whose effects are durable when they return. */
 public final class DurableFiles {
   private DurableFiles() {}
 

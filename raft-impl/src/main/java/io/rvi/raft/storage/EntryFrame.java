@@ -6,23 +6,22 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Where one entry lies among a log file's bytes, by its length: the length as a varint, the entry,
- * and a CRC32C of both. Nothing but the length has been read of it, and it may end past the file.
+ * The position of one entry in a log file. A frame consists of the entry's length as a varint, the
+ * entry, and a CRC32C of both. Only the length has been read, so the frame may extend past the end
+ * of the file. In all methods, {@code bytes} is the file's content.
  *
- * @param start where its length begins
- * @param body where the entry begins; {@code start + 1 <= body <= start + 5}
- * @param length bytes of the entry, 1 or more
+ * @param start the position of the length
+ * @param body the position of the entry; {@code start + 1 <= body <= start + 5}
+ * @param length the size of the entry, 1 or more
  */
 record EntryFrame(int start, int body, int length) {
   static final int CHECKSUM_BYTES = 4;
   static final int LENGTH_BYTES_MAX = 5;
 
   /**
-   * The entry that begins at a place, or empty when what is there is no length as Ratis writes it.
+   * Reads the frame at {@code start}, or returns empty if there is no length as Ratis encodes it.
    *
-   * @param bytes of the file
-   * @param start the place
-   * @param end where what may be read of the bytes ends
+   * @param end the exclusive limit of the bytes that may be read
    */
   static Optional<EntryFrame> at(byte[] bytes, int start, int end) {
     long length = 0;
@@ -40,11 +39,9 @@ record EntryFrame(int start, int body, int length) {
   }
 
   /**
-   * Whether the bytes up to an end can be the beginning of a length, and no more.
+   * Whether the bytes from {@code start} to {@code end} could be an incomplete varint length.
    *
-   * @param bytes of the file
-   * @param start where the length begins
-   * @param end after the last byte that was written
+   * @param end the position after the last byte that was written
    */
   static boolean isLengthUnfinished(byte[] bytes, int start, int end) {
     for (int at = start; at < end; at++) {
@@ -55,22 +52,21 @@ record EntryFrame(int start, int body, int length) {
     return end - start < LENGTH_BYTES_MAX;
   }
 
-  /** Where the next entry begins; past the end of the file if not all of this one is there. */
+  /** The position of the next frame. It is past the end of the file if this frame is incomplete. */
   long end() {
     return (long) body + length + CHECKSUM_BYTES;
   }
 
-  /** Whether all of it is there and its checksum is right. */
+  /** Whether the frame is complete and its checksum is valid. */
   boolean isWhole(byte[] bytes) {
     return end() <= bytes.length
         && checksum(bytes) == ByteBuffer.wrap(bytes).getInt((int) end() - CHECKSUM_BYTES);
   }
 
   /**
-   * Whether it can be the beginning of an entry of which the rest was not written.
+   * Whether the frame could be the start of an entry whose write was interrupted.
    *
-   * @param bytes of the file
-   * @param written after the last byte that is not zero
+   * @param written the position after the last non-zero byte
    */
   boolean isUnfinished(byte[] bytes, int written) {
     long checksumAt = end() - CHECKSUM_BYTES;
@@ -80,7 +76,7 @@ record EntryFrame(int start, int body, int length) {
     if (written >= end()) {
       return false;
     }
-    // The entry is there, and so is a part of its checksum, which must be the right one.
+    // The entry is complete and its checksum is partly written. That part must be correct.
     byte[] right = ByteBuffer.allocate(CHECKSUM_BYTES).putInt(checksum(bytes)).array();
     int from = (int) checksumAt;
     return Arrays.equals(right, 0, written - from, bytes, from, written);

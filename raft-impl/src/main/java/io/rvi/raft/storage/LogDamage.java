@@ -10,33 +10,35 @@ import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * What is wrong with a group's log on disk.
+ * Describes damage to a group's log on disk, and provides the checks that find it.
  *
  * <p>The check must run before Ratis opens the log, because Ratis truncates or deletes a damaged
  * closed segment and the replica may then vote.
  *
- * @param file the file at fault
+ * @param file the damaged file
  * @param index the log index of the first entry that is missing or damaged
  */
 public record LogDamage(Path file, long index, String what) {
   /**
-   * What became of the end of a log.
+   * The result of {@link #cutTornTail}.
    *
-   * @param bytes how many were cut off
-   * @param damage of the newest file; nothing was cut then
+   * @param bytes the number of bytes that were truncated
+   * @param damage the damage in the newest file, if any; nothing is truncated in that case
    */
   public record Cut(long bytes, Optional<LogDamage> damage) {
     private static final Cut NONE = new Cut(0, Optional.empty());
   }
 
   /**
-   * Cuts a write that was cut short off the end of the newest file: Ratis takes it for damage and
-   * refuses to start. It was never acknowledged, since an acknowledgement waits for the whole
-   * entry. Whatever else is wrong with that file is told and left as it is: part of it Ratis would
-   * take for a log that ends there.
+   * Truncates a torn write at the end of the open segment, because Ratis would treat it as
+   * corruption and refuse to start. The entry was never acknowledged, since an acknowledgement
+   * waits for the whole entry.
+   *
+   * <p>Any other damage in that file is reported and left in place. Ratis would mistake some kinds
+   * of damage for the end of the log.
    *
    * @param group the group's directory
-   * @throws IOException naming the file when it can't be read or cut
+   * @throws IOException if the file cannot be read or truncated; the message names it
    */
   public static Cut cutTornTail(Path group) throws IOException {
     List<SegmentFile> files = SegmentFile.of(group);
@@ -58,15 +60,16 @@ public record LogDamage(Path file, long index, String what) {
   }
 
   /**
-   * Looks for what Ratis would not refuse, or only after it has thrown data away: a file that is
-   * missing, and a closed one that holds less than its name says, which it cuts or deletes and, if
-   * it is the last with entries, takes for the end of the log. Reads no more of closed files than
-   * their entries' lengths, and nothing of the newest, if that is open: that is {@link
-   * #cutTornTail}'s.
+   * Finds the damage that Ratis would accept, or would reject only after discarding data: a missing
+   * file, or a closed segment with fewer entries than its name says. Ratis truncates or deletes
+   * such a segment, and treats it as the end of the log if no later one has entries.
+   *
+   * <p>In an intact closed segment, only the entry lengths are read. The open segment is left to
+   * {@link #cutTornTail}.
    *
    * @param group the group's directory
    * @return the first such damage
-   * @throws IOException naming a file that can't be read
+   * @throws IOException if a file cannot be read; the message names it
    */
   public static Optional<LogDamage> findUnnoticed(Path group) throws IOException {
     List<SegmentFile> files = SegmentFile.of(group);
@@ -84,11 +87,11 @@ public record LogDamage(Path file, long index, String what) {
   }
 
   /**
-   * Looks for damage in all files of a log. Reads all of it.
+   * Reads all files of a log in full and checks them for damage.
    *
    * @param group the group's directory
-   * @return the first damage; none when the log is whole
-   * @throws IOException naming a file that can't be read
+   * @return the first damage, or empty if the log is intact
+   * @throws IOException if a file cannot be read; the message names it
    */
   public static Optional<LogDamage> find(Path group) throws IOException {
     return find(SegmentFile.of(group), file -> true);
@@ -114,7 +117,10 @@ public record LogDamage(Path file, long index, String what) {
     return Optional.empty();
   }
 
-  /** By their names: entries from 0 on, as nothing is ever purged, and only the last file open. */
+  /**
+   * Finds a gap or overlap from the file names alone. The log is never purged, so it must start at
+   * index 0, and only its last file may be open.
+   */
   private static Optional<LogDamage> gap(List<SegmentFile> files) {
     long next = 0;
     for (SegmentFile file : files) {
@@ -126,13 +132,13 @@ public record LogDamage(Path file, long index, String what) {
         return Optional.of(
             new LogDamage(file.path(), file.firstIndex(), "the file before it overlaps with it"));
       }
-      // An open file has no end, so whatever follows it overlaps.
+      // An open segment has no last index, so any file after it overlaps it.
       next = file.lastIndex().map(last -> last + 1).orElse(Long.MAX_VALUE);
     }
     return Optional.empty();
   }
 
-  /** Reads a file to its end, or to where it is damaged. */
+  /** Scans a file and returns its first damage, if any. */
   private static Optional<LogDamage> in(SegmentFile file, SegmentScanner scanner) {
     long next = file.firstIndex();
     for (Optional<LogEntryProto> e = scanner.next(); e.isPresent(); e = scanner.next()) {

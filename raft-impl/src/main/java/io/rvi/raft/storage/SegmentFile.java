@@ -12,21 +12,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One file of a group's log, as Ratis names it: {@code log_<first>-<last>} once it is closed,
- * {@code log_inprogress_<first>} while it is written.
+ * One segment file of a group's log. Ratis names it {@code log_inprogress_<first>} while it is
+ * open, and {@code log_<first>-<last>} once it is closed.
  *
  * @param firstIndex the index of its first entry, 0 or more
- * @param lastIndex the index of its last entry when it is closed
+ * @param lastIndex the index of its last entry, or empty if the segment is open
  */
 public record SegmentFile(Path path, long firstIndex, Optional<Long> lastIndex) {
   private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
   private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
 
   /**
-   * The log files of a group, in the order of their entries.
+   * Lists a group's segment files in index order.
    *
    * @param group the group's directory
-   * @throws IOException naming the directory when it can't be read
+   * @throws IOException if the directory cannot be read; the message names it
    */
   public static List<SegmentFile> of(Path group) throws IOException {
     Path current = group.resolve("current");

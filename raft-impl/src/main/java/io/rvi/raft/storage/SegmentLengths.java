@@ -8,13 +8,14 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Goes through a closed log file from length to length, without reading what lies between them.
+ * Checks that a closed segment is complete by following its entries' length fields and skipping
+ * their contents.
  *
- * <p>To Ratis an entry that ends past the end of its file is no damage but the end of the log. What
- * it tells as damage, by checksums, is not looked for here.
+ * <p>Ratis treats an entry that extends past the end of its file as the end of the log, not as
+ * corruption. Ratis does detect checksum errors, so this class does not look for them.
  */
 final class SegmentLengths {
-  /** Entries that are shorter are read in one go with others. */
+  /** The read size. One read covers the length fields of several short entries. */
   private static final int WINDOW_BYTES = 8 << 10;
 
   private final FileChannel channel;
@@ -28,11 +29,11 @@ final class SegmentLengths {
   }
 
   /**
-   * Whether a closed file has as many entries as its name says. What may follow them is ignored, as
-   * Ratis does.
+   * Whether a closed segment has as many entries as its name says. Like Ratis, this ignores any
+   * bytes after them.
    *
-   * @param lastIndex the index of its last entry, as its name says
-   * @throws IOException when the file can't be read
+   * @param lastIndex the last index in the file's name
+   * @throws IOException if the file cannot be read
    */
   static boolean areComplete(SegmentFile file, long lastIndex) throws IOException {
     try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.READ)) {
@@ -67,7 +68,7 @@ final class SegmentLengths {
         && Arrays.equals(SegmentScanner.HEADER, 0, length, window.array(), 0, length);
   }
 
-  /** Sees to it that the window holds these bytes, or all up to the end of the file. */
+  /** Loads a byte range into the window, or as much of it as the file has. */
   private void load(long position, int bytes) throws IOException {
     long end = Math.min(fileBytes, position + bytes);
     if (position >= windowStart && end <= windowStart + window.limit()) {
@@ -75,7 +76,7 @@ final class SegmentLengths {
     }
     window.clear();
     while (window.hasRemaining() && channel.read(window, position + window.position()) > 0) {
-      // A read may bring less than is asked for.
+      // A read may return fewer bytes than requested.
     }
     window.flip();
     windowStart = position;

@@ -9,43 +9,44 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * Reads the entries of one log file.
+ * Reads the entries of one segment file.
  *
- * <p>Ratis writes {@code RaftLog1}, then for each entry its length as a varint, the entry, and a
- * CRC32C of both; a file is made longer ahead of time with zeros. So what follows the last entry is
- * zeros or the end of the file. A write that was cut short leaves the beginning of an entry and
- * then zeros or the end of the file, and no entry behind it (see {@link TornTail}); anything else
- * that is not an entry is damage, since a whole entry with a wrong length or checksum may have been
- * acknowledged.
+ * <p>Ratis writes the header {@code RaftLog1} and then, for each entry, its length as a varint, the
+ * entry, and a CRC32C of both. It preallocates the file with zeros, so the last entry is followed
+ * by zeros or the end of the file.
  *
- * <p>Holds the whole file in memory. Not safe for several threads.
+ * <p>A torn write leaves the start of an entry, followed by zeros or the end of the file and by no
+ * further entry (see {@link TornTail}). Any other invalid data is damage, because a complete entry
+ * with a wrong length or checksum may have been acknowledged.
+ *
+ * <p>The scanner holds the whole file in memory and is not thread-safe.
  */
 public final class SegmentScanner {
   static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
 
   private final byte[] bytes;
 
-  /** After the last byte that is not zero. */
+  /** The position after the last non-zero byte. */
   private final int written;
 
   private int position;
 
-  /** Of the last entry that was read; before the first, what comes before it. */
+  /** The index of the last entry read; initially the index before the file's first entry. */
   private long lastIndex;
 
   private long lastTerm;
   private State state = State.ENTRIES;
   private String complaint = "";
 
-  /** How far the scanner came. */
+  /** The state of the scan. */
   public enum State {
     /** There may be more entries. */
     ENTRIES,
-    /** After the last entry nothing was written. */
+    /** Nothing was written after the last entry. */
     END,
-    /** After the last entry a write was cut short. */
+    /** A torn write follows the last entry. */
     TORN,
-    /** Here lies something that neither is an entry nor came from a write cut short. */
+    /** The scan reached data that is neither an entry nor a torn write. */
     DAMAGED
   }
 
@@ -58,7 +59,7 @@ public final class SegmentScanner {
   /**
    * Opens a file.
    *
-   * @throws IOException naming the file when it can't be read
+   * @throws IOException if the file cannot be read; the message names it
    */
   public static SegmentScanner open(SegmentFile file) throws IOException {
     SegmentScanner scanner = new SegmentScanner(Files.readAllBytes(file.path()), file.firstIndex());
@@ -66,7 +67,7 @@ public final class SegmentScanner {
     return scanner;
   }
 
-  /** The next entry, or empty when there is none; then {@link #state} says why. */
+  /** The next entry, or empty if there is none, in which case {@link #state} gives the reason. */
   public Optional<LogEntryProto> next() {
     if (state != State.ENTRIES) {
       return Optional.empty();
@@ -78,24 +79,23 @@ public final class SegmentScanner {
     return readEntry();
   }
 
-  /** How far it came. */
   public State state() {
     return state;
   }
 
-  /** Where the next entry starts, or what is not one; bytes from the beginning of the file. */
+  /** The file position of the next entry, or of the data at which the scan stopped. */
   public long position() {
     return position;
   }
 
-  /** For {@link State#DAMAGED}: what is wrong. */
+  /** A description of the damage, if the state is {@link State#DAMAGED}. */
   public String complaint() {
     return complaint;
   }
 
   private void skipHeader() {
     if (written == 0) {
-      state = State.END; // Made, and never written to.
+      state = State.END; // The file was created but never written.
       return;
     }
     for (int i = 0; i < HEADER.length; i++) {

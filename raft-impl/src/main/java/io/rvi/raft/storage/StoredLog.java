@@ -11,8 +11,8 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
- * Reads the newest state of a group that is not open. Damage ends a file early and is left to
- * {@link LogDamage}.
+ * Reads the latest state of a group that is not open. A read stops at the first damage in a file
+ * without reporting it; {@link LogDamage} does that.
  *
  * @param home the group's directory
  */

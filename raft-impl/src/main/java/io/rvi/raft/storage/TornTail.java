@@ -12,20 +12,21 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.apache.ratis.thirdparty.com.google.protobuf.WireFormat;
 
 /**
- * Tells a write that was cut short from an entry of which the length was damaged. Both look like an
- * entry that ends behind all that was written.
+ * Distinguishes a torn write from an entry with a corrupt length field. Both look like an entry
+ * that extends past the written part of the file.
  *
- * <p>But a write that was cut short is the last in its file, so no entry of the log begins anywhere
- * behind it. And an entry that was the last one is whole once its length is put right, which
- * follows from where the written bytes end.
+ * <p>Two tests reveal corruption. First, a torn write is the last write to its file, so no later
+ * entry of the log can follow it. Second, if the corrupt entry is the last one, its true length
+ * follows from where the written bytes end, and its checksum is valid with that length.
  *
- * <p>A record that holds a part of such a log file may look like entries behind an unfinished
- * write; that is then told as damage, which costs a replica its start and nobody a record.
+ * <p>A record whose payload contains part of a Ratis log file can make a torn write appear to be
+ * followed by entries. That is reported as damage, which keeps the replica from starting but loses
+ * no records.
  */
 final class TornTail {
   /**
-   * Bytes that are run through a checksum before the search ends: a second of work. Only bytes that
-   * were made to look like the beginnings of long entries come to that many.
+   * The most bytes to checksum before the search gives up, which is about a second of work. Only
+   * data that was crafted to look like the start of many long entries reaches this limit.
    */
   static final long CHECKED_BYTES_MAX = 1L << 30;
 
@@ -35,14 +36,14 @@ final class TornTail {
   private final byte[] bytes;
   private final int written;
 
-  /** Only grows. */
+  /** The number of bytes that the search has checksummed so far. */
   private long checkedBytes;
 
   /**
-   * Looks at one file.
+   * Creates a check for one file.
    *
-   * @param bytes of the file
-   * @param written after the last byte that is not zero
+   * @param bytes the file's content
+   * @param written the position after the last non-zero byte
    */
   TornTail(byte[] bytes, int written) {
     this.bytes = bytes;
@@ -50,11 +51,11 @@ final class TornTail {
   }
 
   /**
-   * What shows that bytes which look like the beginning of an entry are not a write cut short.
+   * Looks for evidence that an apparently incomplete entry is not a torn write.
    *
-   * @param start where they begin
-   * @param before the entry before them
-   * @return in words; empty when nothing does
+   * @param start the position of the incomplete entry
+   * @param before the term and index of the preceding entry
+   * @return a description of the evidence, or empty if there is none
    */
   Optional<String> objection(int start, TermIndex before) {
     if (isWholeButForItsLength(start)) {
@@ -90,7 +91,7 @@ final class TornTail {
     return false;
   }
 
-  /** The checksum of an entry if this were its length. */
+  /** The checksum that the entry at {@code body} would have with the given length. */
   private int checksum(int length, int body) {
     byte[] varint = new byte[EntryFrame.LENGTH_BYTES_MAX];
     CodedOutputStream out = CodedOutputStream.newInstance(varint);
@@ -105,9 +106,9 @@ final class TornTail {
     return (int) checksum.getValue();
   }
 
-  /** The entry that begins here, if it is whole and belongs behind another. */
+  /** The entry in a frame, if it is intact and could come after {@code before} in the log. */
   private Optional<LogEntryProto> later(EntryFrame frame, TermIndex before) {
-    // Each byte of the file may begin an entry, so what costs least is asked first.
+    // This runs for every byte position, so the cheapest checks come first.
     if (frame.end() > bytes.length || !claimsToBeLater(frame, before)) {
       return Optional.empty();
     }
@@ -122,7 +123,10 @@ final class TornTail {
     }
   }
 
-  /** Whether it begins with a term and an index that may follow; one that is 0 is not written. */
+  /**
+   * Whether the entry starts with a term and index that could follow {@code before}. Protobuf omits
+   * a field whose value is 0.
+   */
   private boolean claimsToBeLater(EntryFrame frame, TermIndex before) {
     if (bytes[frame.body()] != TERM_TAG && bytes[frame.body()] != INDEX_TAG) {
       return false;
