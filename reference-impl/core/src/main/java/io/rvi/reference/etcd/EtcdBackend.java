@@ -52,14 +52,14 @@ public final class EtcdBackend extends KvBackend {
   private static final String STORE = "io.rvi.reference.etcd.client.EtcdStore";
   private static final String PEER_PORT = "peer";
 
-  /** As in etcd's defaults. */
+  /** The ratio of etcd's default election timeout to its default heartbeat interval. */
   private static final int HEARTBEATS_PER_ELECTION = 10;
 
   private static final long ELECTION_MS_MAX = 50_000;
 
   private static final int SNAPSHOT_COUNT = 10_000;
 
-  /** What etcd keeps of its log after a snapshot, for slow followers. */
+  /** The number of entries that etcd keeps after a snapshot, for slow followers. */
   private static final int CATCH_UP_ENTRIES = 5_000;
 
   private static final long IDLE_BYTES = 100L << 20;
@@ -82,7 +82,7 @@ public final class EtcdBackend extends KvBackend {
     return false;
   }
 
-  /** etcd 3.4 and 3.5 keep entries in memory by count, whatever their size. Each is one batch. */
+  /** etcd 3.4 and 3.5 keep a fixed number of entries in memory. Each entry is one batch. */
   @Override
   public OptionalLong memoryBytes(Settings settings, int recordBytes) {
     long entryBytes = Math.max(recordBytes, settings.get(CommonSettings.BATCH_BYTES));
@@ -130,8 +130,9 @@ public final class EtcdBackend extends KvBackend {
   }
 
   /**
-   * A follower campaigns after a uniform 9 to 19 heartbeat intervals of silence, since its timer
-   * ticks independently of the last message. The first of n - 1 does so after 9 + 10 / n.
+   * The heartbeat interval that gives the configured mean failure detection time. A follower's
+   * timer ticks independently of the last message, so it campaigns after 9 to 19 silent intervals,
+   * uniformly distributed. The first of n - 1 followers does so after a mean of 9 + 10 / n.
    */
   static long heartbeatMs(Settings settings, int nodes) {
     double intervals = HEARTBEATS_PER_ELECTION - 1 + (double) HEARTBEATS_PER_ELECTION / nodes;
@@ -204,7 +205,7 @@ public final class EtcdBackend extends KvBackend {
         "quota-backend-bytes: " + settings.get(QUOTA),
         "max-request-bytes: " + requestBytesMax(settings),
         "max-txn-ops: " + KvClient.PARTITIONS_MAX,
-        // The defaults of these differ between versions. The count bounds the entries in memory.
+        // These defaults differ between versions. snapshot-count bounds the entries in memory.
         "pre-vote: true",
         "snapshot-count: " + SNAPSHOT_COUNT,
         "logger: zap",

@@ -20,10 +20,10 @@ final class EtcdExecutable {
   private static final Pattern VERSION =
       Pattern.compile("etcd Version: ((\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})\\S*)");
 
-  /** Older versions lack unsafe-no-fsync, or with it do not even write their log. */
+  /** Older versions lack unsafe-no-fsync, or do not write their log at all when it is set. */
   private static final int[] OLDEST = {3, 4, 16};
 
-  /** Read by etcd or the Go runtime whatever the configuration file says. */
+  /** Environment variables that etcd or the Go runtime reads despite the configuration file. */
   private static final List<String> TUNING_VARIABLES =
       List.of("ETCD_VERIFY", "GOGC", "GOMAXPROCS", "GOMEMLIMIT");
 
@@ -47,7 +47,9 @@ final class EtcdExecutable {
     return version.group(1);
   }
 
-  /** A bundle does not record these variables, so a run must not depend on them. */
+  /**
+   * Rejects tuning variables. A result bundle does not record them, so they must have no effect.
+   */
   static void requireNeutral(Map<String, String> environment) throws StartException {
     for (String variable : TUNING_VARIABLES) {
       if (!environment.getOrDefault(variable, "").isEmpty()) {

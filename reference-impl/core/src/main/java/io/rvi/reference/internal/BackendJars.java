@@ -58,17 +58,17 @@ public final class BackendJars {
     return found;
   }
 
-  /** Where the jars are. */
+  /** The directory that holds the jars. */
   public Path directory() {
     return directory;
   }
 
-  /** The jars, by name. */
+  /** The jars, sorted by name. */
   public List<Path> jars() {
     return jars;
   }
 
-  /** Sees the jars, the JDK and rvi's own classes, but none of the harness's libraries. */
+  /** A loader for the jars, the JDK and rvi's own classes, but none of the harness's libraries. */
   public ClassLoader loader() {
     return loader;
   }
@@ -82,7 +82,7 @@ public final class BackendJars {
     }
     for (Path above = own.getParent(); above != null; above = above.getParent()) {
       Path module = above.resolve("reference-impl").resolve(name);
-      // Only the checkout that built this class counts: its script is about to be run.
+      // Accept only the checkout that built this class, because its build script will be run.
       if (Files.exists(module.resolve("pom.xml"))
           && (own.startsWith(above.resolve("benchmarks/target"))
               || own.startsWith(above.resolve("reference-impl/core/target")))) {
@@ -148,7 +148,7 @@ public final class BackendJars {
     return new StartException(StartException.Kind.MACHINE, "backend " + name + ": " + why, cause);
   }
 
-  /** The JDK and rvi's own classes. */
+  /** A parent loader that exposes only the JDK and rvi's own classes. */
   private static final class SharedClasses extends ClassLoader {
     SharedClasses() {
       super(ClassLoader.getPlatformClassLoader());

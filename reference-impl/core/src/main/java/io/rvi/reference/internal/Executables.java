@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds a server that the user installs.
+ * Locates a server executable that the user has installed.
  *
- * @param remedy how to install it
+ * @param remedy installation instructions, for error messages
  */
 public record Executables(String backend, String remedy) {
   private static final long VERSION_SECONDS = 30;
@@ -70,14 +70,14 @@ public record Executables(String backend, String remedy) {
     }
   }
 
-  /** A refusal that quotes what the program printed. */
+  /** Creates an error that quotes the program's output. */
   public StartException unusable(String why, String output) {
     String said = output.strip().replaceAll("\\s+", " ");
     String quoted = said.length() > QUOTED_MAX ? said.substring(0, QUOTED_MAX) + "..." : said;
     return unusable(why + (said.isEmpty() ? " (it prints nothing)" : " (it says: " + quoted + ")"));
   }
 
-  /** A refusal that ends with the remedy. */
+  /** Creates an error that ends with the installation instructions. */
   public StartException unusable(String why) {
     return new StartException(
         StartException.Kind.MACHINE, "backend " + backend + ": " + why + "; " + remedy, null);

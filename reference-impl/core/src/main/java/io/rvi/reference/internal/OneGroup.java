@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** The topics of a cluster in which one consensus group holds every partition on every node. */
 public record OneGroup(List<NodeId> nodes) {
-  /** A description reads the ends of all partitions of a topic in one request. */
+  /** Limited because describing a topic reads the end offsets of all partitions in one request. */
   public static final int PARTITIONS_MAX = 1000;
 
   private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,100}");
@@ -23,9 +23,9 @@ public record OneGroup(List<NodeId> nodes) {
     return TOPIC.matcher(name).matches();
   }
 
-  /** Why such a topic cannot be created; empty if it can. */
+  /** The error for an invalid request to create a topic, or empty if the request is valid. */
   public Optional<RequestFailedException> refusal(String name, int partitions, int replicas) {
-    // Earlier releases created these two, so they can still be opened.
+    // "." and ".." cannot be created, but existing topics with these names can be opened.
     if (!isTopic(name) || name.equals(".") || name.equals("..")) {
       return refused(
           ErrorCode.INVALID_ARGUMENT,
@@ -77,7 +77,7 @@ public record OneGroup(List<NodeId> nodes) {
   }
 
   /**
-   * What one node says about itself and a topic.
+   * One node's report of its role and of a topic.
    *
    * @param ends the offset after each partition's last record; empty if the node lacks the topic
    */

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** For servers that run from rvi's own class path. */
+/** Support for servers that run from rvi's own class path. */
 public final class OwnJars {
   /** A Logback configuration that writes a server's warnings to standard error. */
   public static final String LOGGING =

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** What needs Kafka's jars. The implementation lives in their class loader. */
+/** The operations that need Kafka's jars. The implementation runs in their class loader. */
 public interface KafkaAdapter {
   /** Creates a client whose producer has the given configuration, apart from its addresses. */
   LogClient connect(ClientSpec spec, Map<String, String> producer);
@@ -25,13 +25,13 @@ public interface KafkaAdapter {
    */
   void check(String key, String value);
 
-  /** See {@link io.rvi.spi.LogBackend#readOffline}. The default keeps released adapters valid. */
+  /** See {@link io.rvi.spi.LogBackend#readOffline}. An adapter need not implement it. */
   default OfflineLog readOffline(Path dataDir, String topic, int partition) throws IOException {
     throw new RequestFailedException(
         ErrorCode.UNSUPPORTED, "this adapter cannot read a stopped broker's directory");
   }
 
-  /** See {@link io.rvi.spi.attach.Attachable}. The default keeps released adapters valid. */
+  /** See {@link io.rvi.spi.attach.Attachable}. An adapter need not implement it. */
   default ExistingCluster attach(ClientConfig config) throws StartException, InterruptedException {
     throw new StartException(
         StartException.Kind.MACHINE, "this adapter cannot attach to a cluster; rebuild rvi", null);

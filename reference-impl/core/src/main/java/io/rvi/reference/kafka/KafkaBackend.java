@@ -31,9 +31,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Apache Kafka with KRaft, its controllers apart from its brokers. */
+/** Backend {@code kafka}: Apache Kafka in KRaft mode, with dedicated controllers. */
 public final class KafkaBackend implements ServerBackend, Attachable {
-  /** The version is that of the module reference-kafka; a test there compares them. */
+  /** The version must match the module reference-kafka, where a test compares the two. */
   public static final String PRODUCT = "Apache Kafka 4.4.0";
 
   private static final String NAME = "kafka";
@@ -63,7 +63,7 @@ public final class KafkaBackend implements ServerBackend, Attachable {
         Feature.EMBEDDED, "Kafka runs only as separate processes");
   }
 
-  /** Kafka runs every experiment. The override stays, because releases declare it. */
+  /** Kafka runs every experiment. This override is part of the class's released API. */
   @Override
   public Map<String, String> unsupportedExperiments() {
     return Map.of();

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What Kafka's configuration comes to, in the words that all backends share. */
+/** Describes Kafka's effective configuration as the parity items that all backends report. */
 final class KafkaParity {
   private static final String IMPLEMENTATION =
       KafkaBackend.PRODUCT
@@ -21,7 +21,7 @@ final class KafkaParity {
           + " rvi's settings, a 10 ms fetch backoff, no controller linger, a 2 MiB compaction"
           + " buffer, no automatic topic creation, and a producer that never blocks or rebootstraps";
 
-  /** The native keys that change an item, as a pattern. */
+  /** For each item, a pattern of the native keys that override it. */
   private static final Map<ParityItem, String> CHANGED_BY =
       Map.of(
           ParityItem.LINGER, "producer\\.linger\\.ms",
@@ -75,7 +75,7 @@ final class KafkaParity {
   static Duration meanDetection(Settings settings) {
     long asked = settings.get(CommonSettings.FAILURE_DETECTION).toMillis();
     long found = KafkaSettings.detectionMs(settings);
-    // Timers are whole milliseconds, so a derived session may miss by one.
+    // Timers are whole milliseconds, so a derived session timeout may be off by one.
     return Duration.ofMillis(Math.abs(found - asked) <= 1 ? asked : found);
   }
 

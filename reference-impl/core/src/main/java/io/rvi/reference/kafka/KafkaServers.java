@@ -25,7 +25,7 @@ final class KafkaServers {
   private static final String MAIN = "io.rvi.reference.kafka.adapter.ServerMain";
   private static final String CONTROLLER_PORT = "controller";
 
-  /** Brokers and controllers share one range of ids, in which a broker has its node's number. */
+  /** Brokers and controllers share one id space, in which a broker's id is its node id. */
   private static final int CONTROLLER_ID_BASE = 1_000;
 
   private static final Map<String, String> LOGGING =
@@ -70,8 +70,9 @@ final class KafkaServers {
   }
 
   /**
-   * Where each port is advertised. A broker dials the address that its peer advertises for the
-   * dialer's own listener name, so one listener per dialer leads each pair through its own link.
+   * The advertised address of each listener. A broker connects to the address that its peer
+   * advertises for the connecting broker's own listener name. One listener per connecting broker
+   * therefore routes each pair of brokers through its own link.
    */
   private static Map<String, Endpoint> brokerPorts(ServerSite site) throws StartException {
     ServerId self = site.self();
@@ -123,7 +124,7 @@ final class KafkaServers {
     return UUID.nameUUIDFromBytes(site.cluster().getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  /** Kafka reads ISO 8859-1. Unlike Properties.store, this is sorted and has no date. */
+  /** Formats ISO 8859-1 properties. Unlike Properties.store, it sorts them and writes no date. */
   private static String properties(Map<String, String> config) {
     return config.entrySet().stream()
         .map(entry -> entry.getKey() + "=" + escape(entry.getValue()) + "\n")

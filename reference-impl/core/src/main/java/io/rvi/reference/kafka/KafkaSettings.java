@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The keys of backend {@code kafka}, and the native configuration that they give. */
+/** The settings of backend {@code kafka}, and the native Kafka configuration derived from them. */
 public final class KafkaSettings {
-  /** What the native keys of the producer start with. All others go to the servers. */
+  /** The prefix of the producer's native keys. All other native keys go to the servers. */
   public static final String PRODUCER = "producer.";
 
   static final Setting<Integer> MIN_INSYNC_REPLICAS =
@@ -60,14 +60,15 @@ public final class KafkaSettings {
           .<Setting<?>>flatMap(List::stream)
           .toList();
 
-  /** More than the headers of a batch and of its only record. */
+  /** An upper bound on the header bytes of a batch with one record. */
   private static final int FRAMING_BYTES = 1 << 10;
 
   private static final int IDEMPOTENT_IN_FLIGHT_MAX = 5;
 
   /**
-   * A limit, not an allocation, and one that pendingBytes always reaches first. Every open or
-   * in-flight batch takes a whole buffer: at most 6 of 16 MiB for each of 10,000 partitions.
+   * Kafka treats this as a limit and does not allocate it, and pendingBytes is always reached
+   * first. Every open or in-flight batch takes a whole buffer, so the worst case is 6 buffers of 16
+   * MiB for each of 10,000 partitions.
    */
   private static final long BUFFER_MEMORY = 1L << 40;
 
@@ -85,7 +86,7 @@ public final class KafkaSettings {
                 : "");
   }
 
-  /** The keys that pass through, as the user wrote them. */
+  /** The keys that are passed through to Kafka, as the user wrote them. */
   static Map<String, String> nativeKeys(Settings settings) {
     Map<String, String> given = settings.given();
     ALL.forEach(setting -> given.remove(setting.key()));
@@ -138,12 +139,12 @@ public final class KafkaSettings {
         HEARTBEAT.key(), heartbeat, SESSION.key(), session, LAG.key(), lag, FETCH_WAIT.key(), wait);
   }
 
-  /** Kafka takes whole seconds; 0 disables the check. */
+  /** The leader imbalance check interval, rounded up to whole seconds. 0 disables the check. */
   static long balanceSeconds(Settings settings) {
     return (settings.get(CommonSettings.LEADER_BALANCE).toMillis() + 999) / 1_000;
   }
 
-  /** What brokers and controllers share: everything but identities and addresses. */
+  /** The configuration that brokers and controllers share: everything except ids and addresses. */
   static Map<String, String> server(Settings settings) {
     return withNativeKeys(derivedServer(settings), settings, false);
   }
@@ -184,8 +185,8 @@ public final class KafkaSettings {
   }
 
   /**
-   * As {@link #producer}, for one client. Observers and readers have shorter deadlines than the run
-   * for which the request timeout was chosen, and no request can outlast its client's deadline.
+   * Like {@link #producer}, but lowers the request timeout to fit one client's deadline. Observers
+   * and readers have shorter deadlines than the run for which the timeout was chosen.
    */
   static Map<String, String> clientProducer(Settings settings) {
     Map<String, String> merged = withNativeKeys(derivedProducer(settings), settings, true);
@@ -199,7 +200,7 @@ public final class KafkaSettings {
     return merged;
   }
 
-  /** What rvi would set without native keys, by the names that native keys have. */
+  /** The configuration that rvi would set without native keys, under the native key names. */
   static Map<String, String> derived(Settings settings) {
     Map<String, String> texts = new TreeMap<>();
     derivedServer(settings).forEach((key, value) -> texts.put(key, value.toString()));
@@ -226,27 +227,28 @@ public final class KafkaSettings {
     config.put("max.request.size", batchBytesMax(settings));
     config.put("buffer.memory", BUFFER_MEMORY);
     config.put("delivery.timeout.ms", deadline);
-    // Only this timeout frees a batch from a silent leader, whose successor should be known by
-    // then.
+    // Only this timeout releases a batch that was sent to a silent leader. The new leader should be
+    // known by the time it expires.
     long attempt = Math.max(1_000, detectionMs(settings) * 5 / 3);
     long request = Math.min(attempt, deadline - linger);
     config.put("request.timeout.ms", request);
-    // With the default, 10 s, one dial to a silent leader would use up the whole deadline.
+    // With the default of 10 s, one connection attempt to a silent leader would use up the
+    // deadline.
     config.put("socket.connection.setup.timeout.ms", request);
     config.put("retry.backoff.ms", 2);
     config.put("retry.backoff.max.ms", 100);
     // Kafka's default. The producer waits for a pending connection before it asks another broker
-    // for metadata, so redialing a silent leader at once can cost a second request timeout.
+    // for metadata, so reconnecting to a silent leader at once can cost a second request timeout.
     config.put("reconnect.backoff.ms", 50);
     config.put("reconnect.backoff.max.ms", 100);
-    // With these, send never waits and never forgets a topic's partitions.
+    // With these settings, send never blocks and the producer never drops a topic's metadata.
     config.put("max.block.ms", 0);
     config.put("metadata.max.idle.ms", Duration.ofDays(365).toMillis());
     config.put("metadata.recovery.strategy", "none");
     return config;
   }
 
-  /** What the producer's constructor would refuse, although each value is valid by itself. */
+  /** Rejects individually valid values that the producer's constructor would refuse together. */
   private static void requireConsistent(Map<String, String> producer, Settings settings) {
     if (producer.containsKey("retries") && number(producer, "retries") < 1) {
       throw new SettingException(
@@ -261,7 +263,7 @@ public final class KafkaSettings {
     long linger = number(producer, "linger.ms");
     long request = number(producer, "request.timeout.ms");
     if (delivery - linger < request) {
-      // The derived values always fit, so one of these was given.
+      // The derived values are always consistent, so the user must have set one of these.
       String key =
           Stream.of("request.timeout.ms", "linger.ms", "delivery.timeout.ms")
               .map(PRODUCER::concat)

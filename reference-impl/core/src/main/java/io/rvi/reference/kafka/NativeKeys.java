@@ -12,14 +12,14 @@ import java.util.TreeMap;
 
 /** Decides which of the user's native keys change Kafka's configuration, and which must not. */
 final class NativeKeys {
-  /** rvi gives every topic its partitions and replicas, so the brokers' defaults never apply. */
+  /** rvi creates every topic with explicit counts, so these broker defaults never apply. */
   static final Map<String, String> SUPERSEDED =
       Map.of("num.partitions", "partitions", "default.replication.factor", "replicas");
 
   private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
   private static final String CLEANUP_POLICY = "log.cleanup.policy";
 
-  /** The keys that end a segment early, with their defaults. Kafka syncs a segment when it ends. */
+  /** The keys that roll a segment early, with their defaults. Kafka fsyncs a segment on a roll. */
   private static final Map<String, Long> SEGMENT_LIMITS =
       Map.of(
           "log.roll.ms",
@@ -31,7 +31,7 @@ final class NativeKeys {
           "log.index.size.max.bytes",
           10L << 20);
 
-  /** The keys that must keep the value in effect, with the reason. No key matches two patterns. */
+  /** Patterns of the keys that the user must not change, with the reason. They do not overlap. */
   private static final Map<String, String> RESERVED =
       Map.of(
           "(node|broker)\\.id|process\\.roles|(metadata\\.)?log\\.dirs?"
@@ -56,7 +56,7 @@ final class NativeKeys {
 
   private static final String BYTES = "org.apache.kafka.common.serialization.ByteArraySerializer";
 
-  /** What is in effect where rvi's configuration has no entry. */
+  /** The effective values of keys that rvi's derived configuration does not set. */
   private static final Map<String, String> IMPLICIT =
       Map.of(
           "log.flush.interval.messages",
@@ -88,7 +88,7 @@ final class NativeKeys {
   /** The 61 bytes of a batch header, and the producer's upper bound for a record's own fields. */
   private static final int RECORD_OVERHEAD_BYTES = 61 + 28;
 
-  /** More than the fields of a produce request around its only batch. */
+  /** An upper bound on the overhead of a produce request with one batch. */
   private static final int REQUEST_OVERHEAD_BYTES = 512;
 
   private NativeKeys() {}
@@ -124,7 +124,7 @@ final class NativeKeys {
     return entry.getKey().equals("producer.acks") && value.equals("-1") ? "all" : value;
   }
 
-  /** What makes records more or less safe than their flush class says, by key. */
+  /** Describes, by key, the settings that make records more or less safe than their flush class. */
   static Map<String, String> durabilityChanges(Settings settings) {
     Map<String, String> given = KafkaSettings.nativeKeys(settings);
     Map<String, String> changes = new TreeMap<>();
@@ -143,7 +143,9 @@ final class NativeKeys {
     return changes;
   }
 
-  /** Values that are not numbers are left to Kafka's own check. */
+  /**
+   * Checks that a record fits the native size limits. Kafka validates non-numeric values itself.
+   */
   static void checkRecordSize(Settings settings, int recordBytes) {
     Map<String, String> given = KafkaSettings.nativeKeys(settings);
     for (String key : SIZE_LIMITS) {

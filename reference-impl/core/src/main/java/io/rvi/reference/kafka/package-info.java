@@ -1,4 +1,7 @@
-/** Defines the {@code kafka} backend without depending on Kafka's jars. Not public API. */
+/**
+ * Defines the {@code kafka} backend without depending on Kafka's jars. Start with {@link
+ * io.rvi.reference.kafka.KafkaBackend}. Not public API.
+ */
 @NullMarked
 package io.rvi.reference.kafka;
 

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One client's appends to one partition, one batch at a time. Used only on the client's thread.
  *
- * <p>Every attempt of a batch expects the same version of the head, so at most one takes effect. If
- * the version has moved, the batch stored at that index shows who moved it. Only then do the
- * records go into a new batch. An abandoned attempt that arrives late either precedes the next
- * batch or fails, so order holds too.
+ * <p>Every attempt to write a batch expects the same version of the head, so at most one attempt
+ * takes effect. If the version has changed, the batch stored at that index shows which producer
+ * changed it. The records move to a new batch only if it was another batch. A late, abandoned
+ * attempt either precedes the next batch or fails, so the order of records is preserved too.
  */
 final class Appender {
   private static final int DELETES_MAX = 256;
@@ -38,7 +38,7 @@ final class Appender {
   /** Boundaries at which the log can be trimmed, oldest first; empty without retention. */
   private final Deque<Position> boundaries = new ArrayDeque<>();
 
-  /** The records of the batch in flight that have not ended yet. */
+  /** The records of the batch in flight whose futures have not completed yet. */
   private final Deque<Pending> batch = new ArrayDeque<>();
 
   private @Nullable CompletableFuture<?> call;
@@ -58,7 +58,7 @@ final class Appender {
     proceed();
   }
 
-  /** Fails every append, as unknown if it may have reached a node. */
+  /** Fails every append. The outcome is unknown for any that may have reached a node. */
   void failAll(ErrorCode code, String why) {
     List<Pending> waiting = List.copyOf(queue);
     queue.clear();
@@ -137,7 +137,7 @@ final class Appender {
         outcome -> finish(before.end().offset(), outcome));
   }
 
-  /** Finds out whose batch took the index. */
+  /** Determines whether this batch or another one was stored at the contested index. */
   private CompletableFuture<Outcome> resolve(NodeId node, StoredBatch own) {
     long index = own.start().index();
     return client
@@ -176,7 +176,10 @@ final class Appender {
     }
   }
 
-  /** The head after a batch, with the oldest batches dropped if the partition is over its share. */
+  /**
+   * The new head after a batch. It drops the oldest batches if the partition exceeds its share of
+   * the topic's retention.
+   */
   private PartitionExtent trimmed(PartitionExtent before, Position end) {
     Position start = before.start();
     if (client.retentionBytes > 0) {
@@ -194,7 +197,7 @@ final class Appender {
     timerSet = false;
     long now = System.nanoTime();
     if (!sent && !batch.isEmpty()) {
-      // An expired record must not be sent after all.
+      // Rebuild the unsent batch, so that it does not include expired records.
       abandonCall();
       requeue();
     }
@@ -239,10 +242,10 @@ final class Appender {
             : new NotCommittedException(code, message));
   }
 
-  /** Whether a batch holds the index it was sent for; null if that cannot be found out. */
+  /** The result of a write. {@code committed} is null if the outcome cannot be determined. */
   private record Outcome(@Nullable Boolean committed, PartitionExtent head, long epoch) {}
 
-  /** An append that has not ended. */
+  /** An append that has not completed. */
   static final class Pending {
     final CompletableFuture<Appended> future = new CompletableFuture<>();
     private final byte[] payload;

@@ -29,7 +29,7 @@ final class EventLoop {
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  /** Returns false if the loop has stopped. */
+  /** Queues a task, or returns false if the loop has stopped. */
   boolean execute(Runnable task) {
     try {
       executor.execute(task);
@@ -39,7 +39,7 @@ final class EventLoop {
     }
   }
 
-  /** A timer that a stopped loop never fires. */
+  /** Schedules a task, which never runs if the loop has stopped. */
   Future<?> schedule(Runnable task, long delayNanos) {
     try {
       return executor.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
@@ -48,7 +48,7 @@ final class EventLoop {
     }
   }
 
-  /** Hands a future's value or failure to this thread. */
+  /** Runs an action on this loop with a future's value or failure. */
   <T> void when(CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> action) {
     var unused = future.whenComplete((value, cause) -> execute(() -> action.accept(value, cause)));
   }

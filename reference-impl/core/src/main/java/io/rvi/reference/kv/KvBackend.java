@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** What the descriptions of all key-value stores have in common. */
+/** The base class of the backends that use a key-value store as a log. */
 public abstract class KvBackend implements ServerBackend {
-  /** Keys, record lengths and deletions of one write stay well below this. */
+  /** An upper bound on the keys, record lengths and deletions in one write. */
   private static final int REQUEST_OVERHEAD_BYTES = 128 << 10;
 
   private static final Duration ATTEMPT_MIN = Duration.ofSeconds(2);
@@ -24,7 +24,7 @@ public abstract class KvBackend implements ServerBackend {
   /** For subclasses. */
   protected KvBackend() {}
 
-  /** How long an attempt may take while the leader stays the same. */
+  /** The timeout of one attempt. A leader change ends an attempt sooner. */
   public static Duration attemptTimeout(Settings settings) {
     Duration derived = settings.get(CommonSettings.FAILURE_DETECTION).multipliedBy(4);
     return derived.compareTo(ATTEMPT_MIN) > 0 ? derived : ATTEMPT_MIN;

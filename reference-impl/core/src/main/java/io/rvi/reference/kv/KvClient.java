@@ -27,12 +27,12 @@ import java.util.function.Supplier;
 
 /** The log API on a {@link Store}. */
 public final class KvClient implements LogClient {
-  /** A description reads all heads of a topic in one request. */
+  /** Limited because describing a topic reads the heads of all partitions in one request. */
   public static final int PARTITIONS_MAX = OneGroup.PARTITIONS_MAX;
 
   static final String CLOSED = "the client is closed";
 
-  /** So that pendingBytes also bounds empty records. */
+  /** The minimum size counted per record, so that pendingBytes also limits empty records. */
   private static final int PENDING_BYTES_MIN = 16;
 
   final Store store;
@@ -52,11 +52,11 @@ public final class KvClient implements LogClient {
   private final Map<String, Integer> partitionCounts = new ConcurrentHashMap<>();
   private final Map<PartitionKeys, KvLog> logs = new ConcurrentHashMap<>();
 
-  /** Only on the client's thread. */
+  /** Used only on the client's thread. */
   private final Map<Object, CompletableFuture<?>> requests = new HashMap<>();
 
   /**
-   * Takes over the store.
+   * Creates a client that owns the store and closes it.
    *
    * @param canLinearize whether the store honours linearizable reads
    * @param retentionBytes how much of a topic to keep; 0 keeps everything
@@ -237,7 +237,7 @@ public final class KvClient implements LogClient {
             });
   }
 
-  /** For a topic whose head was read before. */
+  /** A topic's cached partition count, which is known once one of its heads has been read. */
   int knownPartitions(String topic) {
     return partitionCounts.getOrDefault(topic, 1);
   }
@@ -265,7 +265,7 @@ public final class KvClient implements LogClient {
         ErrorCode.UNKNOWN_TOPIC, "no topic " + topic + "; create it first");
   }
 
-  /** A lone record is admitted even if it exceeds the bound. */
+  /** Counts a record against pendingBytes. It may exceed the limit if nothing else is pending. */
   boolean reserve(byte[] payload) {
     int bytes = Math.max(PENDING_BYTES_MIN, payload.length);
     long total = pendingBytes.addAndGet(bytes);

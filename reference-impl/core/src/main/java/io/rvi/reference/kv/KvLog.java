@@ -97,7 +97,7 @@ final class KvLog implements ReplicatedLog {
                 .thenApply(head -> reader.highWatermark()));
   }
 
-  /** Only on the client's thread. */
+  /** Must be called on the client's thread. */
   void close() {
     appender.failAll(ErrorCode.CLOSED, KvClient.CLOSED);
   }

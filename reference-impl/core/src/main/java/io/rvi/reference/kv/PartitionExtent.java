@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The extent of a partition. It is written once per batch, so its key's version is {@code
- * end.index()}.
+ * The range of batches that a partition holds, stored under its <em>head</em> key. It is written
+ * once per batch, so that key's version is {@code end.index()}.
  *
  * @param deleted the number of batches deleted so far; it can trail {@code start}
  */

@@ -11,16 +11,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
-/** Reads one partition from one node. Safe for use by several threads. */
+/** Reads one partition from a given node. Thread-safe. */
 final class Reader {
-  /** Sizes are unknown before the response, so the count has to bound it. */
+  /** Batch sizes are unknown in advance, so the number of batches limits a response's size. */
   private static final int BATCHES_MAX = 32;
 
   private final KvClient client;
   private final PartitionKeys keys;
   private final AtomicLong highWatermark = new AtomicLong();
 
-  /** Where the last read ended, which spares a sequential reader the search. */
+  /** Where the last read ended, so that a sequential read needs no search. */
   private volatile Position cursor = Position.ZERO;
 
   Reader(KvClient client, PartitionKeys keys) {
@@ -28,7 +28,7 @@ final class Reader {
     this.keys = keys;
   }
 
-  /** Makes the router try again. */
+  /** A retriable error for a node that lags behind what the client has seen. */
   static IllegalStateException behind() {
     return new IllegalStateException("the node lacks a committed batch");
   }
@@ -37,7 +37,7 @@ final class Reader {
     highWatermark.accumulateAndGet(head.end().offset(), Math::max);
   }
 
-  /** Never older than a head that this client saw before the call. */
+  /** Reads the head. The result is never older than a head that this client saw before the call. */
   CompletableFuture<PartitionExtent> head(NodeId node, boolean linearizable) {
     long known = highWatermark.get();
     return client
@@ -88,7 +88,10 @@ final class Reader {
         "offset " + from + " of " + keys + " is outside the readable range " + range + advice);
   }
 
-  /** Interpolation suits even batches; alternating with bisection bounds the worst case. */
+  /**
+   * Finds the batch that holds an offset. Interpolation is fast for batches of equal size, and
+   * alternating it with bisection bounds the worst case.
+   */
   private CompletableFuture<StoredBatch> find(
       NodeId node, long offset, Position low, Position high, boolean bisect) {
     long batches = high.index() - low.index();

@@ -16,11 +16,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the leader, and again whenever an attempt fails or the leader changes. Used
- * only on the client's thread.
+ * Sends requests to the leader, and resends them whenever an attempt fails or the leader changes.
+ * Used only on the client's thread.
  *
- * <p>A paused leader fails no request, so the router polls the nodes while a request is overdue.
- * That keeps the client's timeouts out of a measured outage.
+ * <p>Requests to a paused leader hang rather than fail, so the router polls the nodes while a
+ * request is overdue. That keeps the client's timeouts out of a measured outage.
  */
 final class Router {
   static final Duration POLL = Duration.ofMillis(20);
@@ -77,7 +77,7 @@ final class Router {
     return status;
   }
 
-  /** A deposed leader forwards writes, which works but costs a hop. */
+  /** Forgets the leader on a newer epoch. A deposed leader forwards writes, which costs a hop. */
   void sawEpoch(long seen) {
     if (seen > epoch) {
       epoch = seen;
@@ -93,7 +93,7 @@ final class Router {
     return leader != null;
   }
 
-  /** For messages; empty if nothing has failed since the last success. */
+  /** A suffix for error messages; empty if nothing has failed since the last success. */
   String lastFailure() {
     return lastFailure.isEmpty() ? "" : "; last failure: " + lastFailure;
   }

@@ -22,7 +22,9 @@ public interface Store extends AutoCloseable {
   CompletableFuture<List<Optional<byte[]>>> get(
       NodeId node, List<String> keys, boolean linearizable);
 
-  /** The epoch in which the write was committed; empty if the key had another version. */
+  /**
+   * Returns the epoch in which the write committed, or empty if the key's version did not match.
+   */
   CompletableFuture<OptionalLong> write(NodeId node, Write write);
 
   @Override
@@ -34,7 +36,7 @@ public interface Store extends AutoCloseable {
   /**
    * An atomic compare-and-set of one key, which also creates and deletes others.
    *
-   * @param version how often the key must have been written so far; 0 if it must not exist
+   * @param version how many times the key must have been written so far; 0 if it must not exist
    * @param creates keys that do not exist if the version matches
    * @param deletes keys that exist if the version matches
    */

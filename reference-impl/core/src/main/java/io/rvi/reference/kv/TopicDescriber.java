@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Asks every node for its role and its heads. Used only on the client's thread. */
+/** Describes a topic by asking every node for its role and heads. Used on the client's thread. */
 final class TopicDescriber {
   /** Later descriptions do not wait again for a node that has been silent for this long. */
   private static final Duration PATIENCE = Duration.ofMillis(300);

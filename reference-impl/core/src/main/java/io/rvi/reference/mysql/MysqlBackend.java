@@ -59,7 +59,7 @@ public final class MysqlBackend extends KvBackend {
   /** XCom checks once a second for a member that has been silent for DETECTOR_LIVE_TIMEOUT, 5 s. */
   private static final Duration DETECTION = Duration.ofMillis(5_500);
 
-  /** An idle server, InnoDB's buffer pool and XCom's message cache. */
+  /** The memory of an idle server, plus InnoDB's buffer pool and XCom's message cache. */
   private static final long MEMORY_BYTES = 900L << 20;
 
   /** For {@link java.util.ServiceLoader}. */
@@ -186,7 +186,7 @@ public final class MysqlBackend extends KvBackend {
       var unused = version(executable(settings));
       return Optional.empty();
     } catch (StartException e) {
-      // The cause names a directory, which must not reach the bundle.
+      // Omit the cause, because it names a local directory that must not appear in the bundle.
       return Optional.of(
           "PATH has no MySQL %s server that runs (\"rvi doctor -P backend=mysql\" says why); %s"
               .formatted(OLDEST_MAJOR, SERVER.remedy()));

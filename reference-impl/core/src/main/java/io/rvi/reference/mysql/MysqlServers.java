@@ -21,9 +21,10 @@ import java.util.UUID;
 /** The files and command lines of one MySQL server. */
 final class MysqlServers {
   /**
-   * Runs on every server outside the binary log, so that all start equal. Any local user can log in
-   * as rvi, so that account can neither name a file nor set a variable other than through {@code
-   * forming}. That variable is unknown during initialization, hence the prepared statement.
+   * Runs on every server with binary logging off, so that all start with the same state. Any local
+   * user can log in as rvi, so that account cannot access files, and can set only one variable,
+   * through the procedure {@code forming}. The variable is unknown during initialization, hence the
+   * prepared statement.
    */
   private static final String SCHEMA =
       """
@@ -59,8 +60,8 @@ final class MysqlServers {
       """;
 
   /**
-   * XCom's own stack would listen on every address; MYSQL uses the SQL port. The plugin does not
-   * load during initialization, which "loose" allows for.
+   * The XCOM communication stack would listen on every address, whereas MYSQL uses the SQL port.
+   * The plugin is not loaded during initialization, so its options need the "loose" prefix.
    */
   private static final String CONFIGURATION =
       """
@@ -133,7 +134,7 @@ final class MysqlServers {
   }
 
   private static Program program(Path executable, ServerSite site, String first, String second) {
-    // Root must name a user. For anyone else, mysqld only warns about the option.
+    // mysqld requires --user when run as root, and only warns about the option otherwise.
     return new Program.Native(
         executable,
         List.of(

@@ -33,11 +33,11 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
-/** Backend {@code ratis}: unmodified Apache Ratis, which shows what {@code raft}'s changes did. */
+/** Backend {@code ratis}: unmodified Apache Ratis, the baseline for {@code raft}'s changes. */
 public final class RatisBackend implements ServerBackend {
   /**
-   * The mean time to detect a crash over the minimum election timeout, from two nodes on. These are
-   * the factors of the {@code raft} backend, and a test holds them equal.
+   * The ratio of the mean failure detection time to the minimum election timeout, for 2, 3, ...
+   * nodes. A test checks that these factors equal those of the {@code raft} backend.
    */
   private static final double[] DETECTION_FACTORS = {2.280, 1.960, 1.806, 1.711, 1.643, 1.590};
 

@@ -17,7 +17,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /** Checks the keys that pass through to Ratis's servers, which would ignore a misspelt one. */
 final class RatisKeys {
-  /** The keys that rvi decides, with the reason. No key matches two patterns. */
+  /** Patterns of the keys that rvi sets itself, with the reason. They do not overlap. */
   private static final Map<String, String> RESERVED =
       Map.of(
           ".*\\.(host|port|storage\\.dir)|raft\\.grpc\\.tls\\..*",
@@ -32,7 +32,7 @@ final class RatisKeys {
 
   private RatisKeys() {}
 
-  /** The keys that the user gave, or a {@link SettingException}. */
+  /** Validates and returns the user's Ratis keys, or throws {@link SettingException}. */
   static Map<String, String> given(Settings settings) {
     Map<String, String> given = settings.given();
     CommonSettings.all().forEach(common -> given.remove(common.key()));

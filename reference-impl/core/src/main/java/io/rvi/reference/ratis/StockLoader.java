@@ -77,7 +77,7 @@ public final class StockLoader extends ClassLoader {
     }
   }
 
-  /** In the merged jar, one file lists both Ratis's providers and rvi's. */
+  /** Removes rvi's providers from service files, which the merged jar shares with Ratis's. */
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
     if (!name.startsWith("META-INF/services/")) {
@@ -93,7 +93,7 @@ public final class StockLoader extends ClassLoader {
     return Collections.enumeration(files);
   }
 
-  /** Serves a text from memory. */
+  /** A URL handler that serves a string from memory. */
   private static final class Text extends URLStreamHandler {
     private final String text;
 

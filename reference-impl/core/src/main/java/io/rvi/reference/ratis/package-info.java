@@ -1,4 +1,7 @@
-/** The {@code ratis} backend: Apache Ratis without rvi's changes. Not public API. */
+/**
+ * The {@code ratis} backend: Apache Ratis without rvi's changes. Start with {@link
+ * io.rvi.reference.ratis.RatisBackend}. Not public API.
+ */
 @NullMarked
 package io.rvi.reference.ratis;
 

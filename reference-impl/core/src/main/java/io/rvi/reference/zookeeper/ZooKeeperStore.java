@@ -118,7 +118,7 @@ final class ZooKeeperStore implements Store {
   public CompletableFuture<OptionalLong> write(NodeId node, Write write) {
     List<Op> ops = new ArrayList<>();
     if (write.version() == 0) {
-      // Creating leaves version 0, so a znode's version counts the writes below.
+      // A new znode has version 0, so its version counts the setData calls below.
       ops.add(create(write.key(), new byte[0]));
     }
     int set = ops.size();

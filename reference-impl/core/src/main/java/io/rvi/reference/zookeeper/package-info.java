@@ -1,4 +1,7 @@
-/** The {@code zookeeper} backend, which uses a ZooKeeper ensemble as a log. Not public API. */
+/**
+ * The {@code zookeeper} backend, which uses a ZooKeeper ensemble as a log. Start with {@link
+ * io.rvi.reference.zookeeper.ZooKeeperBackend}. Not public API.
+ */
 @NullMarked
 package io.rvi.reference.zookeeper;
 

@@ -48,10 +48,10 @@ import org.apache.ratis.util.TimeDuration;
 final class Client implements LogClient {
   static final String CLOSED = "the client is closed";
 
-  /** RaftClient's default is no pause, which would take the CPU from an election. */
+  /** By default RaftClient retries without a pause, which would starve an election of CPU time. */
   private static final int RETRY_MS = 20;
 
-  /** After so many attempts of a query, its deadline is checked. */
+  /** The number of attempts of a query between checks of its deadline. */
   private static final int QUERY_ATTEMPTS = 10;
 
   /** How long a description waits for each node. */
@@ -62,10 +62,12 @@ final class Client implements LogClient {
   final RaftClient raft;
   final AtomicLong pendingBytes = new AtomicLong();
 
-  /** Makes the calls to {@link #raft}, which block for seconds while it closes a connection. */
+  /**
+   * The thread that calls {@link #raft}. A call can block for seconds while a connection closes.
+   */
   final ScheduledExecutorService sender;
 
-  /** A failed status request must not reset the connections that carry appends. */
+  /** A separate client, so that a failed status request cannot reset the appends' connections. */
   private final RaftClient observer;
 
   private final OneGroup group;
@@ -111,7 +113,9 @@ final class Client implements LogClient {
         .build();
   }
 
-  /** Drops its tasks once it is shut down, because {@link #close} fails what they would serve. */
+  /**
+   * Creates an executor that discards tasks after shutdown; {@link #close} fails their requests.
+   */
   private static ScheduledExecutorService thread(String name) {
     return new ScheduledThreadPoolExecutor(
         1,
@@ -235,7 +239,7 @@ final class Client implements LogClient {
     return "no result within request.deadline, " + deadline.toMillis() + " ms";
   }
 
-  /** The reason for a refusal by {@link LogMachine}. */
+  /** The error message for a request that {@link LogMachine} rejected. */
   static String explain(ErrorCode refusal) {
     return switch (refusal) {
       case UNKNOWN_TOPIC -> "no such topic; create it first";

@@ -31,7 +31,7 @@ final class Log implements ReplicatedLog {
   /** Bounds the overhead of empty records in an entry. */
   private static final int BATCH_RECORDS_MAX = 16_384;
 
-  /** So that pendingBytes also bounds empty records. */
+  /** The minimum size counted per record, so that pendingBytes also limits empty records. */
   private static final int PENDING_BYTES_MIN = 16;
 
   private final Client client;
@@ -46,7 +46,7 @@ final class Log implements ReplicatedLog {
   /** Used only by the client's sender. */
   private long sequence;
 
-  // Guarded by this. Both hold appends in call order, and those that wait are the last open ones.
+  // Guarded by this. Both hold appends in call order, and waiting is a suffix of open.
   private final Set<Pending> open = new LinkedHashSet<>();
   private final Deque<Pending> waiting = new ArrayDeque<>();
   private int inFlight;
@@ -110,7 +110,7 @@ final class Log implements ReplicatedLog {
     if (!timerSet && !open.isEmpty()) {
       timerSet = true;
       long leftNanos = open.iterator().next().deadlineNanos - System.nanoTime();
-      // Not on the sender, which may be blocked when the deadline passes.
+      // The timer must not use the sender thread, which may be blocked at the deadline.
       CompletableFuture.delayedExecutor(leftNanos, TimeUnit.NANOSECONDS, Runnable::run)
           .execute(this::expire);
     }
@@ -246,7 +246,7 @@ final class Log implements ReplicatedLog {
     }
     Request read = new Request(Request.Kind.READ, topic, partition, from, maxBytes, List.of());
     long seen = highWatermark.get();
-    // A deposed leader answers until it notices, with less than this client may have seen.
+    // A deposed leader may still answer, with a lower end offset than this client has seen.
     return client.ask(
         "read of " + topic + "-" + partition,
         read,
@@ -256,7 +256,7 @@ final class Log implements ReplicatedLog {
         });
   }
 
-  /** An append that has not ended. */
+  /** An append that has not completed. */
   private static final class Pending {
     final CompletableFuture<Appended> future = new CompletableFuture<>();
     final byte[] payload;

@@ -23,8 +23,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives records their offsets. As in the {@code raft} backend, the Raft log is the record store,
- * and a restart replays it. Ratis applies entries on one thread and runs queries on others.
+ * The state machine, which assigns offsets to records. As in the {@code raft} backend, the Raft log
+ * is the record store, and a restart replays it. Ratis applies entries on one thread and runs
+ * queries on others.
  */
 final class LogMachine extends BaseStateMachine {
   /** With these limits, a reply stays below gRPC's largest message. */
@@ -58,8 +59,9 @@ final class LogMachine extends BaseStateMachine {
   }
 
   /**
-   * Ratis's retry cache answers retries, but it forgets them, and a rejected request can be
-   * overtaken. The sequence number keeps such a batch from being stored twice or out of order.
+   * Ratis's retry cache deduplicates retries, but its entries expire, and a later request can
+   * overtake a rejected one. The sequence number keeps such a batch from being stored twice or out
+   * of order.
    */
   private Reply append(Request request, LogEntryProto entry) {
     Partition partition = find(request);
@@ -139,7 +141,7 @@ final class LogMachine extends BaseStateMachine {
     return Reply.refused(hasTopic ? ErrorCode.UNKNOWN_PARTITION : ErrorCode.UNKNOWN_TOPIC);
   }
 
-  /** Where a partition's records are. */
+  /** One partition's offset index and producer state. */
   private static final class Partition {
     /** The log index of each batch, by its first offset. Covers every offset below the end. */
     final NavigableMap<Long, Long> indexes = new ConcurrentSkipListMap<>();

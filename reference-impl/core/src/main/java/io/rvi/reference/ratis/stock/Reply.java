@@ -8,11 +8,11 @@ import org.apache.ratis.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine's answer to a {@link Request}.
+ * The state machine's reply to a {@link Request}.
  *
- * @param refusal null if the request was carried out
- * @param leads whether the node is a leader that serves requests; only in a status
- * @param ends the offset after the last record: of each partition for a status, otherwise of the
+ * @param refusal the error, or null if the request succeeded
+ * @param leads whether the node is a leader that serves requests; set only in a status reply
+ * @param ends the log end offsets: of all partitions in a status reply, and otherwise of the
  *     request's partition
  */
 @SuppressWarnings("EnumOrdinal") // Clients and servers run from the same jar.

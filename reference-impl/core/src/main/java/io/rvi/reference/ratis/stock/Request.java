@@ -18,7 +18,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 @SuppressWarnings("EnumOrdinal") // A log does not outlive the run that wrote it.
 record Request(
     Kind kind, String topic, int partition, long position, int count, List<byte[]> records) {
-  /** What is asked. The first two are log entries. */
+  /**
+   * The request type. {@code CREATE} and {@code APPEND} are log entries; the others are queries.
+   */
   enum Kind {
     CREATE,
     APPEND,
@@ -53,7 +55,7 @@ record Request(
     return Message.valueOf(UnsafeByteOperations.unsafeWrap(to.flip()));
   }
 
-  /** The records after a header. */
+  /** Decodes the records that follow a header. */
   static List<byte[]> rest(ByteBuffer from) {
     List<byte[]> records = new ArrayList<>();
     while (from.hasRemaining()) {

@@ -49,7 +49,7 @@ public final class EtcdStore implements Store {
   /** Connects on first use. */
   public EtcdStore(ClientSpec spec) {
     GRPC_LOG.setLevel(Level.SEVERE);
-    // Later than the caller gives up, so this only frees the server's and our resources.
+    // The caller times out first, so this deadline only frees client and server resources.
     deadlineNanos = 2 * KvBackend.attemptTimeout(spec.settings()).toNanos();
     // gRPC finds its providers through the context class loader.
     Thread thread = Thread.currentThread();
@@ -149,7 +149,7 @@ public final class EtcdStore implements Store {
 
           @Override
           public void onError(Throwable failure) {
-            // Otherwise gRPC waits up to two minutes before it dials a restarted server.
+            // Otherwise gRPC waits up to two minutes before it reconnects to a restarted server.
             channel.resetConnectBackoff();
             response.completeExceptionally(classified(failure));
           }

@@ -1,4 +1,7 @@
-/** The client adapter of the {@code etcd} backend. It has its own class path. Not public API. */
+/**
+ * The client adapter of the {@code etcd} backend. It has its own class path. The only class is
+ * {@link io.rvi.reference.etcd.client.EtcdStore}. Not public API.
+ */
 @NullMarked
 package io.rvi.reference.etcd.client;
 

@@ -23,8 +23,8 @@ import org.apache.kafka.server.config.AbstractKafkaConfig;
 /** The entry point into Kafka's class loader. */
 public final class Adapter implements KafkaAdapter {
   /**
-   * Keys whose classes Kafka loads only at start, because their type is text. Those of remote
-   * storage are left out, as they have class paths of their own.
+   * Keys that name classes but have a string type, so that Kafka loads the classes only at startup.
+   * Remote storage keys are excluded, because their classes have separate class paths.
    */
   private static final String NAMES_CLASSES =
       ".*metrics?\\.reporters|interceptor\\.classes|(?!remote\\.).*\\.class(\\.name)?";
@@ -82,7 +82,7 @@ public final class Adapter implements KafkaAdapter {
     }
   }
 
-  /** Kafka's own table, which its artifacts put only on the run-time class path. */
+  /** Reads Kafka's table of config synonyms by reflection, as it is only a run-time dependency. */
   private static Map<String, String> brokerKeysByTopicKey() {
     try {
       Class<?> synonyms = Class.forName("org.apache.kafka.server.config.ServerTopicConfigSynonyms");

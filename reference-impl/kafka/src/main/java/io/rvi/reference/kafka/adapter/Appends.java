@@ -35,8 +35,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's appends, through Kafka's producer. Once that knows a partition, an append is a direct
- * call of {@code send}, which copies the payload into a batch and cannot block.
+ * A client's appends, through Kafka's producer. Once the producer has a partition's metadata, an
+ * append calls {@code send} directly, which copies the payload into a batch and cannot block.
  */
 final class Appends implements AutoCloseable {
   private final Map<String, Object> config;
@@ -117,7 +117,7 @@ final class Appends implements AutoCloseable {
     private final String topic;
     private final Integer partition;
 
-    // Guarded by this. Holds copies until the producer knows the partition.
+    // Guarded by this. Holds copied payloads until the producer has the partition's metadata.
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private boolean isPreparing;
     private volatile @Nullable Producer<byte[], byte[]> ready;
@@ -193,7 +193,7 @@ final class Appends implements AutoCloseable {
         isPreparing = false;
         boolean timedOut = why.code() == ErrorCode.DEADLINE_EXCEEDED;
         if (timedOut) {
-          // Later appends have time left, but less than the next lookup may take.
+          // The remaining appends may expire before the next metadata lookup returns.
           waiting.forEach(one -> one.atDeadline(() -> failWaiting(why, true)));
         }
         failWaiting(why, timedOut);
@@ -210,7 +210,7 @@ final class Appends implements AutoCloseable {
     }
 
     private synchronized void failWaiting(LogException why, boolean onlyOverdue) {
-      // A continuation may append again, so the queue is settled before any runs.
+      // A continuation may append again, so update the queue before failing any future.
       Queue<Waiting> refused = new ArrayDeque<>();
       long now = System.nanoTime();
       while (!waiting.isEmpty() && (!onlyOverdue || waiting.element().endNs - now <= 0)) {
@@ -237,7 +237,7 @@ final class Appends implements AutoCloseable {
     private final Lane lane;
     private final int bytes;
 
-    /** The thread inside {@code send}. A callback on that thread is a refusal of the record. */
+    /** The thread inside {@code send}. A callback on that thread means the record was rejected. */
     private @Nullable Thread sender;
 
     Pending(Lane lane, int bytes) {
@@ -250,7 +250,7 @@ final class Appends implements AutoCloseable {
       try {
         var unused = to.send(new ProducerRecord<>(lane.topic, lane.partition, null, payload), this);
       } catch (KafkaException | IllegalStateException e) {
-        // The producer is closed or has failed for good, which it may notice after queuing.
+        // The producer is closed or has a fatal error, but may already have queued the record.
         fail(outcome(e, true, closed));
       } finally {
         sender = null;

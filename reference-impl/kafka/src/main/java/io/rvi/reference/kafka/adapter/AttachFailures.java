@@ -26,15 +26,16 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Explains a failure of Kafka's clients by the types of its exceptions. Their messages quote
- * settings, and after a quoting mistake they quote parts of passwords that no filter could find.
+ * Explains a failure of Kafka's clients from the exception types alone. The messages quote
+ * settings, and after a quoting mistake they can contain password fragments that no filter would
+ * catch.
  */
 final class AttachFailures {
   private static final int CAUSES_MAX = 10;
 
   private record Known(Class<? extends Throwable> type, Kind kind, String text) {}
 
-  /** The first that matches any cause wins, so subtypes come first. */
+  /** The first entry that matches any cause wins, so subtypes come first. */
   private static final List<Known> KNOWN =
       List.of(
           setting(
@@ -108,12 +109,12 @@ final class AttachFailures {
     return new Known(type, Kind.CONFIGURATION, text);
   }
 
-  /** Makes a call; {@code action} completes "cannot", as in "read a topic". */
+  /** Makes a call and explains any failure. {@code action} follows "cannot": "read a topic". */
   static <T> T guard(String action, Call<T> call) throws StartException, InterruptedException {
     try {
       return call.run();
     } catch (InterruptException e) {
-      // Kafka sets the flag again, and an InterruptedException must clear it.
+      // Kafka sets the interrupt flag again, but it must be clear for an InterruptedException.
       var unused = Thread.interrupted();
       throw new InterruptedException();
     } catch (ExecutionException | RuntimeException | LinkageError e) {
@@ -144,7 +145,10 @@ final class AttachFailures {
     return new StartException(known.kind(), "cannot " + action + ": " + known.text(), null);
   }
 
-  /** The names that Kafka defines are the only words of a message that cannot be secret. */
+  /**
+   * Explains an unrecognized failure. It quotes only the names that Kafka defines, because any
+   * other word of a message may be secret.
+   */
   private static Known unknown(List<Throwable> causes) {
     Throwable cause = causes.get(causes.size() - 1);
     String keys =

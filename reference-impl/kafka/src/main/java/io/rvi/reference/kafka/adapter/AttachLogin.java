@@ -9,7 +9,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.security.JaasContext;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares a user's TLS and SASL settings, whose mistakes Kafka reports without their keys. */
+/** Checks a user's TLS and SASL settings, because Kafka's own errors do not name the bad key. */
 final class AttachLogin {
   private static final String URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
   private static final String FILES = "org.apache.kafka.sasl.oauthbearer.allowed.files";
@@ -60,7 +60,9 @@ final class AttachLogin {
     }
   }
 
-  /** The lists protect servers from other people's settings, but these are the user's own. */
+  /**
+   * Extends an allow-list. The lists guard against untrusted settings, but these are the user's.
+   */
   private static void allow(String list, @Nullable String entry) {
     if (entry != null && UNSET.contains(list)) {
       System.setProperty(list, entry + "," + System.getProperty(list, ""));

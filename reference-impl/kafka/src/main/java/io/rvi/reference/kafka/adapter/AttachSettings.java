@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
 
-/** Turns a user's client settings into those of the three clients, and checks them. */
+/** Derives and validates the admin, producer and consumer configurations from a user's settings. */
 final class AttachSettings {
   /** The keys that any of the clients defines. */
   static final Set<String> KEYS =
@@ -89,7 +89,7 @@ final class AttachSettings {
 
   private final ProducerConfig effective;
 
-  /** Needs the plug-ins' class loader as the thread's. */
+  /** The thread's context class loader must be the plug-ins' loader. */
   AttachSettings(ClientConfig given) throws StartException {
     admin = merged(Map.of(), given.common(), Map.of(), Map.of());
     producer = merged(PRODUCER_DEFAULTS, given.common(), given.producer(), PRODUCER_FIXED);
@@ -112,7 +112,7 @@ final class AttachSettings {
     RECORDED.forEach(key -> recorded.put(key, String.valueOf(effective.values().get(key))));
   }
 
-  /** The producer reserves a whole batch for each partition, and another while that is sent. */
+  /** Sizes the producer's buffer for two batches per partition: one open and one in flight. */
   void sizeBuffer(int partitions, int producers, int recordBytes) throws StartException {
     if (recordBytes + HEADER_BYTES > effective.getInt("max.request.size")) {
       throw refusal(
@@ -130,7 +130,10 @@ final class AttachSettings {
     producer.putIfAbsent(BUFFER, Math.max(BUFFER_BYTES_MIN, 2 * batches));
   }
 
-  /** One file serves both clients here, and each would refuse the other's interceptors. */
+  /**
+   * Keeps only one client's interceptors. The producer and consumer share one file, and each would
+   * reject the other's.
+   */
   private static void selectInterceptors(Map<String, Object> settings, Class<?> kept)
       throws StartException {
     String key = "interceptor.classes";
@@ -171,7 +174,7 @@ final class AttachSettings {
     return all;
   }
 
-  /** Names only keys that Kafka defines. Any other key may be a piece of a misquoted secret. */
+  /** Validates values. Errors name only Kafka's own keys, as others may be parts of secrets. */
   private static void checkValues(ConfigDef known, Map<String, Object> settings)
       throws StartException {
     for (ConfigDef.ConfigKey key : known.configKeys().values()) {

@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * permission beyond its own topics.
  */
 final class AttachedKafka implements ExistingCluster {
-  /** The limit of one request with its retries. */
+  /** The time limit of one request, including retries. */
   static final Duration REQUEST = Duration.ofSeconds(15);
 
   private static final int LOOK_MS = 2_000;
@@ -66,7 +66,9 @@ final class AttachedKafka implements ExistingCluster {
   private static final long RETRY_PAUSE_MS = 100;
   private static final int TIMED_REQUESTS = 21;
 
-  /** A broker words these about the requested topic, and has not seen the client's settings. */
+  /**
+   * Errors whose messages are safe to show: a broker writes them, and never sees client settings.
+   */
   private static final Set<Class<?>> REFUSALS =
       Set.of(
           InvalidConfigurationException.class,
@@ -80,7 +82,7 @@ final class AttachedKafka implements ExistingCluster {
   private final Admin admin;
   private final Description description;
 
-  /** Something that needs the plug-ins' classes. */
+  /** Work that needs the plug-ins' classes. */
   private interface Work<T> {
     T run() throws StartException, InterruptedException;
   }
@@ -211,7 +213,7 @@ final class AttachedKafka implements ExistingCluster {
 
   private Health askForHealth() throws ExecutionException, InterruptedException {
     Set<Integer> down = new TreeSet<>();
-    // Only Kafka 4 lists fenced brokers. Elsewhere, their replicas give them away.
+    // Only Kafka 4 lists fenced brokers. On other clusters, infer them from replica lists.
     var registered = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
     unless(UnsupportedVersionException.class, registered.nodes())
         .ifPresent(all -> down.addAll(ids(all)));
@@ -291,7 +293,7 @@ final class AttachedKafka implements ExistingCluster {
           && all.stream()
               .allMatch(one -> one.leader() != null && one.inSync().containsAll(one.replicas()));
     } catch (StartException e) {
-      // Brokers learn of a new topic one after another.
+      // The new topic's metadata may not have reached every broker yet.
       if (e.kind() == StartException.Kind.SERVICE) {
         return false;
       }
@@ -426,7 +428,7 @@ final class AttachedKafka implements ExistingCluster {
         () -> new AttachedReader(new KafkaConsumer<>(settings.consumer), topic, partitions));
   }
 
-  /** Follows one of a client's metrics. */
+  /** Returns a live check of whether one of a client's metrics is above zero. */
   static BooleanSupplier isPositive(Map<MetricName, ? extends Metric> metrics, String name) {
     Metric metric =
         metrics.values().stream()
@@ -436,7 +438,7 @@ final class AttachedKafka implements ExistingCluster {
     return () -> metric.metricValue() instanceof Double value && value > 0;
   }
 
-  /** A client that fails to close holds nothing that could be saved, and may quote a secret. */
+  /** Closes a client and ignores errors, which are harmless here and may quote a secret. */
   static void closeQuietly(Runnable closing) {
     try {
       closing.run();

@@ -38,8 +38,9 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 /**
- * Blocking requests to one broker, encoded by Kafka's own classes. Its admin client and consumer
- * cannot address a follower, and hang on whichever broker they chose if that one is paused.
+ * Sends blocking requests to one broker, encoded by Kafka's own classes. Kafka's admin client and
+ * consumer are unsuitable: they cannot address a follower, and they hang if the broker that they
+ * chose is paused.
  */
 final class Broker implements AutoCloseable {
   private final NodeId id;
@@ -85,7 +86,7 @@ final class Broker implements AutoCloseable {
         .topics().stream().flatMap(one -> one.partitions().stream()).toList();
   }
 
-  /** Returns committed records at once. Version 12 is the last that takes a topic's name. */
+  /** Fetches committed records without waiting. Version 12 is the last that accepts topic names. */
   List<PartitionData> fetch(String topic, List<FetchPartition> partitions) throws IOException {
     FetchRequestData request =
         new FetchRequestData()

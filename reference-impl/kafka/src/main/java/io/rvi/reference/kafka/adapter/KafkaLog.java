@@ -22,7 +22,7 @@ import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.utils.Utils;
 
-/** One partition. Reads go to its leader, and name the epoch in which it was found to lead. */
+/** One partition. Reads go to its leader and carry the leader epoch that the client last saw. */
 final class KafkaLog implements ReplicatedLog {
   private static final int FETCH_BYTES_MAX = 8 << 20;
 

@@ -27,7 +27,7 @@ final class Operations implements AutoCloseable {
   private final ThreadPoolExecutor pool;
   private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
 
-  /** One try. An {@link IOException} asks for another; a {@link LogException} is final. */
+  /** One attempt. An {@link IOException} causes a retry, and a {@link LogException} is final. */
   interface Attempt<T extends @Nullable Object> {
     T run() throws IOException, InterruptedException;
   }

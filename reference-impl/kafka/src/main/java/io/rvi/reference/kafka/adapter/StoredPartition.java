@@ -30,7 +30,7 @@ final class StoredPartition implements OfflineLog {
   private @Nullable FileRecords segment;
   private Iterator<? extends RecordBatch> batches = Collections.emptyIterator();
 
-  /** Where the open segment's intact batches end so far. */
+  /** The file position after the last intact batch read from the open segment. */
   private long position;
 
   StoredPartition(Path dataDir, String topic, int partition) throws IOException {
@@ -59,8 +59,8 @@ final class StoredPartition implements OfflineLog {
   }
 
   /**
-   * Kafka syncs its checkpoint but not its log. After a power loss the checkpoint can lie beyond
-   * the log's end, so it is no lower bound for the records that are written there later.
+   * Always 0. Kafka fsyncs its checkpoint but not its log. After a power loss the checkpoint can
+   * lie beyond the log end, so it does not prove that records later written there are committed.
    */
   @Override
   public long highWatermark() {

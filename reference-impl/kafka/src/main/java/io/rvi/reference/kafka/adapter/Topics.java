@@ -37,7 +37,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePart
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
-/** Creates topics, and describes them by asking every broker. Its methods are single attempts. */
+/** Creates topics, and describes them by asking every broker. Its methods do not retry. */
 final class Topics implements AutoCloseable {
   private static final int PARTITIONS_MAX = 10_000;
 
@@ -47,7 +47,7 @@ final class Topics implements AutoCloseable {
   private final AtomicInteger turn = new AtomicInteger();
   private final Map<String, TopicDescription> latest = new ConcurrentHashMap<>();
 
-  /** The last probe of each broker that let one time out. Descriptions do not wait for these. */
+  /** The latest probe of each unresponsive broker. Descriptions do not wait for these brokers. */
   private final Map<NodeId, CompletableFuture<Report>> silent = new ConcurrentHashMap<>();
 
   /** What one broker knows of a topic, by partition. */
@@ -65,7 +65,9 @@ final class Topics implements AutoCloseable {
         .forEach((id, at) -> brokers.put(id, new Broker(id, at, spec.clientId(), timeoutMs)));
   }
 
-  /** How long a survey waits for a silent broker. Most of the deadline remains for the request. */
+  /**
+   * How long to wait for a silent broker's report. It leaves most of the deadline for the request.
+   */
   static long patienceMs(Settings settings) {
     long detection = settings.get(CommonSettings.FAILURE_DETECTION).toMillis();
     long deadline = settings.get(CommonSettings.REQUEST_DEADLINE).toMillis();
@@ -130,9 +132,9 @@ final class Topics implements AutoCloseable {
   }
 
   /**
-   * The positions of a partition's nodes, the leader first. Kafka's own placement starts at a
-   * random broker. Here each round of partitions spaces its leaders evenly around the ring, which
-   * also balances the replicas that follow them.
+   * The node indexes of a partition's replicas, leader first. Kafka's own placement starts at a
+   * random broker. Here each round of partitions spaces its leaders evenly around the ring of
+   * nodes, which also balances the followers.
    */
   static IntStream place(int partition, int partitions, int replicas, int nodes) {
     int inRound = Math.min(nodes, partitions - partition / nodes * nodes);
@@ -188,7 +190,7 @@ final class Topics implements AutoCloseable {
     return reports;
   }
 
-  /** A broker stays silent until its last probe has succeeded. One that failed is repeated. */
+  /** A broker counts as silent until a probe succeeds. A failed probe is repeated. */
   private boolean isSilent(Broker broker, String topic) {
     return silent.computeIfPresent(
             broker.id(),
@@ -214,7 +216,9 @@ final class Topics implements AutoCloseable {
     return result;
   }
 
-  /** The debugging replica id makes followers answer too, and with their log end. */
+  /**
+   * Queries one broker. With the debugging replica id, followers also answer, with their log end.
+   */
   private static Report report(Broker broker, String topic) throws IOException {
     Map<Integer, MetadataResponsePartition> metadata = new HashMap<>();
     broker.metadata(topic).partitions().forEach(one -> metadata.put(one.partitionIndex(), one));

@@ -14,12 +14,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Does what MySQL leaves to an administrator: it starts the group, and has restarted and expelled
- * servers join it. Failover is MySQL's own.
+ * Performs the tasks that MySQL leaves to an administrator: it bootstraps the group, and rejoins
+ * restarted and expelled servers. MySQL handles failover itself.
  *
- * <p>A new group is started only when every server responds and none is in a group, on the server
- * that has the transactions of all. So there are never two groups, and no commit is lost. The
- * clients of a cluster, which all run in one JVM, share one operator.
+ * <p>A new group is bootstrapped only when every server responds and none is in a group, and only
+ * on a server that has every other server's transactions. There are therefore never two groups, and
+ * no commit is lost. The clients of a cluster all run in one JVM and share one instance.
  */
 final class GroupAdministrator {
   private static final System.Logger LOG = System.getLogger(GroupAdministrator.class.getName());
@@ -35,7 +35,7 @@ final class GroupAdministrator {
       SELECT @@server_uuid, @@group_replication_bootstrap_group, member_id, member_state
       FROM performance_schema.replication_group_members""";
 
-  /** A server applies what it has received when it starts a group. */
+  /** Includes received transactions, because a server applies them when it bootstraps a group. */
   private static final String TRANSACTIONS =
       """
       SELECT CONCAT_WS(',', @@gtid_executed, MAX(received_transaction_set))
@@ -50,7 +50,10 @@ final class GroupAdministrator {
   private final ExecutorService thread = MysqlStore.threads("mysql-operator");
   private int clients;
 
-  /** One of these that goes offline by itself is shutting down; a join would delay its exit. */
+  /**
+   * Servers that have joined. One that then goes offline by itself is shutting down, and a rejoin
+   * would delay its exit.
+   */
   private final Set<Server> joined = new HashSet<>();
 
   /** What one server knows: the state of each member, by id. */
@@ -103,7 +106,7 @@ final class GroupAdministrator {
         try {
           step();
         } catch (SQLException e) {
-          // Only a server's refusal has a code; a lost connection is an ordinary crash.
+          // Only a server's error has a code. A lost connection is an expected crash.
           if (e.getErrorCode() != 0 && e.getErrorCode() != reported) {
             reported = e.getErrorCode();
             LOG.log(System.Logger.Level.WARNING, "cannot form the group of {0}: {1}", cluster, e);
@@ -158,7 +161,7 @@ final class GroupAdministrator {
       return;
     }
     for (View view : views) {
-      // The group refuses a server until it has expelled that server's earlier self.
+      // The group rejects a server until it has expelled that server's previous incarnation.
       if (group.stream().noneMatch(member -> member.members().containsKey(view.id()))) {
         if (view.isOffline()) {
           view.server().execute("CALL forming(FALSE)");

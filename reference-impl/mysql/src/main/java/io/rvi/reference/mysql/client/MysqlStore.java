@@ -23,7 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /** Keeps keys in one table. JDBC blocks, so each call in flight has a thread. */
 public final class MysqlStore implements Store {
-  /** A primary does not lead while it applies its backlog, or before the others have joined. */
+  /** A primary counts as leader only once it has applied its backlog and others have joined. */
   private static final String STATUS =
       """
       SELECT member_role = 'PRIMARY' AND member_state = 'ONLINE' AND NOT @@super_read_only
@@ -44,7 +44,7 @@ public final class MysqlStore implements Store {
   public MysqlStore(ClientSpec spec) throws ClassNotFoundException {
     // DriverManager does not search this class loader by itself.
     Class.forName("com.mysql.cj.jdbc.Driver");
-    // Later than the caller gives up, so this only frees the thread.
+    // The caller times out first, so this timeout only frees the thread.
     Duration timeout = KvBackend.attemptTimeout(spec.settings()).multipliedBy(2);
     spec.nodes().forEach((node, endpoint) -> servers.put(node, new Server(endpoint, timeout)));
     operator = GroupAdministrator.acquire(spec);
@@ -74,7 +74,9 @@ public final class MysqlStore implements Store {
         });
   }
 
-  /** A view id is the time at which the group was started, and a count of membership changes. */
+  /**
+   * Derives an epoch from a view id: the group's start time and its count of membership changes.
+   */
   static long epoch(String viewId) {
     String[] parts = viewId.split(":", 2);
     return parts.length < 2

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
-/** The connections to one server: one for each call in flight. Safe for use by several threads. */
+/** A thread-safe pool of connections to one server, with one connection per call in flight. */
 final class Server implements AutoCloseable {
   private final String url;
   private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
@@ -47,7 +47,8 @@ final class Server implements AutoCloseable {
       statement.execute();
       result = rows.read(statement.getResultSet());
     } catch (SQLException | RuntimeException e) {
-      // Rolls back what the statement began. If the server died, the idle ones are broken too.
+      // Closing rolls back the transaction. If the server died, the idle connections are broken
+      // too.
       for (Connection next = connection; next != null; next = idle.poll()) {
         discard(next);
       }
