@@ -121,7 +121,7 @@ class BatchBytesTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 1_000_000})
   void shouldRefuseACountThatIsNotTheNumberOfRecords(int count) throws Exception {
-    // given a header that is intact and lies
+    // given a header with a valid checksum and a wrong record count
     ByteBuffer batch = batch("a", "b");
     batch.putInt(BatchBytes.AT_COUNT, count);
     BatchBytes.seal(batch, 0);

@@ -69,7 +69,7 @@ final class DumpLogCommandTest {
     assertThat(run(temp.toString())).isNotEqualTo(BackendCommand.FINE);
   }
 
-  /** What is dumped may be a copy that is kept as evidence, or the directory of a live node. */
+  /** A dump must not write, because the directory may be evidence or belong to a running node. */
   @Test
   void shouldReadOnADiskThatNeitherMakesNorChangesAFile() throws Exception {
     Disk disk = RealDisk.toRead();

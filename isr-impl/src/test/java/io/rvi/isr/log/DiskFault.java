@@ -5,45 +5,46 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** What a disk does to a log, while it is used or behind the back of a stopped node. */
+/** A disk fault that affects a log, either while it is in use or while its node is stopped. */
 enum DiskFault {
-  /** None: the process is killed. */
+  /** No disk fault; the process is just killed. */
   KILL,
-  /** Of what was not flushed some sectors are gone. */
+  /** Some unflushed sectors are lost. */
   POWER_LOSS,
-  /** A write fails, once or from then on. */
+  /** A write fails, either once or permanently. */
   WRITE_FAILS,
-  /** A flush fails, once or from then on. */
+  /** A flush fails, either once or permanently. */
   FLUSH_FAILS,
-  /** No space is left; the write that finds out is done in part. */
+  /** The disk is full. The write that hits the limit is partly applied. */
   FULL,
-  /** One bit of a file is another one. */
+  /** One bit of a file is flipped. */
   FLIPPED_BIT,
-  /** Some bytes of a file are others. */
+  /** Some bytes of a file are overwritten with random data. */
   NOISE,
-  /** The end of a file is gone. */
+  /** A file is truncated. */
   CUT_FILE,
-  /** A file is gone. */
+  /** A file is deleted. */
   LOST_FILE;
 
   private static final int NOISE_BYTES_MAX = 2_000;
 
-  /** Whether it strikes a log in use, which then fails. */
+  /** Whether the fault is injected while the log is in use, which fails the log. */
   boolean whileRunning() {
     return this == WRITE_FAILS || this == FLUSH_FAILS || this == FULL;
   }
 
   /**
-   * Whether the files show that something was there. A file that ends early does not, so what was
-   * appended after the last checkpoint may be missed by nobody.
+   * Whether the fault leaves evidence in the files. A truncated or deleted file does not, so the
+   * loss of records appended after the last checkpoint may go undetected.
    */
   boolean leavesATrace() {
     return this != CUT_FILE && this != LOST_FILE;
   }
 
   /**
-   * Whether so many reports of damage can be right. A power loss may take what was noted as
-   * committed, where nothing is flushed before it counts.
+   * Whether this number of damage reports is plausible for the fault. Any number is plausible for a
+   * power loss, which with flush {@code none} can destroy records that were checkpointed as
+   * committed.
    */
   boolean fits(int reports) {
     if (this == POWER_LOSS) {

@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Seeded runs of random writes, one random fault of the disk, and a restart. No record that was
- * acknowledged, by its flush class, is missing without a report; no damaged record is served; no
- * start fails without naming file and offset. Then the log goes on, and keeps what it has.
+ * Runs seeded sequences of random writes, one disk fault and a restart. No record that was
+ * acknowledged under the run's flush class may be lost without a report, and no damaged record may
+ * be served. A failed start must name the file and offset. Afterwards, the log must accept more
+ * writes and keep them.
  */
 @Tag("slow")
 class DiskFaultCampaignTest {
@@ -50,13 +51,13 @@ class DiskFaultCampaignTest {
         throw new AssertionError("seed " + seed + ", " + fault, e);
       }
     }
-    // Runs in which every fault misses would show nothing.
+    // Check that the faults took effect, because the runs would otherwise prove nothing.
     for (DiskFault fault : DiskFault.values()) {
       assertThat(reported.get(fault)).as("reports of %s", fault).matches(fault::fits);
     }
   }
 
-  /** One log, what was written to it, and what was acknowledged. */
+  /** One run: a log, and the records that were written to it and acknowledged. */
   private static final class Run {
     private final Random random;
     private final DiskFault fault;
@@ -73,7 +74,7 @@ class DiskFaultCampaignTest {
       this.log = TestLog.open(disk, DIRECTORY);
     }
 
-    /** Returns whether there was something to report. */
+    /** Returns whether the log reported damage. */
     boolean run() throws IOException {
       write(10 + random.nextInt(120));
       if (fault.whileRunning()) {
@@ -129,7 +130,7 @@ class DiskFaultCampaignTest {
       }
     }
 
-    /** What a client of a partition with this replica alone would have been told by now. */
+    /** The number of records that a partition with only this replica would have acknowledged. */
     private long acknowledged() {
       return flush == Flush.NONE ? written.size() : Math.max(0, log.flushed());
     }
@@ -156,7 +157,7 @@ class DiskFaultCampaignTest {
       disk.repair();
     }
 
-    /** Everything before it was noted to be flushed, or committed. */
+    /** The offset below which the checkpoint says that records are flushed or committed. */
     private long promised() throws IOException {
       try {
         Checkpoint noted = Checkpoint.read(Checkpoint.file(disk, DIRECTORY));
@@ -166,7 +167,7 @@ class DiskFaultCampaignTest {
       }
     }
 
-    /** Returns false when the start was refused, as it should be. */
+    /** Reopens the log, or returns false if it refuses to open with a proper error message. */
     private boolean restart() {
       try {
         log =
@@ -180,7 +181,7 @@ class DiskFaultCampaignTest {
       }
     }
 
-    /** Reads everything; returns whether nothing was found to be damaged. */
+    /** Reads all records and returns whether no damage was found. */
     private boolean readsWell() {
       boolean well = log.log().recovery().damage().isEmpty();
       for (long offset = log.log().startOffset(); offset < log.log().endOffset(); offset++) {
@@ -201,7 +202,7 @@ class DiskFaultCampaignTest {
       return dot < 0 ? text : text.substring(0, dot);
     }
 
-    /** Writes more, stops in order, and finds all of it. */
+    /** Writes more records, restarts cleanly, and checks that all records are present. */
     private void goOn() throws LogFailure {
       written.subList((int) log.log().endOffset(), written.size()).clear();
       epoch = Math.max(epoch, log.log().recovery().acceptedEpoch());

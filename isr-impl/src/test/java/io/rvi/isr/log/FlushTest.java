@@ -33,7 +33,7 @@ class FlushTest {
 
   @Test
   void shouldCountOnlyWhatWasThereWhenTheFlushBegan() throws Exception {
-    // given a flush under way
+    // given a flush in flight
     TestLog log = log();
     log.append(3, 10);
     log.log().flush();
@@ -57,7 +57,7 @@ class FlushTest {
     log.log().flush();
     int before = disk.forces();
 
-    // when ten more ask while the first flush is under way
+    // when ten more flushes are requested while the first is in flight
     for (int i = 0; i < 10; i++) {
       log.append(1, 10);
       log.log().flush();
@@ -89,7 +89,7 @@ class FlushTest {
 
   @Test
   void shouldNotCountBytesThatReplacedTruncatedOnesDuringAFlush() throws Exception {
-    // given a flush of ten records that is under way
+    // given a flush of ten records in flight
     TestLog log = log();
     log.append(5, 10);
     log.append(5, 10);
@@ -105,7 +105,7 @@ class FlushTest {
     assertThat(log.flushed()).isEqualTo(5);
   }
 
-  /** A log whose records were cut off; no flush has covered that. */
+  /** Returns a log that was truncated, with the truncation not yet flushed. */
   private TestLog cut() throws LogFailure {
     TestLog log = log();
     log.append(5, 10);
@@ -114,18 +114,18 @@ class FlushTest {
     return log;
   }
 
-  /** Else a power loss could leave what was cut off, followed by the later segment. */
+  /** Otherwise a power loss could restore the truncated records in front of the new segment. */
   @Test
   void shouldBeginNoSegmentBehindACutThatIsNotDurable() throws Exception {
-    // given a cut, and a disk that is busy
+    // given a truncation whose flush has not run
     TestLog log = cut();
 
-    // when there is more than a segment is to hold
+    // when more than a segment's worth is appended
     for (int i = 0; i < 100; i++) {
       log.appendAs(3, 1, 100);
     }
 
-    // then the segment grows until the cut is durable
+    // then the segment grows until the truncation is durable
     assertThat(segments()).isOne();
     log.settle();
     log.appendAs(3, 1, 100);
@@ -134,7 +134,7 @@ class FlushTest {
 
   @Test
   void shouldWaitForACutToBeDurableOnceASegmentIsFarTooLarge() throws Exception {
-    // given a cut, and an owner that does not hear of any flush
+    // given a truncation, and an owner that receives no flush callbacks
     TestLog log = cut();
 
     // when
@@ -160,10 +160,10 @@ class FlushTest {
     }
   }
 
-  /** A batch tells of its epoch; one start reads it, and the next one has no reason to. */
+  /** The first start finds the epoch in a batch and must store it, as the next skips that batch. */
   @Test
   void shouldRememberAnEpochThatTheStartBeforeFoundInBatches() throws Exception {
-    // given a log that was killed before it had noted an epoch
+    // given a log that was killed before it stored an epoch
     TestLog killed = log();
     killed.log().startEpoch(0, () -> {});
     killed.settle();
@@ -193,7 +193,7 @@ class FlushTest {
     log.log().flush();
     log.settle();
 
-    // then later flushes would succeed, and are not trusted
+    // then the log stays failed, although later fsyncs would succeed
     assertThat(log.failure()).isNotNull().hasMessageContaining("/data/p");
     assertThat(log.flushed()).isEqualTo(-1);
     assertThatThrownBy(() -> log.append(1, 10)).isSameAs(log.failure());
@@ -222,7 +222,7 @@ class FlushTest {
 
   @Test
   void shouldNotCloseInOrderWhenAFlushFailedOfWhichNobodyWasToldYet() throws Exception {
-    // given a disk that fails one fsync, and then succeeds though it has dropped the bytes
+    // given a disk that fails one fsync, drops the data, and lets later fsyncs succeed
     TestLog log = log();
     log.append(1, 10);
     disk.failForceAfter(0, true);
@@ -245,13 +245,13 @@ class FlushTest {
     watched.fail("it hung");
     log.settle();
 
-    // then it counts for nothing
+    // then the flush does not count
     assertThat(log.failure()).isNotNull().hasMessageContaining("it hung");
     assertThat(log.flushed()).isEqualTo(-1);
     assertThatThrownBy(() -> log.append(1, 10)).isSameAs(log.failure());
   }
 
-  /** A log of three records that are on disk, as its checkpoint says there. */
+  /** Returns a log with three records that are flushed and checkpointed. */
   private TestLog idle() throws LogFailure {
     TestLog log = log();
     for (int i = 0; i < 3; i++) {
@@ -276,7 +276,7 @@ class FlushTest {
     // then
     assertThat(disk.takeFsyncs()).isEmpty();
 
-    // and neither after a life in which nothing happened
+    // and no fsync either after a reopen without changes
     TestLog reopened = log();
     disk.takeFsyncs();
     reopened.log().close();
@@ -299,7 +299,7 @@ class FlushTest {
 
   @Test
   void shouldFlushWhatWasCutJustBeforeItStops() throws Exception {
-    // given a cut whose flush waits for a piece of work of which the log has not heard yet
+    // given a truncation whose flush is queued behind a task with a pending callback
     TestLog log = idle();
     log.log().checkpoint(1);
     assertThat(log.runPooled()).isTrue();
@@ -329,7 +329,7 @@ class FlushTest {
       // when
       own.losePower(new Random(seed));
 
-      // then, whatever is left of the newest index, which is not flushed
+      // then all records survive, whatever is left of the unflushed newest index
       TestLog reopened = TestLog.open(own, DIRECTORY);
       assertThat(reopened.log().recovery().damage()).as("seed %d", seed).isEmpty();
       assertThat(reopened.log().durableOffset()).as("seed %d", seed).isEqualTo(50);
@@ -365,7 +365,7 @@ class FlushTest {
     log.log().abandon();
     disk.fillUp(Long.MAX_VALUE);
 
-    // then the part that was written is cut
+    // then the partial write is truncated
     TestLog reopened = log();
     assertThat(reopened.log().recovery().damage()).isEmpty();
     assertThat(reopened.log().recovery().cutBytes()).isEqualTo(50);

@@ -55,7 +55,7 @@ class PartitionLogTest {
     // when
     TestLog reopened = log();
 
-    // then nothing had to be read to find the end
+    // then recovery scanned nothing
     assertThat(reopened.log().recovery().scannedBytes()).isZero();
     assertThat(reopened.log().recovery().warnings()).isEmpty();
     assertThat(reopened.log().recovery().highWatermark()).isEqualTo(150);
@@ -107,7 +107,7 @@ class PartitionLogTest {
           // when
           LogSlice slice = each.log().find(from, upTo, bytesMax);
 
-          // then whole batches from the one that holds the offset, none beyond the bounds
+          // then the slice has whole batches, starts with the offset's batch, and obeys the limits
           String what = from + " to " + upTo + ", at most " + bytesMax;
           if (from / 3 * 3 + 3 > Math.min(upTo, 180) || from == 180) {
             assertThat(slice.bytes()).as(what).isZero();

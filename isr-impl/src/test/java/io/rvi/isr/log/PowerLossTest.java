@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Seeded histories of a log on a disk that forgets, fails and fills up: appends, flushes,
- * truncations, checkpoints, kills, power losses and disk faults at random. After each restart the
- * log holds everything that was durable, and nothing that was never written there.
+ * Runs seeded random histories of appends, flushes, truncations, checkpoints, kills, power losses
+ * and disk faults. After each restart, the log must hold every record that was durable, and no
+ * record that was never written to it.
  */
 class PowerLossTest {
   private static final Path DIRECTORY = Path.of("/data/p");
@@ -43,7 +43,7 @@ class PowerLossTest {
     }
   }
 
-  /** One history, and what the log should hold. */
+  /** One history, with a model of what the log should hold. */
   private static final class History {
     private final Random random;
     private final SimulatedDisk disk = new SimulatedDisk();
@@ -51,19 +51,19 @@ class PowerLossTest {
     /** The texts of the records that were appended and not truncated. */
     private final List<String> expected = new ArrayList<>();
 
-    /** What it was before each cut that may not be durable yet: a power loss may undo them. */
+    /** The log's content before each truncation that a power loss could still undo. */
     private final List<List<String>> uncut = new ArrayList<>();
 
-    /** How many of them are of earlier lives; only a flush makes these durable. */
+    /** How many of those truncations predate the last restart; only a flush makes them durable. */
     private int uncutBefore;
 
-    /** Whether a flush was begun in this life. */
+    /** Whether a flush was started since the last restart. */
     private boolean flushBegun;
 
     private TestLog log;
     private long epoch;
 
-    /** Whether a truncation failed, so that it may have happened or not. */
+    /** Whether a truncation failed, so that it may or may not have taken effect. */
     private boolean mayBeCut;
 
     History(int seed) throws LogFailure {
@@ -183,7 +183,7 @@ class PowerLossTest {
       expected.addAll(texts);
     }
 
-    /** Whether the epoch history says of a record what the record says. */
+    /** Whether the epoch history agrees with the epoch in a record's text. */
     private boolean isOfItsEpoch(String text) {
       String[] parts = text.substring(1).split("-", 2);
       long known = -1;

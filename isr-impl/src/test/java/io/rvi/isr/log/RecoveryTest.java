@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Crafted directories: what a crash leaves is healed, what no crash leaves is reported. */
+/** Checks on crafted directories that recovery repairs crash effects and reports other damage. */
 class RecoveryTest {
   private static final int RECORDS = 100;
 
@@ -29,9 +29,7 @@ class RecoveryTest {
     return TestLog.open(new RealDisk(), directory);
   }
 
-  /**
-   * A killed log of 100 records, of which the first 60 were committed, and none flushed for sure.
-   */
+  /** Leaves a killed log of 100 records, with a high watermark of 60 and a recovery point of 0. */
   private void killed() throws IOException {
     TestLog log = log();
     for (int i = 0; i < RECORDS; i++) {
@@ -42,7 +40,7 @@ class RecoveryTest {
     setCheckpoint(0, 60);
   }
 
-  /** As {@link #killed}, but closed in order. */
+  /** Like {@link #killed}, but closes the log cleanly. */
   private void closed() throws LogFailure {
     TestLog log = log();
     for (int i = 0; i < RECORDS; i++) {
@@ -99,7 +97,7 @@ class RecoveryTest {
     // when
     TestLog log = log();
 
-    // then the file itself is cut before anything is appended
+    // then the file itself is truncated before anything is appended
     assertThat(log.log().recovery().damage()).isEmpty();
     assertThat(log.log().recovery().cutBytes()).isPositive();
     assertThat(log.texts(0)).isEqualTo(texts(RECORDS - 1));
@@ -150,7 +148,7 @@ class RecoveryTest {
     assertWhole(log());
   }
 
-  /** What a header says is in the file's name too, and what follows it is intact. */
+  /** The header can be rebuilt from the file name, and the batches after it are intact. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldKeepWhatFollowsAHeaderOfZeros(boolean cleanStop) throws Exception {
@@ -198,7 +196,7 @@ class RecoveryTest {
   @CsvSource({"0, false", "0, true", "2, false", "-1, false", "-1, true"})
   void shouldReportAtTheNextStartWhatAReadFoundDamaged(int segment, boolean powerLost)
       throws Exception {
-    // given damage in a file that recovery has no reason to read, and a reader who finds it
+    // given damage in a file that recovery has no reason to read, and a read that finds it
     closed();
     List<Path> segments = segments();
     Path damaged = segments.get(segment < 0 ? segments.size() + segment : segment);
@@ -225,7 +223,7 @@ class RecoveryTest {
     // when
     TestLog log = log();
 
-    // then though it is the last record of all
+    // then it counts as damage, although it is in the very last record
     Damage damage = log.log().recovery().damage().orElseThrow();
     assertThat(damage.file()).isEqualTo(newest);
     assertThat(damage.offset()).isEqualTo(RECORDS - 1);
@@ -250,7 +248,7 @@ class RecoveryTest {
     // when
     TestLog log = log();
 
-    // then nothing is cut, and no append can take the offsets again
+    // then nothing is truncated, and no append can reuse the offsets
     assertThat(log.log().recovery().damage().orElseThrow().offset()).isEqualTo(base);
     assertThat(log.log().endOffset()).isEqualTo(base);
     assertThat(log.log().recovery().cutBytes()).isZero();
@@ -354,14 +352,14 @@ class RecoveryTest {
 
   @Test
   void shouldNotTrustALargeNumberInACheckpoint() throws Exception {
-    // given a checkpoint that is intact and says too much
+    // given a valid checkpoint with offsets beyond the log end
     killed();
     setCheckpoint(1_000_000, 1_000_000);
 
     // when
     TestLog log = log();
 
-    // then nothing is cut, and the storage is not taken for whole
+    // then nothing is truncated, and the log is reported as damaged
     assertThat(log.log().recovery().damage()).isPresent();
     assertThat(log.texts(0)).isEqualTo(texts(RECORDS));
   }

@@ -13,12 +13,12 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What is deleted of a log, and what a crash leaves of a deletion. */
+/** Checks which segments retention deletes, and recovery from a crash during a deletion. */
 class RetentionTest {
   private static final Path DIRECTORY = Path.of("/data/p");
   private static final int RECORDS = 200;
 
-  /** When the records of {@link TestLog} are appended, ms. */
+  /** The timestamp of the records that {@link TestLog} appends, in milliseconds. */
   private static final long APPENDED_MS = 1_000;
 
   private static final Retention KEEPS_LITTLE = new Retention(10_000, Long.MAX_VALUE, 0);
@@ -206,7 +206,10 @@ class RetentionTest {
     return new LogDump(disk, new PrintStream(into, true, UTF_8)).print(DIRECTORY);
   }
 
-  /** A reset is several steps on the disk: after each of them there is one log or the other. */
+  /**
+   * A reset takes several disk operations. A crash after any of them must leave the old log or the
+   * new one.
+   */
   @Test
   void shouldHoldTheOldLogOrTheNewOneWhenAResetIsCutShort() throws Exception {
     int begun = 0;

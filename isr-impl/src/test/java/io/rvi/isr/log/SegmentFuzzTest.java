@@ -13,9 +13,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Seeded damage to the files of a stopped log. Whatever is done to them, opening ends with a log or
- * with a failure that names a file, and no record is ever served that was not written at its
- * offset.
+ * Applies seeded damage to the files of a stopped log. Opening the log must succeed or fail with an
+ * error that names a file, and every record served must be the one written at its offset.
  */
 class SegmentFuzzTest {
   private static final Path DIRECTORY = Path.of("/data/p");

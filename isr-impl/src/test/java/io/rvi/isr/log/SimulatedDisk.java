@@ -17,18 +17,18 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A disk in memory that keeps what was flushed apart from what was only written, and fails as told.
- * Directories that were created stay. Safe for use by several threads.
+ * A thread-safe in-memory disk that tracks flushed and unflushed data separately, and fails on
+ * request. The creation of a directory is always durable.
  */
 final class SimulatedDisk implements Disk {
   private static final int SECTOR_BYTES = 512;
 
-  /** What a file holds now, and what a power loss would leave of it. */
+  /** A file's current content and its flushed content. */
   private static final class Content {
     byte[] written = new byte[0];
     byte[] flushed = new byte[0];
 
-    /** The least size since it was flushed last: a power loss may undo all cuts, or none. */
+    /** The smallest size since the last flush. A power loss undoes all truncations or none. */
     int cutTo = Integer.MAX_VALUE;
 
     void flush(byte[] captured) {
@@ -50,29 +50,29 @@ final class SimulatedDisk implements Disk {
   private final Set<OpenFile> open = new HashSet<>();
   private List<Path> fsyncs = new ArrayList<>();
 
-  /** Fails the write after so many more, and those after it unless only once. */
+  /** Fails a write after {@code more} successful ones, and all later writes unless only once. */
   synchronized void failWriteAfter(int more, boolean onlyOnce) {
     writesLeft = more;
     failOnce = onlyOnce;
   }
 
-  /** From now on a flush ends in what no disk reports. */
+  /** Makes all later flushes throw an unchecked exception instead of an IOException. */
   synchronized void breakForces() {
     forcesBreak = true;
   }
 
-  /** Fails the flush after so many more, and those after it unless only once. */
+  /** Fails a flush after {@code more} successful ones, and all later flushes unless only once. */
   synchronized void failForceAfter(int more, boolean onlyOnce) {
     forcesLeft = more;
     failOnce = onlyOnce;
   }
 
-  /** Has room for so many more bytes; a write that does not fit writes what fits and fails. */
+  /** Limits the free space. A write that does not fit writes as much as fits and then fails. */
   synchronized void fillUp(long bytesLeft) {
     bytesFree = bytesLeft;
   }
 
-  /** Ends all faults. */
+  /** Clears the injected write, flush and disk-full faults. */
   synchronized void repair() {
     writesLeft = Integer.MAX_VALUE;
     forcesLeft = Integer.MAX_VALUE;
@@ -85,12 +85,12 @@ final class SimulatedDisk implements Disk {
     return stall;
   }
 
-  /** How many file flushes succeeded. */
+  /** The number of successful file flushes. */
   synchronized int forces() {
     return forces;
   }
 
-  /** The files and directories that were flushed since this was asked last, in order. */
+  /** The files and directories that were flushed since the last call, in order. */
   synchronized List<Path> takeFsyncs() {
     List<Path> taken = fsyncs;
     fsyncs = new ArrayList<>();
@@ -111,7 +111,7 @@ final class SimulatedDisk implements Disk {
     return content0(file).written.clone();
   }
 
-  /** Replaces the content of a file, as damage would. */
+  /** Replaces the content of a file, to simulate corruption. */
   synchronized void damage(Path file, byte[] content) {
     content0(file).written = content.clone();
     content0(file).flush(content.clone());
@@ -122,8 +122,8 @@ final class SimulatedDisk implements Disk {
   }
 
   /**
-   * Takes the power away: of what was not flushed, some sectors arrive and others do not; a file
-   * that grew may end early, or hold zeros where a sector is missing.
+   * Simulates a power loss, in which only some unflushed sectors survive. A file that grew may end
+   * early, or hold zeros where a sector was lost.
    */
   synchronized void losePower(Random random) {
     entries.clear();

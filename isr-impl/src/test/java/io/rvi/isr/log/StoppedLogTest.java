@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reading a log whose node does not run: whole, torn and damaged. */
+/** Tests reading the log of a stopped node when it is intact, torn or damaged. */
 final class StoppedLogTest {
   private static final int BATCHES = 40;
   private static final int BATCH_RECORDS = 5;
@@ -31,7 +31,7 @@ final class StoppedLogTest {
 
   @TempDir Path directory;
 
-  /** Several segments, two epochs, closed well. */
+  /** Writes a log with several segments and two epochs. */
   @BeforeEach
   void writeLog() throws Exception {
     TestLog log = TestLog.open(new RealDisk(), directory);

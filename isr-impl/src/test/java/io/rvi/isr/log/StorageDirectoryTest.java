@@ -41,7 +41,7 @@ class StorageDirectoryTest {
     return open("c", 1, "boot-1");
   }
 
-  /** Every file with its bytes, and every directory. */
+  /** A snapshot of all directories and files, with the files' contents. */
   private Map<String, String> everything() throws IOException {
     Map<String, String> everything = new TreeMap<>();
     try (Stream<Path> tree = Files.walk(path)) {
@@ -62,7 +62,7 @@ class StorageDirectoryTest {
     Files.writeString(target, content);
   }
 
-  /** A log as far as its directory is concerned. */
+  /** Creates the minimum that counts as a log: a directory with a segment file. */
   private Path makeLog(String replica) throws IOException {
     write("logs/" + replica + "/" + SEGMENT, "");
     return path.resolve(StorageDirectory.LOGS).resolve(replica);
@@ -125,7 +125,7 @@ class StorageDirectoryTest {
 
   @Test
   void shouldDoubtAfterAPowerLossUntilTheLogsWereJudged() throws Exception {
-    // given a start after it that died before it had opened all logs, and so forgot what was torn
+    // given a start after a power loss that died while opening the logs, losing the evidence
     open("c", 1, "boot-1").abandon();
     open("c", 1, "boot-2").abandon();
 
@@ -142,7 +142,7 @@ class StorageDirectoryTest {
     assertThat(third.powerLossPossible()).isTrue();
     assertThat(third.identity().storageId()).isEqualTo(new UUID(9, 9));
 
-    // and no more from the judgement on
+    // but no longer once the logs have been checked
     third.judged(Set.of());
     third.abandon();
     assertThat(open("c", 1, "boot-2").powerLossPossible()).isFalse();
@@ -232,7 +232,7 @@ class StorageDirectoryTest {
       }
       StorageDirectory robbed = open();
 
-      // then whoever has opened it decides, and until then the next one is told too
+      // then every start reports the loss until the logs have been checked
       assertThat(robbed.losses()).as(loss).hasSize(loss.equals("all logs") ? 2 : 1);
       assertThat(robbed.losses()).as(loss).anyMatch(line -> line.contains(log.toString()));
       robbed.replaceIdentity(new UUID(9, 9));
@@ -248,7 +248,7 @@ class StorageDirectoryTest {
 
   @Test
   void shouldNotTakeTheLogsOfAnotherStorageForItsOwn() throws Exception {
-    // given a mount point under the logs that was empty for a while, so that all was copied anew
+    // given a logs volume that was unmounted for a while, so that everything was replicated again
     StorageDirectory storage = open();
     storage.judged(Set.of());
     makeLog(REPLICA);
@@ -359,7 +359,7 @@ class StorageDirectoryTest {
     assertThat(open("c", 1, "boot-1").cleanStop()).isTrue();
   }
 
-  /** What a stranger's directory holds: files by their paths. */
+  /** The contents of foreign directories, as maps from path to file content. */
   private static Stream<Map<String, String>> strangers() {
     return Stream.of(
         Map.of(
@@ -429,7 +429,7 @@ class StorageDirectoryTest {
   void shouldGetANewIdentityWhereOneFileShowsThatTheDirectoryIsANodes(String file, String words)
       throws Exception {
     for (boolean junk : new boolean[] {true, false}) {
-      // given files of others do not make it theirs
+      // given one of a node's files among foreign files
       write(file, words + " and damaged behind it");
       write("notes.txt", "mine");
       if (junk) {
@@ -451,7 +451,7 @@ class StorageDirectoryTest {
 
   @Test
   void shouldGetANewIdentityWhenTheOldOneIsDamagedAndStillShowsItsKind() throws Exception {
-    // given a directory of which nothing else says whose it is
+    // given a directory in which no other file shows that it is a node's
     write("identity", "rvi-identity 1\ncluster c\n");
 
     // when, then

@@ -5,7 +5,9 @@ import io.rvi.isr.batch.BatchWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Batches whose records say where they belong: {@code r<offset>-<version>}, padded. */
+/**
+ * Builds batches whose records identify themselves as {@code r<offset>-<version>}, plus padding.
+ */
 final class TestBatches {
   static final long PRODUCER = 7;
 
@@ -20,7 +22,7 @@ final class TestBatches {
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** A client's batch of records for the offsets from one on. */
+  /** A client's batch of {@code count} records, labelled with offsets from {@code offset} on. */
   static ByteBuffer batch(long offset, int count, int version, int payloadBytes) {
     ByteBuffer buffer =
         ByteBuffer.allocate(
@@ -34,7 +36,7 @@ final class TestBatches {
     return buffer.flip();
   }
 
-  /** A batch as a leader of an epoch would have stored it. */
+  /** A batch as the leader of an epoch would have stored it. */
   static ByteBuffer stored(long offset, int count, long epoch, int payloadBytes) {
     ByteBuffer buffer = batch(offset, count, (int) epoch, payloadBytes);
     BatchBytes.stamp(buffer, 0, offset, epoch, 1_000 + offset);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A log whose owner is the test's thread, and whose disk work runs when the test says so. */
+/** A log whose owner is the test thread, and whose disk tasks run only when the test runs them. */
 final class TestLog implements LogListener {
   static final LogSettings SMALL = new LogSettings(4 << 10, 256);
 
@@ -44,7 +44,7 @@ final class TestLog implements LogListener {
     return new TestLog(disk, directory, settings, false);
   }
 
-  /** Deletes what need not be kept; returns where the log begins then. */
+  /** Applies retention and returns the new log start offset. */
   long retain(long committed, long nowMs) throws LogFailure {
     log.deleteBefore(log.expired(committed, nowMs));
     return log.startOffset();
@@ -54,7 +54,7 @@ final class TestLog implements LogListener {
     return log;
   }
 
-  /** The offset that the last flush reported, -1 for none. */
+  /** The offset that the last flush reported, or -1 if there was none. */
   long flushed() {
     return flushed;
   }
@@ -76,7 +76,7 @@ final class TestLog implements LogListener {
     failure = failed;
   }
 
-  /** Runs one piece of disk work, without telling the owner. */
+  /** Runs one disk task, but not its callback on the owner. */
   boolean runPooled() {
     Runnable task = pooled.poll();
     if (task == null) {
@@ -86,14 +86,14 @@ final class TestLog implements LogListener {
     return true;
   }
 
-  /** Runs all there is to run. */
+  /** Runs disk tasks and callbacks until none are left. */
   void settle() {
     while (runPooled() || !owned.isEmpty()) {
       runOwned();
     }
   }
 
-  /** Tells the owner what has ended. */
+  /** Runs the pending callbacks on the owner. */
   void runOwned() {
     while (!owned.isEmpty()) {
       owned.remove().run();

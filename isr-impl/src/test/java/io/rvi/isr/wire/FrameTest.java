@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FrameTest {
   private static final int BYTES_MAX = 1 << 20;
 
-  /** More than a frame of this test and the first piece of a gathering buffer need. */
+  /** Enough for any frame of this test plus the initial size of a gathering buffer. */
   private static final int PINNED_BYTES_MAX = 256 << 10;
 
   static Stream<Message> messages() {
@@ -93,7 +93,7 @@ class FrameTest {
       byte[] flipped = frame.clone();
       flipped[bit / 8] ^= (byte) (1 << (bit % 8));
 
-      // then it is refused, or waited for when the length grew, but never believed
+      // then the frame is rejected, or stays incomplete if its length grew, but is never delivered
       Collector collector = new Collector();
       try {
         read(collector.reader(), flipped);
@@ -125,7 +125,7 @@ class FrameTest {
 
   @Test
   void shouldTakeNoMemoryForALengthThatIsOnlyClaimed() throws Exception {
-    // given a header that claims the longest frame
+    // given a header that declares the maximum frame length
     byte[] frame = bytes(new SessionMessage.Ping(), new byte[BYTES_MAX - 20]);
     PooledByteBufAllocator allocator = new PooledByteBufAllocator(true);
     FrameReader reader =
@@ -135,7 +135,7 @@ class FrameTest {
     // when 100 bytes of it arrive
     read(reader, Arrays.copyOf(frame, 100));
 
-    // then what is pinned is far below the claim
+    // then far less memory is pinned than the declared length
     assertThat(allocator.pinnedDirectMemory()).isLessThan(BYTES_MAX / 4);
     reader.close();
     assertThat(allocator.pinnedDirectMemory()).isZero();
@@ -148,7 +148,7 @@ class FrameTest {
         .hasMessageContaining("at most " + BYTES_MAX);
   }
 
-  /** Random and mutated frames: refused or taken, never a crash, a hang or a leak. */
+  /** Random and mutated frames must be rejected or accepted, without a crash, hang or leak. */
   @Test
   void shouldSurviveWhateverArrives() {
     surviveFrames(10_000);
@@ -193,7 +193,7 @@ class FrameTest {
     assertThat(allocator.pinnedDirectMemory()).isZero();
   }
 
-  /** Makes the checksum right again, so that what lies behind it is tried too. */
+  /** Recomputes the checksum, so that the mutation also reaches the message decoders. */
   private static void reseal(byte[] frame) {
     ByteBuffer buffer = ByteBuffer.wrap(frame);
     int fieldsBytes = buffer.getInt(12);
@@ -253,7 +253,7 @@ class FrameTest {
             "INTERNAL");
   }
 
-  /** A message and its payload as they travel. */
+  /** The wire encoding of a message and its payload. */
   static byte[] bytes(Message message, byte[] payload) {
     ByteBuf head =
         Frame.encode(PooledByteBufAllocator.DEFAULT, 42, message, Unpooled.wrappedBuffer(payload));

@@ -89,7 +89,7 @@ final class Messages {
                     41))));
   }
 
-  /** The shapes of a fetch reply that {@link #all} does not show. */
+  /** The variants of a fetch reply that {@link #all} does not cover. */
   static List<Message> more() {
     return List.of(
         new ReplicaMessage.FetchReply(

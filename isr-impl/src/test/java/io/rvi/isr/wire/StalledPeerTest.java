@@ -13,12 +13,12 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Who begins something and does not end it. */
+/** Tests peers that stall in a handshake, in the middle of a frame, or in reading. */
 class StalledPeerTest {
   private static final int FRAME_BYTES_MAX = 1 << 20;
   private static final int PIECE_BYTES = 100;
 
-  /** With a clock that goes on when it is told to. */
+  /** Creates a server channel whose clock advances only when the test advances it. */
   private static EmbeddedChannel serve() {
     EmbeddedChannel channel =
         new EmbeddedChannel(
@@ -95,7 +95,7 @@ class StalledPeerTest {
     assertThat(channel.isOpen()).isFalse();
   }
 
-  /** Sends piece after piece, each after some time, while the connection is open. */
+  /** Sends one piece per stall check interval, for as long as the connection is open. */
   private static void trickle(EmbeddedChannel channel, ByteBuf bytes, int pieceBytes) {
     while (bytes.isReadable() && channel.isOpen()) {
       channel.writeInbound(bytes.readRetainedSlice(Math.min(pieceBytes, bytes.readableBytes())));
@@ -199,7 +199,7 @@ class StalledPeerTest {
     FrameReader first = reader(room, true);
     first.read(frame(new SessionMessage.Ping(), 900_000).readSlice(250_000));
 
-    // when others begin, then a client is refused and a node is not
+    // when other peers start long frames, then a client is rejected and a node is not
     ByteBuf beginning = frame(new SessionMessage.Ping(), 900_000).readSlice(200_000);
     assertThatThrownBy(() -> reader(room, true).read(beginning.duplicate()))
         .isInstanceOf(WireFormatException.class)
@@ -207,7 +207,7 @@ class StalledPeerTest {
     assertThatCode(() -> reader(room, false).read(beginning.duplicate()))
         .doesNotThrowAnyException();
 
-    // and when the first is gone, then there is room for one that is longer than all of it
+    // and when the first client is gone, then a lone frame may exceed the whole budget
     first.close();
     assertThatCode(
             () ->

@@ -57,7 +57,7 @@ class TransportTest {
     return transport;
   }
 
-  /** Answers metadata requests with their payload, and nothing else. */
+  /** Echoes the payload of metadata requests, and leaves all other requests unanswered. */
   private static final class Echo implements RequestHandler {
     @Override
     public void requested(
@@ -68,7 +68,7 @@ class TransportTest {
     }
   }
 
-  /** Gathers the end of one request. */
+  /** Captures the outcome of one request. */
   private static final class End implements ReplyHandler {
     private final CompletableFuture<String> end = new CompletableFuture<>();
 
@@ -218,7 +218,7 @@ class TransportTest {
 
   @UndisturbedTest
   void shouldKeepWaitingForASlowReplyWhileThePeerAnswersPings() throws Exception {
-    // given a bound on silence that a reply will exceed many times
+    // given a silence limit that is much shorter than the wait for the reply
     Transport client = transport("client");
     Link link = link(client, "c", 1, TimeUnit.MILLISECONDS.toNanos(200));
     ask(client, link, QUESTION, 0).await();
@@ -248,7 +248,7 @@ class TransportTest {
 
   @Test
   void shouldGiveAPeerUpThatFallsSilent() throws Exception {
-    // given a peer that welcomes and never says another word
+    // given a peer that completes the handshake and then stays silent
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       address = new Endpoint("127.0.0.1", silent.getLocalPort());
       Transport client = transport("client");
@@ -269,7 +269,7 @@ class TransportTest {
 
   @Test
   void shouldLeaveNoSocketBehindWhenADialTimesOut() throws Exception {
-    // given a peer that takes connections and never greets
+    // given a peer that accepts connections but never completes the handshake
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       address = new Endpoint("127.0.0.1", silent.getLocalPort());
       Transport client = transport("client");
@@ -307,7 +307,7 @@ class TransportTest {
     }
   }
 
-  /** Sooner than a connection is closed for its silence. */
+  /** Asserts that the socket is closed before the stall check could have closed it. */
   private static void assertIsClosedSoon(Socket socket) throws IOException {
     socket.setSoTimeout((int) TimeUnit.NANOSECONDS.toMillis(ConnectionLimits.STALL_NANOS_MAX) / 2);
     assertThatCode(() -> socket.getInputStream().readAllBytes()).doesNotThrowAnyException();
@@ -335,7 +335,7 @@ class TransportTest {
   @ParameterizedTest
   @CsvSource({"1, 67108864", "4000, 8000"})
   void shouldNoticeAPeerThatDoesNotRead(int answers, int bytes) throws Exception {
-    // given a client that is sent more than its socket takes, and stands still
+    // given a client that stops reading and is sent more than its socket can buffer
     Transport client = transport("client");
     CompletableFuture<Void> pause = new CompletableFuture<>();
     CompletableFuture<Connection> asked = new CompletableFuture<>();
@@ -367,7 +367,7 @@ class TransportTest {
     Eventually.until(() -> "it takes nothing more", () -> on(connection, connection::isStuck));
     assertThat(on(connection, () -> connection.hasRoom(1))).isEqualTo(answers > 1);
 
-    // and when its connection is gone, then there is room again
+    // and when the client resumes or disconnects, then there is room again
     pause.complete(null);
     assertThat(answers > 1 || end.failure() != null).isTrue();
     Eventually.until(() -> "room", () -> on(connection, () -> connection.hasRoom(1)));
@@ -384,7 +384,7 @@ class TransportTest {
     Link link = link(client, "c", 1, TIMEOUT_NANOS);
     ask(client, link, QUESTION, 0).await();
 
-    // when strangers send what they like
+    // when other connections send random bytes
     for (int seed = 0; seed < 50; seed++) {
       Random random = new Random(seed);
       byte[] noise = new byte[1 + random.nextInt(5_000)];
@@ -426,7 +426,7 @@ class TransportTest {
 
   @Test
   void shouldRefuseALongFrameBeforeTheGreeting() throws Exception {
-    // given a valid frame that is longer than any greeting
+    // given a valid frame that exceeds the handshake's size limit
     ByteBuf frame =
         Frame.encode(
             Unpooled.buffer().alloc(),

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is cut off a log before it is opened, and what is told as damage instead. */
+/** Checks what is truncated as a torn write before a log opens, and what is reported as damage. */
 @Tag("slow")
 final class LogDamageTest {
   private static final int ENTRIES = 20;
@@ -35,7 +35,7 @@ final class LogDamageTest {
   private static final int SEGMENT_BYTES_MAX = 32 << 20;
   private static final int PREALLOCATED_BYTES = 4 << 20;
 
-  /** Beginnings of a torn entry that are tried; all of them if it is short. */
+  /** Roughly how many prefixes of a torn entry are tried. For a short entry, all are tried. */
   private static final int BEGINNINGS = 100;
 
   @TempDir private Path group;
@@ -46,7 +46,7 @@ final class LogDamageTest {
     current = Files.createDirectories(group.resolve("current"));
   }
 
-  /** One, two and three bytes of length. */
+  /** The payload sizes give length fields of one, two and three bytes. */
   @ParameterizedTest
   @CsvSource({"50,true", "50,false", "500,true", "500,false", "20480,true", "20480,false"})
   void shouldNotTakeAFlippedBitInALengthForATornWrite(int payloadBytes, boolean preallocated)
@@ -112,7 +112,7 @@ final class LogDamageTest {
     }
   }
 
-  /** Each byte near both ends of the entry, and one of many between. */
+  /** Steps one byte at a time near both ends of the entry, and by {@code step} in between. */
   private static int next(int written, int step, int start, int end) {
     return written - start < 10 || end - written <= step + 10 ? written + 1 : written + step;
   }
@@ -130,7 +130,7 @@ final class LogDamageTest {
     assertThat(Files.readAllBytes(file)).isEqualTo(whole);
   }
 
-  /** Ratis takes an entry that ends past the end of its file for the end of the log. */
+  /** Ratis treats an entry that extends past the end of its file as the end of the log. */
   @ParameterizedTest
   @CsvSource({"50", "500", "20480"})
   void shouldTellALengthThatPointsPastTheEndOfAClosedFile(int payloadBytes) throws IOException {
@@ -200,18 +200,18 @@ final class LogDamageTest {
     assertThat(LogDamage.findUnnoticed(group)).map(LogDamage::file).contains(later);
   }
 
-  /** A search without a bound would go through each of a million long entries. */
+  /** An unbounded search would checksum each of a million long candidate entries. */
   @Test
   @Timeout(60)
   void shouldGiveUpOnTooManyBytesThatLookLikeEntries() throws IOException {
-    // given a torn write full of beginnings: a length of 2 MiB, term 127 and index 127
+    // given a torn write full of fake entry starts: a length of 2 MiB, term 127 and index 127
     byte[] beginning = {(byte) 0x80, (byte) 0x80, (byte) 0x80, 1, 8, 127, 16, 127};
     byte[] bytes = new byte[SEGMENT_BYTES_MAX];
     System.arraycopy(SegmentScanner.HEADER, 0, bytes, 0, SegmentScanner.HEADER.length);
     for (int at = SegmentScanner.HEADER.length; at < bytes.length / 2; at += beginning.length) {
       System.arraycopy(beginning, 0, bytes, at, beginning.length);
     }
-    // and before them a length of 16 MiB and something, to where nothing was written
+    // and before them a length of about 16 MiB, which reaches into the unwritten space
     byte[] torn = {(byte) 0x80, (byte) 0x80, (byte) 0x80, 8, 127, 127, 127, 127};
     System.arraycopy(torn, 0, bytes, SegmentScanner.HEADER.length, torn.length);
     Path file = current.resolve("log_inprogress_0");
@@ -226,7 +226,7 @@ final class LogDamageTest {
     assertThat(Files.size(file)).isEqualTo(bytes.length);
   }
 
-  /** Has Ratis write a file of entries, and returns its bytes. */
+  /** Writes a file of entries with Ratis's own writer, and returns its bytes. */
   private static byte[] write(Path file, int payloadBytes, boolean preallocated)
       throws IOException {
     Random random = new Random(payloadBytes);
@@ -240,7 +240,7 @@ final class LogDamageTest {
       }
     }
     if (preallocated) {
-      // Ratis cuts its zeros off when it closes a file, which a crash does not.
+      // Ratis trims the preallocated zeros when it closes a file, but a crash leaves them.
       Files.write(file, Arrays.copyOf(Files.readAllBytes(file), PREALLOCATED_BYTES));
     }
     return Files.readAllBytes(file);

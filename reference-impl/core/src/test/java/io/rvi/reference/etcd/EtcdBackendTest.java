@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Finding etcd, and the timers that it is given. */
+/** Tests locating the etcd server and deriving its timers. */
 final class EtcdBackendTest {
   private final EtcdBackend backend = new EtcdBackend();
 

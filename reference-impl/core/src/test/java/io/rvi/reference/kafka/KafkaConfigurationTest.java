@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The configuration that Kafka is given, and what the parity sheet says of it. */
+/** Tests the generated Kafka configuration and its description in the parity sheet. */
 final class KafkaConfigurationTest {
   private static Settings settings(Map<String, String> given) {
     return Settings.resolve(KafkaSettings.ALL, given);

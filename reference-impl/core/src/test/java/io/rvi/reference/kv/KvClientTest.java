@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The log under faults that real servers produce only by chance. */
+/** Tests the log under faults that real servers produce only by chance. */
 final class KvClientTest {
   private static final Map<String, String> PATIENT = Map.of("request.deadline", "60s");
   private static final Map<String, String> HASTY = Map.of("request.deadline", "1s");

@@ -14,7 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
-/** A store in memory that loses and delays chosen writes, as a real one cannot be told to. */
+/**
+ * An in-memory store that loses or delays chosen writes, which a real store cannot do on demand.
+ */
 final class ScriptedStore implements Store {
   /** What happens to one write. */
   enum Fate {

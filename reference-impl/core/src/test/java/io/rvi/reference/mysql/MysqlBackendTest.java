@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Finding MySQL, what it states, and the configuration that it is given. */
+/** Tests locating the MySQL server, the backend's parity items, and the generated configuration. */
 final class MysqlBackendTest {
   private static final MysqlBackend BACKEND = new MysqlBackend();
 

@@ -12,7 +12,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the state machine does with entries that Ratis's retry cache has let through. */
+/** Tests how the state machine handles entries that Ratis's retry cache has let through. */
 final class LogMachineTest {
   private final LogMachine machine = new LogMachine();
   private long index;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the adapter decides without a cluster. */
+/** Tests the adapter's behaviour that needs no cluster. */
 final class AdapterTest {
   @Test
   void shouldNameTheVersionOnTheClassPath() {

@@ -18,7 +18,7 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Interprets what a cluster reports, and what its clients throw. */
+/** Tests the interpretation of a cluster's reported settings and of its clients' exceptions. */
 final class AttachedKafkaTest {
   private static Guarantees of(Map<String, String> reported) {
     return AttachedKafka.guarantees(

@@ -23,7 +23,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Segments that Kafka's own classes encoded, whole and as a power loss may leave them. */
+/** Tests reading segments that Kafka's own classes encoded, both intact and after a power loss. */
 final class StoredPartitionTest {
   private static final int EPOCH = 7;
 
