@@ -33,10 +33,10 @@ final class SimulateArguments {
   private static final String FAULTS = "--faults";
 
   private static final List<String> FLAGS = List.of(LEGACY, "--trace", "--json");
-  private static final List<String> OF_WALKS =
+  private static final List<String> WALK_OPTIONS =
       List.of("--seed", "--walks", REPLICAS, FAULTS, TRUNCATION);
   private static final List<String> NAMES =
-      Stream.of(OF_WALKS, FLAGS, List.of(SCHEDULE)).flatMap(List::stream).toList();
+      Stream.of(WALK_OPTIONS, FLAGS, List.of(SCHEDULE)).flatMap(List::stream).toList();
 
   private final Map<String, String> given = new LinkedHashMap<>();
 
@@ -61,7 +61,7 @@ final class SimulateArguments {
       }
     }
     for (String name : given.keySet()) {
-      boolean misplaced = schedule() == null ? name.equals(LEGACY) : OF_WALKS.contains(name);
+      boolean misplaced = schedule() == null ? name.equals(LEGACY) : WALK_OPTIONS.contains(name);
       if (misplaced) {
         throw new IllegalArgumentException(
             name + (schedule() == null ? " requires " : " cannot be combined with ") + SCHEDULE);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class DirectoryContents {
   /** Entries that a blank directory may have, left by the file system or an interrupted start. */
-  private static final Set<String> OF_NO_ACCOUNT =
+  private static final Set<String> IGNORED_ENTRIES =
       Set.of(DirectoryLock.FILE, StorageIdentity.FILE + SideFile.TEMPORARY_SUFFIX, "lost+found");
 
   /** The maximum number of file names in an error message. */
@@ -43,7 +43,7 @@ final class DirectoryContents {
 
   /** Whether the directory is unused, by a node or by any other program. */
   boolean isBlank() {
-    return OF_NO_ACCOUNT.containsAll(names);
+    return IGNORED_ENTRIES.containsAll(names);
   }
 
   /**

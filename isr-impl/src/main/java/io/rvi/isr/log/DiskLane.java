@@ -23,7 +23,7 @@ public final class DiskLane {
   private final Executor owner;
   private final Consumer<IOException> failed;
   private final ArrayDeque<Task> queue = new ArrayDeque<>();
-  private @Nullable CountDownLatch underWay;
+  private @Nullable CountDownLatch runningTask;
   private boolean closed;
 
   /** Why a task failed. It is set before the task's latch opens and the owner is notified. */
@@ -64,17 +64,17 @@ public final class DiskLane {
   }
 
   private void startNext() {
-    Task task = underWay == null ? queue.poll() : null;
+    Task task = runningTask == null ? queue.poll() : null;
     if (task == null) {
       return;
     }
     Work work = task.prepare().get();
     CountDownLatch latch = new CountDownLatch(1);
-    underWay = latch;
-    pool.execute(() -> runPiece(task, work, latch));
+    runningTask = latch;
+    pool.execute(() -> runTask(task, work, latch));
   }
 
-  private void runPiece(Task task, Work work, CountDownLatch latch) {
+  private void runTask(Task task, Work work, CountDownLatch latch) {
     @Nullable IOException failure = null;
     try {
       work.run();
@@ -97,7 +97,7 @@ public final class DiskLane {
   }
 
   private void ended(Task task, @Nullable IOException failure) {
-    underWay = null;
+    runningTask = null;
     if (closed) {
       return;
     }
@@ -117,7 +117,7 @@ public final class DiskLane {
    * @throws IOException if the running task fails or takes too long
    */
   public void await() throws IOException {
-    CountDownLatch latch = underWay;
+    CountDownLatch latch = runningTask;
     try {
       if (latch != null && !latch.await(CLOSE_MS_MAX, TimeUnit.MILLISECONDS)) {
         throw new IOException("the disk did not respond within " + CLOSE_MS_MAX + " ms");

@@ -19,7 +19,7 @@ public record Retention(long bytesMax, long ageMsMax, long ageMsMin) {
    *
    * @param bytesWithout the size of the log without that segment
    */
-  boolean wantsGone(Segment oldest, long bytesWithout, long nowMs) {
+  boolean isExpired(Segment oldest, long bytesWithout, long nowMs) {
     long ageMs = nowMs - oldest.newestTimestampMs();
     return ageMs > ageMsMax || (bytesWithout >= bytesMax && ageMs > ageMsMin);
   }

@@ -182,7 +182,7 @@ final class SegmentChain {
     int gone = 0;
     while (gone < segments.size() - 1 && segments.get(gone).endOffset() <= removable) {
       Segment oldest = segments.get(gone);
-      if (!retention.wantsGone(oldest, bytesLeft - oldest.bytes(), nowMs)) {
+      if (!retention.isExpired(oldest, bytesLeft - oldest.bytes(), nowMs)) {
         break;
       }
       bytesLeft -= oldest.bytes();

@@ -60,7 +60,7 @@ public final class Connection {
   private boolean progressReported;
 
   private boolean pinging;
-  private @Nullable ScheduledFuture<?> lifeCheck;
+  private @Nullable ScheduledFuture<?> livenessCheck;
   private int correlationNext = 1;
   private boolean flushPlanned;
   private @Nullable ScheduledFuture<?> overdueCheck;
@@ -68,7 +68,7 @@ public final class Connection {
   private @Nullable String closedBecause;
 
   /** The number of the peer's requests that have not been answered yet. */
-  private int owed;
+  private int unanswered;
 
   /** The bytes of large record payloads that are queued and not yet written to the socket. */
   private long held;
@@ -172,8 +172,8 @@ public final class Connection {
       releaseIfAny(payload);
       return;
     }
-    owed--;
-    if (!channel.config().isAutoRead() && owed <= ConnectionLimits.OWED_MAX / 2) {
+    unanswered--;
+    if (!channel.config().isAutoRead() && unanswered <= ConnectionLimits.UNANSWERED_MAX / 2) {
       channel.config().setAutoRead(true);
     }
     write(correlation, message, payload);
@@ -207,7 +207,7 @@ public final class Connection {
   }
 
   private void write(int correlation, Message message, @Nullable ByteBuf payload) {
-    boolean apart = Frame.travelsApart(payload);
+    boolean apart = Frame.isWrittenSeparately(payload);
     ByteBuf head = Frame.encode(channel.alloc(), correlation, message, payload);
     sent += ENTRY_BYTES + head.readableBytes();
     channel.write(head, channel.voidPromise());
@@ -261,9 +261,9 @@ public final class Connection {
   }
 
   /** Counts a request from the peer, and pauses reading if too many are unanswered. */
-  void owes() {
-    owed++;
-    if (owed >= ConnectionLimits.OWED_MAX) {
+  void requestReceived() {
+    unanswered++;
+    if (unanswered >= ConnectionLimits.UNANSWERED_MAX) {
       channel.config().setAutoRead(false);
     }
   }
@@ -300,8 +300,8 @@ public final class Connection {
     if (overdueCheck != null) {
       overdueCheck.cancel(false);
     }
-    if (lifeCheck != null) {
-      lifeCheck.cancel(false);
+    if (livenessCheck != null) {
+      livenessCheck.cancel(false);
     }
     List<Pending> lost = new ArrayList<>(pending.size());
     for (Pending request : overdueOrder) {
@@ -320,16 +320,16 @@ public final class Connection {
    *
    * @param silenceNanosMax the longest silence allowed; detection takes up to a quarter longer
    */
-  void watchLife(long silenceNanosMax) {
+  void startLivenessCheck(long silenceNanosMax) {
     long every = silenceNanosMax / 4;
-    lifeCheck =
+    livenessCheck =
         channel
             .eventLoop()
             .scheduleWithFixedDelay(
-                () -> checkLife(silenceNanosMax), every, every, TimeUnit.NANOSECONDS);
+                () -> checkLiveness(silenceNanosMax), every, every, TimeUnit.NANOSECONDS);
   }
 
-  private void checkLife(long silenceNanosMax) {
+  private void checkLiveness(long silenceNanosMax) {
     long silentNanos = System.nanoTime() - heardNanos;
     if (pending.isEmpty()) {
       return;

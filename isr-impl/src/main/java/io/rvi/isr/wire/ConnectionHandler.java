@@ -71,7 +71,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
      * @return the peer's identity
      * @throws WireFormatException if the peer is rejected; the message gives the reason
      */
-    Peer judge(Frame frame, Reply reply) throws WireFormatException;
+    Peer validate(Frame frame, Reply reply) throws WireFormatException;
 
     /** Called when the handshake has completed. */
     default void opened(Connection connection) {}
@@ -153,7 +153,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
       throw new WireFormatException("a second Hello");
     } else {
       if (frame.type().isRequest()) {
-        connection.owes();
+        connection.requestReceived();
       }
       requests.requested(connection, frame.correlation(), frame.message(), frame.payload());
     }
@@ -161,7 +161,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
 
   private void greet(Frame frame) throws WireFormatException {
     ChannelHandlerContext ctx = opened(context);
-    Peer peer = greeting.judge(frame, message -> send(frame.correlation(), message));
+    Peer peer = greeting.validate(frame, message -> send(frame.correlation(), message));
     String name = peer.name() + " at " + ctx.channel().remoteAddress();
     connection = new Connection(ctx.channel(), peer.node(), name, outbound);
     opened(reader).greeted(frameBytesMax, peer.node() == 0);

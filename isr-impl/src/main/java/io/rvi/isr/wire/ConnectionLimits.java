@@ -7,7 +7,7 @@ final class ConnectionLimits {
    * of them are answered. It exceeds what any of this project's clients pipelines across all its
    * partitions, so only a flood is throttled.
    */
-  static final int OWED_MAX = 8_192;
+  static final int UNANSWERED_MAX = 8_192;
 
   /**
    * The most bytes that may be queued for a peer that is not reading. {@link Connection#hasRoom}

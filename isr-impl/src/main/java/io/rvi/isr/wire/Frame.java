@@ -81,7 +81,8 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
 
   /**
    * Encodes a frame. A small payload is copied into the returned buffer and released. If {@link
-   * #travelsApart} is true, the caller must instead write the payload directly after that buffer.
+   * #isWrittenSeparately} is true, the caller must instead write the payload directly after that
+   * buffer.
    *
    * @param correlation the id of this request, or of the request being answered
    * @param payload record batches, or null
@@ -89,7 +90,7 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
   static ByteBuf encode(
       ByteBufAllocator allocator, int correlation, Message message, @Nullable ByteBuf payload) {
     int payloadBytes = payload == null ? 0 : payload.readableBytes();
-    int copied = travelsApart(payload) ? 0 : payloadBytes;
+    int copied = isWrittenSeparately(payload) ? 0 : payloadBytes;
     ByteBuf out = allocator.directBuffer(HEADER_BYTES + FIELDS_BYTES_TYPICAL + copied);
     out.writeZero(HEADER_BYTES);
     message.encode(out);
@@ -101,7 +102,7 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
     out.setInt(AT_CORRELATION, correlation);
     out.setInt(AT_FIELDS_BYTES, fieldsBytes);
     out.setInt(AT_CRC, crc(out, 0, fieldsBytes));
-    if (payload != null && !travelsApart(payload)) {
+    if (payload != null && !isWrittenSeparately(payload)) {
       out.writeBytes(payload, payload.readerIndex(), payloadBytes);
       payload.release();
     }
@@ -109,7 +110,7 @@ record Frame(MessageType type, int correlation, Message message, ByteBuf payload
   }
 
   /** Whether a payload is too large to copy, and so is written as a separate buffer. */
-  static boolean travelsApart(@Nullable ByteBuf payload) {
+  static boolean isWrittenSeparately(@Nullable ByteBuf payload) {
     return payload != null && payload.readableBytes() > COPY_BYTES_MAX;
   }
 

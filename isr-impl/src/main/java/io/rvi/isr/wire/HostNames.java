@@ -33,7 +33,7 @@ final class HostNames extends AddressResolverGroup<InetSocketAddress> {
   private final ThreadFactory threads;
   private final Lookup lookup;
   private final Map<String, InetAddress> lastGood = new ConcurrentHashMap<>();
-  private final Map<String, CompletableFuture<InetAddress>> underWay = new ConcurrentHashMap<>();
+  private final Map<String, CompletableFuture<InetAddress>> inFlight = new ConcurrentHashMap<>();
 
   /** Resolves a host name. It may block. */
   interface Lookup {
@@ -89,7 +89,7 @@ final class HostNames extends AddressResolverGroup<InetSocketAddress> {
   }
 
   private CompletableFuture<InetAddress> find(String host) {
-    return underWay.computeIfAbsent(
+    return inFlight.computeIfAbsent(
         host,
         name -> {
           CompletableFuture<InetAddress> answer = new CompletableFuture<>();
@@ -102,10 +102,10 @@ final class HostNames extends AddressResolverGroup<InetSocketAddress> {
     try {
       InetAddress found = lookup.find(host);
       lastGood.put(host, found);
-      underWay.remove(host);
+      inFlight.remove(host);
       answer.complete(found);
     } catch (UnknownHostException | RuntimeException e) {
-      underWay.remove(host);
+      inFlight.remove(host);
       answer.completeExceptionally(e);
     }
   }

@@ -144,7 +144,7 @@ public final class Link {
     }
 
     @Override
-    public ConnectionHandler.Peer judge(Frame frame, ConnectionHandler.Reply reply)
+    public ConnectionHandler.Peer validate(Frame frame, ConnectionHandler.Reply reply)
         throws WireFormatException {
       if (frame.message() instanceof SessionMessage.Failure failure) {
         throw new WireFormatException("a refusal: " + failure.detail());
@@ -173,7 +173,7 @@ public final class Link {
       finishDial();
       backoffNanos = BACKOFF_NANOS_MIN;
       connection = opened;
-      opened.watchLife(target.silenceNanosMax());
+      opened.startLivenessCheck(target.silenceNanosMax());
       while (!waiting.isEmpty() && opened.isOpen()) {
         Waiting request = waiting.removeFirst();
         opened.request(

@@ -274,7 +274,7 @@ public final class Transport implements AutoCloseable {
     }
 
     @Override
-    public ConnectionHandler.Peer judge(Frame frame, ConnectionHandler.Reply reply)
+    public ConnectionHandler.Peer validate(Frame frame, ConnectionHandler.Reply reply)
         throws WireFormatException {
       if (!(frame.message() instanceof SessionMessage.Hello hello)) {
         throw new WireFormatException("a " + frame.type() + " before its Hello");

@@ -257,7 +257,7 @@ class FrameTest {
   static byte[] bytes(Message message, byte[] payload) {
     ByteBuf head =
         Frame.encode(PooledByteBufAllocator.DEFAULT, 42, message, Unpooled.wrappedBuffer(payload));
-    boolean apart = Frame.travelsApart(Unpooled.wrappedBuffer(payload));
+    boolean apart = Frame.isWrittenSeparately(Unpooled.wrappedBuffer(payload));
     byte[] bytes = new byte[head.readableBytes() + (apart ? payload.length : 0)];
     head.readBytes(bytes, 0, head.readableBytes());
     head.release();
