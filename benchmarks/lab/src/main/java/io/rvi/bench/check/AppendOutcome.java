@@ -4,13 +4,16 @@ import io.rvi.api.NotCommittedException;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** How an append ended. */
+/** The outcome of an append. */
 public enum AppendOutcome {
-  /** It is in the log, at the offset that was acknowledged. */
+  /** The record is in the log at the acknowledged offset. */
   COMMITTED(0),
-  /** It will never be in the log. */
+  /** The record will never be in the log. */
   NOT_COMMITTED(1),
-  /** It may be in the log, once, now or later. So is one that never ended. */
+  /**
+   * The record may appear in the log at most once, now or later. An append that never completed
+   * also has this outcome.
+   */
   UNKNOWN(2);
 
   private final int code;
@@ -19,16 +22,12 @@ public enum AppendOutcome {
     this.code = code;
   }
 
-  /** A number for files and columns, 0 to 2; never changes. */
+  /** Returns the code, 0 to 2, that files and columns store. The codes must never change. */
   int code() {
     return code;
   }
 
-  /**
-   * The outcome of a code.
-   *
-   * @param code 0 to 2
-   */
+  /** Returns the outcome with the given {@link #code}. */
   static AppendOutcome ofCode(int code) {
     return switch (code) {
       case 0 -> COMMITTED;
@@ -39,9 +38,9 @@ public enum AppendOutcome {
   }
 
   /**
-   * The outcome that the end of an append's future stands for.
+   * Maps the completion of an append's future to an outcome.
    *
-   * @param failure what it ended with, or null
+   * @param failure the exception that completed the future, or null on success
    */
   public static AppendOutcome of(@Nullable Throwable failure) {
     Throwable cause =

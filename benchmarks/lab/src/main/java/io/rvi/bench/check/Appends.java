@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.function.LongConsumer;
 
 /**
- * The appends of a history, in columns: some 32 bytes each. An append is named by its id: its
- * producer and its sequence in one long.
+ * Stores the appends of a history in columns, using about 32 bytes per append. An append is
+ * identified by an id that packs its producer and sequence number into one long.
  */
 final class Appends {
-  /** Set on an append that a whole live scan found. */
+  /** Marks an append whose record a live scan found. */
   static final int SEEN_LIVE = 1 << 4;
 
-  /** Set on an append that an offline scan found. */
+  /** Marks an append whose record an offline scan found. */
   static final int ON_DISK = 1 << 5;
 
   private static final int SEQUENCE_BITS = 40;
@@ -25,18 +25,18 @@ final class Appends {
   private static final int OUTCOME_MASK = 3;
   private static final int HASH_SHIFT = 32;
 
-  /** One producer's appends by sequence. */
+  /** One producer's appends, indexed by sequence number. */
   private static final class Columns {
-    /** One more than the largest sequence. */
+    /** The highest sequence number plus one. */
     private long end;
 
     private final LongColumn sentNs = new LongColumn();
     private final LongColumn endedNs = new LongColumn();
 
-    /** Where it was acknowledged or else first seen, plus 1; 0 for nowhere. */
+    /** The result of {@link Appends#offset} plus one, so that 0 means no known offset. */
     private final LongColumn offsetPlusOne = new LongColumn();
 
-    /** Bit 0: present; bits 1 and 2: outcome; bits 4 and 5: flags; the upper half: hash. */
+    /** Bit 0 marks presence, bits 1-2 hold the outcome, 4-5 the flags and 32-63 the hash. */
     private final LongColumn meta = new LongColumn();
   }
 
@@ -46,9 +46,10 @@ final class Appends {
   private long lastEndedNs = Long.MIN_VALUE;
 
   /**
-   * Takes an append.
+   * Adds an append.
    *
-   * @throws IOException when the history can't be true: two appends of one name
+   * @throws IOException if its producer or sequence number is out of range, or the pair occurs
+   *     twice
    */
   void add(HistoryEvent.Append append) throws IOException {
     int producer = append.producer();
@@ -122,7 +123,7 @@ final class Appends {
     return columns(id).endedNs.get(sequence(id));
   }
 
-  /** Where it was acknowledged or else first seen; -1 for nowhere. */
+  /** Returns the acknowledged offset, otherwise the first observed offset, otherwise -1. */
   long offset(long id) {
     return columns(id).offsetPlusOne.get(sequence(id)) - 1;
   }
@@ -140,7 +141,7 @@ final class Appends {
     return (columns(id).meta.get(sequence(id)) & flag) != 0;
   }
 
-  /** How many there are. */
+  /** Returns the total number of appends. */
   long count() {
     return outcomes[0] + outcomes[1] + outcomes[2];
   }
@@ -153,12 +154,12 @@ final class Appends {
     return producers.size();
   }
 
-  /** When the last one ended; the least long when none did. */
+  /** Returns the latest completion time, or {@link Long#MIN_VALUE} if no append completed. */
   long lastEndedNs() {
     return lastEndedNs;
   }
 
-  /** Visits the id of each append with an outcome. */
+  /** Visits the id of each append that has the given outcome. */
   void forEach(AppendOutcome outcome, LongConsumer visitor) {
     for (int producer = 0; producer < producers.size(); producer++) {
       for (long sequence = 0; sequence < producers.get(producer).end; sequence++) {
@@ -170,7 +171,7 @@ final class Appends {
     }
   }
 
-  /** Names an append and says how it went, for messages. */
+  /** Describes an append and its outcome for use in messages. */
   String describe(long id) {
     String how =
         switch (outcome(id)) {
@@ -189,7 +190,7 @@ final class Appends {
         ended);
   }
 
-  /** A time of the history, from its first append on, for messages. */
+  /** Formats a timestamp for messages, as seconds since the first append was sent. */
   String time(long timeNs) {
     return String.format(Locale.ROOT, "%.6f s", (timeNs - firstSentNs) / 1e9);
   }

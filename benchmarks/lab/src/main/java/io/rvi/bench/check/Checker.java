@@ -14,13 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Judges a history: whether the log kept every promise of its API to every client.
+ * Checks a history against the guarantees that the log's API gives to its clients.
  *
- * <p>The history must hold every append that was made to the log. It is streamed two or three times
- * and never held: some 60 bytes of memory for each append, and time in proportion to the events but
- * for a binary search each. What it decides is linearizability of a log, which needs no search
- * since each record says its place: an order by offset exists; it must agree with real time, with
- * each producer's own order and with every reader.
+ * <p>The history must contain every append that was made to the log. It is streamed two or three
+ * times rather than loaded. The check needs about 60 bytes of memory per append, and its time is
+ * linear in the number of events, apart from one binary search per event.
+ *
+ * <p>The checker decides whether the log is linearizable. This needs no search for a valid order,
+ * because the offsets already define the order. That order must agree with real time, with each
+ * producer's call order and with what every reader saw.
  */
 public final class Checker {
   private final Path file;
@@ -35,17 +37,16 @@ public final class Checker {
     this.file = file;
   }
 
-  /** Takes an event. */
+  /** A consumer of events that may throw {@link IOException}. */
   @FunctionalInterface
   private interface Visitor {
     void visit(HistoryEvent event) throws IOException;
   }
 
   /**
-   * Judges a history.
+   * Checks the history in a file that a {@link HistoryWriter} wrote.
    *
-   * @param file that a {@link HistoryWriter} wrote
-   * @throws IOException when the file can't be read, is damaged, or holds what can't be true
+   * @throws IOException if the file is unreadable or corrupt, or the history is ill-formed
    */
   public static Verdict check(Path file) throws IOException {
     return new Checker(file).check();
@@ -98,7 +99,7 @@ public final class Checker {
     }
   }
 
-  /** Visits every event; returns whether the history was closed in order. */
+  /** Visits every event, and returns whether the history was closed cleanly. */
   private boolean visit(Visitor visitor) throws IOException {
     try (HistoryReader reader = new HistoryReader(file)) {
       Optional<HistoryEvent> next = reader.next();

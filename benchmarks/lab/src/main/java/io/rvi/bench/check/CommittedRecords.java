@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What is known to be committed at each offset, who said so first, and since when the offset is
- * known to be committed: the earliest end of an acknowledgement or a read that shows it. 20 bytes
- * for each append.
+ * Tracks the committed record at each offset, the observer that first reported it, and the time
+ * from which the offset was known to be committed. That time is the earliest completion of an
+ * append or a read that proves the commit. Uses 20 bytes per append.
  */
 final class CommittedRecords {
   private static final int ACKNOWLEDGEMENT = 0;
@@ -21,8 +21,8 @@ final class CommittedRecords {
   private final int[] observer;
 
   /**
-   * By offset, the earliest time at which it was known to be committed. After {@link #settle}: at
-   * which it or any later offset was, so that it never decreases with the offset.
+   * For each offset, the earliest time at which it was known to be committed. {@link #settle} takes
+   * the minimum with all later offsets, after which the times never decrease with the offset.
    */
   private final long[] knownNs;
 
@@ -47,18 +47,18 @@ final class CommittedRecords {
     }
   }
 
-  /** Registers somebody who sees records. */
+  /** Registers an observer, such as a reader or a scan, and returns its id. */
   int observer(String name) {
     observers.add(name);
     return observers.size() - 1;
   }
 
-  /** As many offsets as there are appends. */
+  /** Returns the number of possible offsets, which equals the number of appends. */
   int size() {
     return size;
   }
 
-  /** Takes note that at a time the high watermark was known to be so high. */
+  /** Records that the high watermark was known to have reached the given value at this time. */
   void known(long highWatermark, long timeNs) {
     if (highWatermark > 0 && highWatermark <= size) {
       int offset = (int) highWatermark - 1;
@@ -67,9 +67,9 @@ final class CommittedRecords {
   }
 
   /**
-   * Judges a record by itself.
+   * Checks an observed record regardless of its offset, and reports any violation.
    *
-   * @return whether it is one that was appended, unharmed
+   * @return whether the record was appended and its payload is intact
    */
   boolean isGenuine(Observed record, int by) {
     if (!appends.has(record.producer(), record.sequence())) {
@@ -104,7 +104,7 @@ final class CommittedRecords {
     return true;
   }
 
-  /** Judges a record that is genuine and known to be committed where it was seen. */
+  /** Checks and stores a genuine record that is known to be committed at its observed offset. */
   void committed(Observed record, int by) {
     long id = Appends.id(record.producer(), record.sequence());
     long offset = record.offset();
@@ -172,23 +172,19 @@ final class CommittedRecords {
     }
   }
 
-  /** The append at an offset; -1 where none was seen. */
+  /** Returns the id of the append at an offset, or -1 if none was observed there. */
   long at(int offset) {
     return idPlusOne[offset] - 1;
   }
 
-  /** Closes the collection; what follows may ask {@link #knownBefore}. */
+  /** Ends the collection phase. Must be called before {@link #knownBefore}. */
   void settle() {
     for (int offset = size - 2; offset >= 0; offset--) {
       knownNs[offset] = Math.min(knownNs[offset], knownNs[offset + 1]);
     }
   }
 
-  /**
-   * The high watermark that was known before a time, by anybody.
-   *
-   * @param timeNs the time
-   */
+  /** Returns the highest high watermark that any client knew strictly before the given time. */
   long knownBefore(long timeNs) {
     int low = 0;
     int high = size;
@@ -203,7 +199,7 @@ final class CommittedRecords {
     return low;
   }
 
-  /** When an offset, or a later one, was known to be committed; for messages. */
+  /** Formats the time at which this or a later offset was first known to be committed. */
   String knownAt(long offset) {
     return appends.time(knownNs[(int) offset]);
   }

@@ -20,15 +20,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link EventEncoder} writes, and what it wrote in the first version of the format. */
+/** Decodes the output of {@link EventEncoder}, as well as version 1 of the format. */
 final class EventDecoder {
-  /** No text and no list of a history is longer; a larger length means damage. */
+  /** The maximum length of a string or list in a history. A larger length means corruption. */
   private static final int LENGTH_MAX = 1 << 20;
 
   private final DataInputStream in;
   private final boolean isFirstVersion;
 
-  /** Hashing a record is slow, and its append, reads and scans each need the hash. */
+  /** Caches hashes, which are slow to compute and needed for a record's append, reads and scans. */
   private final @Nullable Payload[] hashed = new Payload[1 << 15];
 
   private long lastNs;
@@ -38,10 +38,10 @@ final class EventDecoder {
   private int payloadBytes;
 
   /**
-   * Reads events.
+   * Creates a decoder.
    *
-   * @param in their bytes
-   * @param isFirstVersion whether every hash is there, and all times are differences to the last
+   * @param isFirstVersion whether the input has format version 1, which stores every hash and
+   *     encodes every timestamp as a delta from the previous one
    */
   EventDecoder(DataInputStream in, boolean isFirstVersion) {
     this.in = in;
@@ -49,14 +49,14 @@ final class EventDecoder {
   }
 
   /**
-   * The next event, or empty at the mark of the end.
+   * Returns the next event, or empty at the end marker.
    *
-   * @throws java.io.EOFException when the bytes end without that mark
+   * @throws java.io.EOFException if the input ends without that marker
    */
   Optional<HistoryEvent> next() throws IOException {
     int tag = in.readUnsignedByte();
-    while (tag
-        == EventEncoder.PAYLOAD_BYTES) { // Each producer says its size, and may append nothing.
+    while (tag == EventEncoder.PAYLOAD_BYTES) {
+      // Size markers can be consecutive: each producer writes one and may then append nothing.
       payloadBytes = payloadLength();
       Arrays.fill(hashed, null);
       tag = in.readUnsignedByte();

@@ -17,9 +17,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes events as bytes: a tag, then numbers of 7 bits a byte, the low ones first. Times, offsets
- * and sequences are differences to the ones before, so that they are short; a hash that follows
- * from its record's producer, sequence and size is left out, as nothing compresses it.
+ * Encodes each event as a tag followed by varints (7 bits per byte, low bits first). Timestamps,
+ * offsets and sequence numbers are delta-encoded to keep them short. Hashes do not compress, so a
+ * hash is omitted if it can be recomputed from the record's producer, sequence number and size.
  */
 final class EventEncoder {
   static final int BEGUN = 1;
@@ -31,16 +31,16 @@ final class EventEncoder {
   static final int SCAN_ENDED = 7;
   static final int END = 8;
 
-  /** Of an append's flags, beside its outcome: whether it ended. */
+  /** An append flag, stored in the same byte as the outcome: the append completed. */
   static final int ENDED = 0x10;
 
-  /** Likewise: whether its times are in steps of {@link HistoryClock#GRAIN_NS}. */
+  /** An append flag: the time deltas are in units of {@link HistoryClock#GRAIN_NS}. */
   static final int COARSE = 0x20;
 
-  /** Not an event: the size of all records that follow. */
+  /** The tag of a marker, not an event, that gives the size of the records that follow. */
   static final int PAYLOAD_BYTES = 9;
 
-  /** Larger records take longer to make again than their hashes are worth. */
+  /** Above this size, regenerating a record to recompute its hash costs more than storing it. */
   static final int PAYLOAD_BYTES_MAX = 4 << 10;
 
   private final DataOutputStream out;
@@ -49,7 +49,7 @@ final class EventEncoder {
   private long lastOffset;
   private long lastSequence;
 
-  /** 0: not known. */
+  /** The current record size, or 0 if it is unknown. */
   private int payloadBytes;
 
   EventEncoder(DataOutputStream out) {
@@ -82,7 +82,7 @@ final class EventEncoder {
     }
   }
 
-  /** Says how large the records are from here on. */
+  /** Declares the size of the records that follow. */
   void payloadBytes(int bytes) throws IOException {
     if (bytes >= Payload.BYTES_MIN && bytes <= PAYLOAD_BYTES_MAX) {
       out.writeByte(PAYLOAD_BYTES);
@@ -91,7 +91,7 @@ final class EventEncoder {
     }
   }
 
-  /** Marks that nothing is missing. */
+  /** Writes the end marker, which shows that the history is complete. */
   void end() throws IOException {
     out.writeByte(END);
   }
@@ -167,7 +167,7 @@ final class EventEncoder {
     lastNs = timeNs;
   }
 
-  /** The usual step is to the next offset, which takes one byte. */
+  /** Writes an offset as a delta. The delta is usually 1, which takes one byte. */
   private void offset(long offset) throws IOException {
     number(zigzag(offset - lastOffset));
     lastOffset = offset;

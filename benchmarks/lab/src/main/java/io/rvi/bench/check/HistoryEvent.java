@@ -4,16 +4,16 @@ import io.rvi.api.Consistency;
 import io.rvi.api.ErrorCode;
 import java.util.List;
 
-/** One line of a history. An operation is one event, written when it has ended. */
+/** One entry of a history. Each operation is a single event, written when it completes. */
 public sealed interface HistoryEvent {
-  /** The time of something that did not happen. */
+  /** The timestamp of something that never happened. */
   long NEVER_NS = Long.MAX_VALUE;
 
   /**
-   * What the history is about: the first event.
+   * The first event, which identifies the log.
    *
    * @param log the topic and partition, for messages
-   * @param replicas the names of the replicas, as offline scans give them
+   * @param replicas the replica names, as used by offline scans
    */
   record Begun(String log, List<String> replicas) implements HistoryEvent {
     public Begun {
@@ -24,13 +24,14 @@ public sealed interface HistoryEvent {
   /**
    * An append.
    *
-   * @param producer who, 0 or more
-   * @param sequence which of the producer's appends, from 0, in the order of its calls
-   * @param hash of the payload
-   * @param intendedNs when it was due
-   * @param sentNs when it was sent
-   * @param endedNs when it ended; {@link #NEVER_NS} if it had not when the history was closed
-   * @param offset where it was acknowledged; -1 unless committed
+   * @param producer the producer's id, 0 or more
+   * @param sequence the position of the append in the producer's call order, from 0
+   * @param hash the hash of the payload
+   * @param intendedNs the scheduled send time
+   * @param sentNs the actual send time
+   * @param endedNs the completion time, or {@link #NEVER_NS} if the append was still in flight when
+   *     the history was closed
+   * @param offset the acknowledged offset, or -1 unless the append was committed
    */
   record Append(
       int producer,
@@ -44,23 +45,20 @@ public sealed interface HistoryEvent {
       implements HistoryEvent {}
 
   /**
-   * A record that somebody saw.
+   * A record that a reader or a scan observed.
    *
-   * @param producer who appended it; -1 if it does not say, or is damaged
-   * @param sequence as which of its appends
-   * @param hash of the payload
+   * @param producer the producer id in the payload, or -1 if the payload is foreign or corrupt
+   * @param sequence the sequence number in the payload
+   * @param hash the hash of the payload
    */
   record Observed(long offset, int producer, long sequence, int hash) {}
 
   /**
-   * A read that was answered, or a question for the high watermark, which brings no records.
+   * A successful read, or a high watermark query, which returns no records.
    *
-   * @param reader who; one reader does one read at a time
-   * @param consistency the level
-   * @param sentNs when it was sent
-   * @param endedNs when it was answered
-   * @param highWatermark as the answer had it
-   * @param records what came
+   * @param reader the reader's id; each reader has at most one read in flight
+   * @param endedNs the time at which the response arrived
+   * @param highWatermark the high watermark in the response
    */
   record Read(
       int reader,
@@ -75,41 +73,31 @@ public sealed interface HistoryEvent {
     }
   }
 
-  /**
-   * A read that failed.
-   *
-   * @param sentNs when it was sent
-   * @param endedNs when it failed
-   * @param code why
-   */
+  /** A read that failed. */
   record ReadFailed(int reader, long sentNs, long endedNs, ErrorCode code)
       implements HistoryEvent {}
 
-  /** Where a scan reads. */
+  /** The source of a scan. */
   enum ScanKind {
-    /** The log as the cluster serves it, after the load and once faults have healed. */
+    /** The log as the cluster serves it, after the load has ended and all faults have healed. */
     LIVE,
     /** The directory of one stopped replica. */
     OFFLINE
   }
 
   /**
-   * A scan of the whole log begins.
+   * The start of a scan of the whole log.
    *
-   * @param scan its number in this history, from 0
-   * @param kind where it reads
-   * @param source who reads or, for an offline one, the replica's name
-   * @param highWatermark below it records are known to be committed: for a live scan its goal, for
-   *     an offline one what the replica had noted
+   * @param scan the scan's number in this history, from 0
+   * @param source the name of the reader or, for an offline scan, of the replica
+   * @param highWatermark the offset below which records are known to be committed: the target
+   *     offset of a live scan, or the high watermark that the replica had stored for an offline
+   *     scan
    */
   record ScanBegun(int scan, ScanKind kind, String source, long highWatermark, long startedNs)
       implements HistoryEvent {}
 
-  /**
-   * The next records of a scan.
-   *
-   * @param records in the order read
-   */
+  /** The next records of a scan, in the order in which they were read. */
   record Scanned(int scan, List<Observed> records) implements HistoryEvent {
     public Scanned {
       records = List.copyOf(records);
@@ -117,9 +105,9 @@ public sealed interface HistoryEvent {
   }
 
   /**
-   * A scan ended.
+   * The end of a scan.
    *
-   * @param complaint empty when it read all there is, else what stopped it
+   * @param complaint why the scan stopped early, or empty if it read the whole log
    */
   record ScanEnded(int scan, String complaint) implements HistoryEvent {}
 }

@@ -23,10 +23,9 @@ public final class HistoryReader implements AutoCloseable {
   private boolean complete;
 
   /**
-   * Opens a file.
+   * Opens a file that a {@link HistoryWriter} wrote.
    *
-   * @param file that a {@link HistoryWriter} wrote
-   * @throws IOException when it can't be read or is no history
+   * @throws IOException if the file is unreadable or is not a history
    */
   public HistoryReader(Path file) throws IOException {
     this.file = file;
@@ -47,9 +46,9 @@ public final class HistoryReader implements AutoCloseable {
   }
 
   /**
-   * The next event; empty after the last whole one.
+   * Returns the next event, or empty after the last complete one.
    *
-   * @throws IOException when the file is damaged
+   * @throws IOException if the file is corrupt
    */
   public Optional<HistoryEvent> next() throws IOException {
     if (ended) {
@@ -61,14 +60,17 @@ public final class HistoryReader implements AutoCloseable {
       complete = ended;
       return next;
     } catch (EOFException e) {
-      ended = true; // Cut short, as by a crash of the harness: complete() says so.
+      ended = true; // Truncated, e.g. by a harness crash; complete() reports it.
       return Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
       throw new IOException("the history " + file + " is damaged: " + e.getMessage(), e);
     }
   }
 
-  /** Whether the file was closed in order, so that no event is missing; known after the last. */
+  /**
+   * Whether the file was closed cleanly, so that no event is missing. The result is valid only
+   * after the last event has been read.
+   */
   public boolean complete() {
     return complete;
   }

@@ -17,20 +17,20 @@ import java.util.zip.DeflaterOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams a history to a compressed file, on a thread of its own, so that no client's thread waits
- * for the disk unless that falls far behind.
+ * Streams a history to a compressed file from a background thread, so that client threads block
+ * only if the disk falls far behind.
  */
 public final class HistoryWriter implements AutoCloseable {
-  /** The first bytes of a file: name and version of the format. */
+  /** The first bytes of a file, which give the name and version of the format. */
   static final byte[] MAGIC = "rvi-history-2\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** Of files that are still read, and no longer written. */
+  /** The magic bytes of format version 1, which is supported for reading only. */
   static final byte[] MAGIC_FIRST = "rvi-history-1\n".getBytes(StandardCharsets.US_ASCII);
 
-  /** A second of a fast load: long enough to outlast a hiccup of the disk, a few MiB at most. */
+  /** Holds about a second of heavy load, which covers a short disk stall in a few MiB at most. */
   private static final int QUEUE_MAX = 1 << 16;
 
-  /** How many events the thread takes at once. */
+  /** The maximum number of events that the writer thread dequeues at once. */
   private static final int DRAIN_MAX = 1 << 10;
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -43,7 +43,7 @@ public final class HistoryWriter implements AutoCloseable {
   private final Thread thread;
   private volatile @Nullable IOException failure;
 
-  /** An event, or the size of the records that follow, or neither for the end. */
+  /** A queue entry: an event, the size of the following records, or neither to mark the end. */
   private record Slot(@Nullable HistoryEvent event, int payloadBytes) {
     boolean isEnd() {
       return event == null && payloadBytes == 0;
@@ -51,11 +51,11 @@ public final class HistoryWriter implements AutoCloseable {
   }
 
   /**
-   * Begins a file.
+   * Creates a history file.
    *
-   * @param file where; must not exist
-   * @param begun what the history is about
-   * @throws IOException when it can't be written
+   * @param file the file, which must not exist yet
+   * @param begun the first event, which identifies the log
+   * @throws IOException if the file cannot be written
    */
   public HistoryWriter(Path file, HistoryEvent.Begun begun) throws IOException {
     this.file = file;
@@ -81,10 +81,9 @@ public final class HistoryWriter implements AutoCloseable {
   }
 
   /**
-   * Takes an event; waits when the disk is far behind. Safe for use by several threads.
+   * Queues an event, and blocks if the disk is far behind. This method is thread-safe.
    *
-   * @param event what happened
-   * @throws IllegalStateException after the close
+   * @throws IllegalStateException if the writer is closed
    */
   public void record(HistoryEvent event) {
     if (closed.get()) {
@@ -94,10 +93,10 @@ public final class HistoryWriter implements AutoCloseable {
   }
 
   /**
-   * Says of what size the records of all later events are, so that the file need not hold their
-   * hashes. Records of another size may follow all the same.
+   * Declares the record size for later events, so that the file can omit their hashes. Records of
+   * other sizes are still allowed.
    *
-   * @param bytes as {@link Payload#encode} has it
+   * @param bytes the size that is passed to {@link Payload#encode}
    */
   void expectPayloads(int bytes) {
     put(new Slot(null, bytes));
@@ -110,7 +109,7 @@ public final class HistoryWriter implements AutoCloseable {
         queue.put(slot);
         break;
       } catch (InterruptedException e) {
-        interrupted = true; // An event that is dropped would make the verdict wrong.
+        interrupted = true; // Retry, because a dropped event would make the verdict wrong.
       }
     }
     if (interrupted) {
@@ -126,7 +125,7 @@ public final class HistoryWriter implements AutoCloseable {
       try {
         slots.add(queue.take());
       } catch (InterruptedException e) {
-        continue; // Nobody has a reason to; the end comes through the queue.
+        continue; // Only the end marker in the queue stops this thread.
       }
       queue.drainTo(slots, DRAIN_MAX - 1);
       ended = slots.get(slots.size() - 1).isEnd();
@@ -147,14 +146,14 @@ public final class HistoryWriter implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      failure = e; // Told at the close. Later events are taken and dropped, so that nobody waits.
+      failure = e; // Thrown by close(). Later events are discarded, so no caller blocks.
     }
   }
 
   /**
-   * Ends the file. A second close does nothing.
+   * Finishes and closes the file. Closing it again has no effect.
    *
-   * @throws IOException when not all of it could be written; the file is then cut short
+   * @throws IOException if some events could not be written, which leaves the file truncated
    */
   @Override
   public void close() throws IOException {

@@ -20,11 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
-/** Reads a whole log into the history. A scan that can't be finished is recorded as such. */
+/** Reads a whole log into the history. A scan that cannot finish is recorded as incomplete. */
 public final class LogScan {
   private static final int READ_BYTES = 1 << 20;
 
-  /** Records of an event, so that no event is large. */
+  /** The maximum number of records per event, which keeps events small. */
   private static final int CHUNK = 1 << 10;
 
   private static final long BETWEEN_LOOKS_MS = 5;
@@ -34,9 +34,9 @@ public final class LogScan {
   private int scans;
 
   /**
-   * Scans into a history; one of these for each history, as it numbers the scans.
+   * Creates a scanner. Use only one per history, because it numbers the scans.
    *
-   * @param clockNs the clock of the history
+   * @param clockNs the history's clock
    */
   public LogScan(HistoryWriter history, LongSupplier clockNs) {
     this.history = history;
@@ -44,13 +44,13 @@ public final class LogScan {
   }
 
   /**
-   * Reads what the cluster serves, after the load and once faults have healed.
+   * Reads the log from the running cluster, after the load has ended and all faults have healed.
    *
-   * @param source who reads, for messages
-   * @param consistency the level: linearizable where the backend can
-   * @param patience how long all of it may take
-   * @return empty when it was read to its high watermark, else what stopped it
-   * @throws InterruptedException when the thread is interrupted
+   * @param source the reader's name, for messages
+   * @param consistency the consistency of the high watermark query; linearizable if the backend
+   *     supports it
+   * @param patience the timeout for the whole scan
+   * @return why the scan stopped early, or an empty string if it reached the high watermark
    */
   public String live(ReplicatedLog log, String source, Consistency consistency, Duration patience)
       throws InterruptedException {
@@ -68,7 +68,7 @@ public final class LogScan {
                 .get(untilNs - System.nanoTime(), TimeUnit.NANOSECONDS);
         record(scan, RecordedReader.observe(batch.records()));
         if (batch.records().isEmpty()) {
-          TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MS); // A replica that is behind answered.
+          TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MS); // A lagging replica responded.
         }
         next = batch.nextOffset();
       }
@@ -87,15 +87,15 @@ public final class LogScan {
   /**
    * Reads the log of a stopped replica.
    *
-   * @param replica its name, as the history's first event gives it
-   * @param log opened from its directory; left open
-   * @return empty when it was read to its end, else what stopped it
+   * @param replica the replica's name, as listed in the history's first event
+   * @param log the log in the replica's directory; this method does not close it
+   * @return why the scan stopped early, or an empty string if it reached the log end
    */
   public String offline(String replica, OfflineLog log) {
     int scan = scans++;
     begin(scan, ScanKind.OFFLINE, replica, log.highWatermark());
     if (log.startOffset() > 0) {
-      // Nobody can say of the records before whether they were lost or deleted as old.
+      // It is impossible to tell whether the earlier records were lost or deleted by retention.
       String deleted = "the records before offset " + log.startOffset() + " are deleted";
       history.record(new ScanEnded(scan, deleted));
       return deleted;

@@ -2,14 +2,12 @@ package io.rvi.bench.check;
 
 import java.util.Arrays;
 
-/**
- * A growing array of longs that are 0 at first. Grows by chunks, so that nothing large is copied.
- */
+/** A growable, zero-initialized array of longs. It grows in chunks to avoid large copies. */
 final class LongColumn {
   private static final int CHUNK_BITS = 14;
   private static final int CHUNK = 1 << CHUNK_BITS;
 
-  /** Stands for a chunk of which nothing was set. */
+  /** The placeholder for a chunk that has never been written. */
   private static final long[] UNSET = {};
 
   private long[][] chunks = {};

@@ -4,8 +4,9 @@ import io.rvi.bench.check.Violation.Kind;
 import java.util.Arrays;
 
 /**
- * The order of the log against the order of time and of each producer's calls. One sweep over the
- * offsets, since {@link CommittedRecords} knows of each when it was known to be committed.
+ * Checks that the log order agrees with real time and with each producer's call order. One pass
+ * over the offsets is enough, because {@link CommittedRecords} holds the time at which each offset
+ * was known to be committed.
  */
 final class OrderRules {
   private OrderRules() {}

@@ -9,16 +9,16 @@ import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
 
 /**
- * What a record says of itself: who appended it and as which of its appends. The bytes are a mark,
- * producer, sequence and checksum, and a filling that does not compress; the checksum covers all
- * others.
+ * The header of a self-describing record, which identifies the append that wrote it. A record
+ * consists of a magic number, the producer id, the sequence number, a checksum and incompressible
+ * padding. The checksum covers all other bytes.
  *
- * @param producer 0 or more
- * @param sequence which of the producer's appends to this log, from 0, in the order of its calls
- * @param hash the checksum, equal for equal bytes
+ * @param producer the producer's id, 0 or more
+ * @param sequence the position in the producer's call order for this log, from 0
+ * @param hash the checksum of the record
  */
 public record Payload(int producer, long sequence, int hash) {
-  /** The smallest record that can describe itself. */
+  /** The minimum size of a record, which is the size of the header. */
   public static final int BYTES_MIN = 20;
 
   private static final int MARK = 0x52_56_49_31;
@@ -27,11 +27,9 @@ public record Payload(int producer, long sequence, int hash) {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   /**
-   * Makes the bytes of a record.
+   * Generates a record. The producer id and the sequence number must not be negative.
    *
-   * @param producer 0 or more
-   * @param sequence 0 or more
-   * @param bytes the size of the record, {@link #BYTES_MIN} or more
+   * @param bytes the size of the record, at least {@link #BYTES_MIN}
    */
   public static byte[] encode(int producer, long sequence, int bytes) {
     if (bytes < BYTES_MIN) {
@@ -39,8 +37,8 @@ public record Payload(int producer, long sequence, int hash) {
           "a record of " + bytes + " bytes can't describe itself; use " + BYTES_MIN + " or more");
     }
     byte[] payload = new byte[bytes];
-    // The same bytes as from nextBytes alone, which stores them one by one. Reading a history makes
-    // every record again.
+    // This yields the same bytes as nextBytes alone, but faster, because nextBytes stores them one
+    // at a time. Speed matters because reading a history regenerates every record.
     SplittableRandom random = new SplittableRandom(sequence * 31 + producer);
     byte[] rest = new byte[bytes % Long.BYTES];
     for (int i = 0; i < bytes - rest.length; i += Long.BYTES) {
@@ -54,12 +52,7 @@ public record Payload(int producer, long sequence, int hash) {
     return payload;
   }
 
-  /**
-   * Reads what a record says of itself.
-   *
-   * @param payload its bytes
-   * @return empty when these are not the bytes of a record made by {@link #encode}
-   */
+  /** Parses a record's header, or returns empty unless it is an intact {@link #encode} result. */
   public static Optional<Payload> decode(byte[] payload) {
     if (payload.length < BYTES_MIN) {
       return Optional.empty();
@@ -70,22 +63,12 @@ public record Payload(int producer, long sequence, int hash) {
     return mark == MARK && told.hash() == checksum(payload) ? Optional.of(told) : Optional.empty();
   }
 
-  /**
-   * The hash in the bytes of a record that {@link #encode} made just now.
-   *
-   * @param payload its bytes
-   */
+  /** Returns the hash stored in a record from {@link #encode}, without verifying it. */
   static int storedHash(byte[] payload) {
     return ByteBuffer.wrap(payload).getInt(HASH_AT);
   }
 
-  /**
-   * The hash of a record, from what it says of itself.
-   *
-   * @param producer 0 or more
-   * @param sequence 0 or more
-   * @param bytes the size of the record, {@link #BYTES_MIN} or more
-   */
+  /** Computes the hash of the record that {@link #encode} generates for these arguments. */
   static int hash(int producer, long sequence, int bytes) {
     return storedHash(encode(producer, sequence, bytes));
   }

@@ -7,13 +7,16 @@ import io.rvi.bench.check.Violation.Kind;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Each read against itself, against the reader's one before, and against what was known. */
+/**
+ * Checks that each read is consistent in itself, with the same reader's earlier reads, and with
+ * what was known to be committed.
+ */
 final class ReadRules {
   private final Appends appends;
   private final CommittedRecords placements;
   private final Violations violations;
 
-  /** What each reader has seen. */
+  /** The state of each reader, by id. */
   private final Map<Integer, Reader> readers = new HashMap<>();
 
   private long linearizable;
@@ -21,7 +24,7 @@ final class ReadRules {
   private static final class Reader {
     private final int observer;
 
-    /** The highest high watermark yet. */
+    /** The highest high watermark that this reader has seen. */
     private long highWatermark;
 
     Reader(int observer) {
@@ -35,7 +38,7 @@ final class ReadRules {
     this.violations = violations;
   }
 
-  /** Checks a read, in the order in which the reads of its reader ended. */
+  /** Checks a read. The reads of one reader must be passed in completion order. */
   void observe(Read read) {
     Reader reader =
         readers.computeIfAbsent(
@@ -94,12 +97,15 @@ final class ReadRules {
     }
   }
 
-  /** Whether there is any read that {@link #checkFresh} has to see. */
+  /** Whether the history has any linearizable read, and so needs {@link #checkFresh}. */
   boolean hasLinearizable() {
     return linearizable > 0;
   }
 
-  /** Checks a linearizable read against what was known before it; after all was collected. */
+  /**
+   * Checks that a linearizable read covers everything known to be committed before it was sent.
+   * Call this only after all events have been collected.
+   */
   void checkFresh(Read read) {
     if (read.consistency() != Consistency.LINEARIZABLE) {
       return;

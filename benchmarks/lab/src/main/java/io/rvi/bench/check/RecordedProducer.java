@@ -10,9 +10,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One producer whose appends enter the history. One client appends to one log through one of these,
- * from one thread: the sequence is the order of the calls. Close it before the history, so that an
- * append that never ended is in it too: the log may hold its record.
+ * A producer that records its appends in the history. Use one instance per client and log, from a
+ * single thread, because sequence numbers follow the call order. Close the producer before the
+ * history so that in-flight appends are recorded too, since the log may contain their records.
  */
 public final class RecordedProducer implements AutoCloseable {
   private final ReplicatedLog log;
@@ -21,22 +21,20 @@ public final class RecordedProducer implements AutoCloseable {
   private final HistoryWriter history;
   private final LongSupplier clockNs;
 
-  /** Appends that have not ended, by sequence. */
+  /** The in-flight appends, by sequence number. */
   private final Map<Long, Sent> pending = new ConcurrentHashMap<>();
 
   private long nextSequence;
 
-  /** An append under way. */
+  /** An in-flight append. */
   private record Sent(long sequence, int hash, long intendedNs, long sentNs) {}
 
   /**
-   * A producer that has appended nothing.
+   * Creates a producer.
    *
-   * @param log where it appends
-   * @param producer its number, unique in the history
-   * @param recordBytes the size of its records, {@link Payload#BYTES_MIN} or more
-   * @param history where its appends are recorded
-   * @param clockNs the clock of the history
+   * @param producer the producer's id, unique within the history
+   * @param recordBytes the record size, at least {@link Payload#BYTES_MIN}
+   * @param clockNs the history's clock
    */
   public RecordedProducer(
       ReplicatedLog log,
@@ -55,8 +53,8 @@ public final class RecordedProducer implements AutoCloseable {
   /**
    * Appends the next record.
    *
-   * @param intendedNs when it was due, by the history's clock
-   * @return as {@link ReplicatedLog#append}; recorded before it completes
+   * @param intendedNs the scheduled send time on the history's clock
+   * @return the result of {@link ReplicatedLog#append}, which completes after it has been recorded
    */
   public CompletableFuture<Appended> append(long intendedNs) {
     long sequence = nextSequence++;
@@ -68,7 +66,7 @@ public final class RecordedProducer implements AutoCloseable {
   }
 
   private void ended(Sent sent, @Nullable Appended appended, @Nullable Throwable failure) {
-    if (pending.remove(sent.sequence()) != null) { // Else the close was faster and has recorded it.
+    if (pending.remove(sent.sequence()) != null) { // Otherwise close() has already recorded it.
       long offset = appended == null ? -1 : appended.offset();
       record(sent, clockNs.getAsLong(), AppendOutcome.of(failure), offset);
     }
@@ -87,12 +85,14 @@ public final class RecordedProducer implements AutoCloseable {
             offset));
   }
 
-  /** How many appends were begun. */
+  /** Returns the number of appends started so far. */
   public long begun() {
     return nextSequence;
   }
 
-  /** Records each append that has not ended as unknown. What it ends with later is not recorded. */
+  /**
+   * Records each in-flight append as unknown. Its actual outcome is ignored if it arrives later.
+   */
   @Override
   public void close() {
     for (Sent sent : List.copyOf(pending.values())) {

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 
-/** One reader whose reads enter the history. It does one read at a time. */
+/** A reader that records its reads in the history. It allows one read in flight at a time. */
 public final class RecordedReader {
   private final ReplicatedLog log;
   private final int reader;
@@ -22,12 +22,10 @@ public final class RecordedReader {
   private final LongSupplier clockNs;
 
   /**
-   * A reader.
+   * Creates a reader.
    *
-   * @param log what it reads
-   * @param reader its number, unique among the history's readers
-   * @param history where its reads are recorded
-   * @param clockNs the clock of the history
+   * @param reader the reader's id, unique among the history's readers
+   * @param clockNs the history's clock
    */
   public RecordedReader(
       ReplicatedLog log, int reader, HistoryWriter history, LongSupplier clockNs) {
@@ -37,12 +35,7 @@ public final class RecordedReader {
     this.clockNs = clockNs;
   }
 
-  /**
-   * Reads.
-   *
-   * @param fromOffset as in {@link ReplicatedLog#read}
-   * @return as there; recorded before it completes
-   */
+  /** Calls {@link ReplicatedLog#read}, and records the result before the future completes. */
   public CompletableFuture<Batch> read(long fromOffset, int maxBytes, Consistency consistency) {
     long sentNs = clockNs.getAsLong();
     return log.read(fromOffset, maxBytes, consistency)
@@ -56,10 +49,7 @@ public final class RecordedReader {
   }
 
   /**
-   * Asks for the high watermark.
-   *
-   * @param consistency as in {@link ReplicatedLog#highWatermark}
-   * @return as there; recorded before it completes
+   * Calls {@link ReplicatedLog#highWatermark}, and records the result before the future completes.
    */
   public CompletableFuture<Long> highWatermark(Consistency consistency) {
     long sentNs = clockNs.getAsLong();

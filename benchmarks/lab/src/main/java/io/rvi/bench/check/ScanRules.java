@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Scans of the whole log, and from them which acknowledged records are lost.
+ * Checks scans of the whole log, and uses them to decide which acknowledged records are lost.
  *
- * <p>What a stopped replica's directory holds above the high watermark that the replica had noted
- * proves nothing about what was committed: a deposed leader keeps such records until it learns
- * better. There it counts only for a record being on some disk.
+ * <p>A record above a stopped replica's stored high watermark proves nothing about what was
+ * committed, because a deposed leader keeps uncommitted records until it hears from the new leader.
+ * Such a record only shows that a copy exists on some disk.
  */
 final class ScanRules {
   private final Begun about;
@@ -30,7 +30,7 @@ final class ScanRules {
   private final Map<Integer, Scan> open = new HashMap<>();
   private final Set<String> disksRead = new HashSet<>();
 
-  /** The least high watermark of a finished live scan; -1 when there is none. */
+  /** The lowest end offset of any finished live scan, or -1 if there is none. */
   private long liveEnd = -1;
 
   private String liveSource = "";
@@ -40,7 +40,7 @@ final class ScanRules {
     private final ScanBegun begun;
     private final int observer;
 
-    /** The next offset due. */
+    /** The next expected offset. */
     private long next;
 
     Scan(ScanBegun begun, int observer) {
@@ -132,7 +132,7 @@ final class ScanRules {
     }
   }
 
-  /** Judges which acknowledged records are lost; after all events. */
+  /** Decides which acknowledged records are lost. Call this after the last event. */
   void conclude() {
     for (Scan scan : open.values()) {
       remarks.add(scan.name() + " was not finished: the history ends before");

@@ -5,16 +5,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the checker found. <em>Lost</em> and <em>unavailable</em> are different: a lost record is
- * nowhere, or was replaced; an unavailable one could not be read, and may come back.
+ * The result of checking a history. It distinguishes <em>lost</em> records, which no longer exist
+ * or were overwritten, from <em>unavailable</em> records, which could not be read but may come
+ * back.
  *
  * @param log the topic and partition
- * @param counts how many operations of each kind the history has
- * @param violations how many there are of each kind, kinds without any left out
+ * @param counts the number of operations of each kind in the history
+ * @param violations the number of violations of each kind that occurred
  * @param examples the first few violations of each kind
- * @param unavailable acknowledged records of which nobody can say whether they are lost: no live
- *     scan was finished, and they are on some replica's disk or not every disk could be read
- * @param remarks what limits this verdict: a history that was cut short, a scan that failed
+ * @param unavailable the number of acknowledged records that cannot be shown to be either readable
+ *     or lost: no live scan finished, and either some replica's disk has them or not every disk
+ *     could be read
+ * @param remarks caveats on this verdict, such as a truncated history or a failed scan
  */
 public record Verdict(
     String log,
@@ -30,14 +32,14 @@ public record Verdict(
   }
 
   /**
-   * The operations of a history.
+   * The operation counts of a history.
    *
    * @param committed appends that were acknowledged
-   * @param notCommitted appends that will never appear
-   * @param unknown appends that may appear
-   * @param unknownFound of those, the ones that did
-   * @param reads reads that were answered
-   * @param readsFailed reads that were not
+   * @param notCommitted appends that failed definitively and must never appear in the log
+   * @param unknown appends whose outcome is unknown
+   * @param unknownFound appends with an unknown outcome that were found in the log
+   * @param reads successful reads
+   * @param readsFailed failed reads
    */
   public record Counts(
       long committed,
@@ -47,17 +49,17 @@ public record Verdict(
       long reads,
       long readsFailed) {}
 
-  /** In one word. */
+  /** The overall result. */
   public enum Status {
-    /** Every promise was kept, as far as a complete history and a whole log can tell. */
+    /** All guarantees held, as far as a complete history and a full scan of the log can show. */
     SAFE,
-    /** Some promise was broken. */
+    /** At least one guarantee was violated. */
     VIOLATED,
-    /** None was seen to be broken, but acknowledged records could not be read. */
+    /** No violation was found, but some acknowledged records could not be read. */
     UNAVAILABLE
   }
 
-  /** In one word. */
+  /** Returns the overall result. A violation takes precedence over unavailable records. */
   public Status status() {
     if (!violations.isEmpty()) {
       return Status.VIOLATED;
@@ -65,12 +67,12 @@ public record Verdict(
     return unavailable > 0 ? Status.UNAVAILABLE : Status.SAFE;
   }
 
-  /** Acknowledged records that are gone. */
+  /** Returns the number of acknowledged records that were lost. */
   public long lost() {
     return violations.getOrDefault(Violation.Kind.LOST, 0L);
   }
 
-  /** The verdict in lines of text: the status with its counts, violations, examples, remarks. */
+  /** Formats the verdict as text: the status and counts, then violations, examples and remarks. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add(

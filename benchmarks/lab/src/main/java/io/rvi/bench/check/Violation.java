@@ -1,36 +1,35 @@
 package io.rvi.bench.check;
 
 /**
- * A promise that the log broke.
+ * A violation of one of the log's guarantees.
  *
- * @param kind which promise
- * @param text one line that names the operations and who saw what
+ * @param text one line that describes the operations and observations involved
  */
 public record Violation(Kind kind, String text) {
-  /** Which promise was broken. */
+  /** The guarantee that was violated. */
   public enum Kind {
-    /** An acknowledged record is gone. */
+    /** An acknowledged record is missing. */
     LOST,
     /** A record is in the log at two offsets. */
     DUPLICATED,
-    /** Two records are at one offset: replicas or readers disagree. */
+    /** Replicas or readers disagree about which record is at an offset. */
     DIVERGED,
-    /** An offset without a record, or past all that was ever appended. */
+    /** An offset has no record, or is higher than the number of appends allows. */
     HOLE,
     /**
-     * A record lies before one that was known to be committed when it was sent, or before an
-     * earlier one of the same producer.
+     * A record precedes one that was already known to be committed when it was sent, or precedes an
+     * earlier record of the same producer.
      */
     REORDERED,
-    /** A record is committed whose append had ended as not committed. */
+    /** A record is committed although its append was reported as not committed. */
     FORBIDDEN,
-    /** A committed record was never appended, or does not say by whom. */
+    /** A record was never appended, or its payload does not identify a producer. */
     STRANGE,
-    /** A record's bytes are not those that were appended. */
+    /** A record's payload differs from what was appended. */
     GARBLED,
     /** A linearizable read missed what was known to be committed when it was sent. */
     STALE_READ,
-    /** A reader saw the high watermark go back. */
+    /** A reader saw the high watermark decrease. */
     WATERMARK_BACK,
     /** A read returned a record at or above its high watermark. */
     READ_ABOVE_WATERMARK

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Counts all violations and keeps the words of the first few of each kind. */
+/** Counts all violations and keeps the descriptions of the first few of each kind. */
 final class Violations {
-  /** Enough to see a pattern; a broken log has millions. */
+  /** A few examples show the pattern, whereas a broken log can have millions of violations. */
   private static final int EXAMPLES_MAX = 10;
 
   private final Map<Violation.Kind, Long> counts = new EnumMap<>(Violation.Kind.class);

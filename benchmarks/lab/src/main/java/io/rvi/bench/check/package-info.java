@@ -7,7 +7,7 @@
  * stopped node's directory. All three record what they observe with a {@link
  * io.rvi.bench.check.HistoryWriter}. Afterwards the {@link io.rvi.bench.check.Checker} reads the
  * history file with a {@link io.rvi.bench.check.HistoryReader} and reports any violations. The
- * checker knows nothing about a backend's internals.
+ * checker knows nothing about a backend's internals. Start reading at {@code Checker}.
  *
  * <p>All timestamps come from {@link java.lang.System#nanoTime}. The producers and readers of one
  * history run in the same JVM, so their timestamps are comparable.
