@@ -6,25 +6,27 @@ import java.nio.ByteOrder;
 import java.util.SplittableRandom;
 
 /**
- * Seeded records of one size that do not compress, alone or together. Thread-safe.
+ * Generates seeded, fixed-size records that are incompressible, both individually and in batches.
+ * This class is thread-safe.
  *
- * <p>A record is its stamp, then one random block with every word XORed by a key of that stamp. So
- * an audit can make it again, and no batch of any size holds the same bytes twice. A stored pool
- * would have to outgrow the largest batch, and would evict the CPU caches that the nodes share.
+ * <p>A record consists of its stamp followed by a shared random block, in which every word is XORed
+ * with a key derived from the stamp. An audit can therefore regenerate any record, and no batch
+ * contains repeated data, however large it is. A precomputed pool of records would have to be
+ * larger than the largest batch, and would evict the nodes' data from the shared CPU caches.
  */
 public final class Payloads {
-  /** In the machine's order on x86 and ARM, which lets the compiler vectorize the loop. */
+  /** Uses the native byte order of x86 and ARM, so that the JIT can vectorize the loop. */
   private static final VarHandle WORDS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final long seed;
   private final byte[] block;
 
-  /** A log copies a payload before it returns, so a record needs no array of its own. */
+  /** A log copies the payload before its append call returns, so each thread reuses one array. */
   @SuppressWarnings("ThreadLocalUsage") // Each instance has its own record size.
   private final ThreadLocal<byte[]> buffer;
 
-  /** Records of {@code recordBytes} bytes each. */
+  /** Creates a generator for records of {@code recordBytes} bytes. */
   public Payloads(int recordBytes, long seed) {
     this.seed = seed;
     this.block = new byte[recordBytes];
@@ -33,8 +35,8 @@ public final class Payloads {
   }
 
   /**
-   * The record that starts with this stamp, big-endian; a shorter record holds its low bytes. The
-   * array is valid until the calling thread's next call.
+   * Returns the record that starts with this stamp in big-endian order. A record shorter than the
+   * stamp holds its low bytes. The array is valid until the calling thread's next call.
    */
   public byte[] stamped(long stamp) {
     byte[] record = buffer.get();

@@ -1,4 +1,4 @@
-/** The bytes of the records that timed loads and baselines send. */
+/** Generates the record payloads that timed loads and baselines send. See {@code Payloads}. */
 @NullMarked
 package io.rvi.bench.check.internal;
 
