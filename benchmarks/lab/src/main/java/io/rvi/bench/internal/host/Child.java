@@ -11,7 +11,7 @@ public interface Child extends Remote, AutoCloseable {
    */
   String awaitLine(String prefix) throws IOException;
 
-  /** Zero where the system does not tell. */
+  /** Returns the CPU time of the process, or zero if the OS does not report it. */
   long cpuTimeNs();
 
   /** Sends SIGSTOP or SIGCONT, unless the process has ended. */

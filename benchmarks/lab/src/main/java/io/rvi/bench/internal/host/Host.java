@@ -8,18 +8,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A machine that runs servers: this one, or one reached over SSH. Paths and pids are its own. */
+/**
+ * A machine that runs servers, either the local one or one reached over SSH. All paths and pids
+ * refer to that machine.
+ */
 public interface Host extends Remote {
-  /** A free port at its data address, reserved while the host is in use. */
+  /** Returns a free port on the host's data address, reserved while the host is in use. */
   Endpoint takePort() throws StartException;
 
-  /** A new set of link proxies; the seed decides their random delays. */
+  /** Creates a set of link proxies. The seed determines their random delays. */
   Relays relays(long seed);
 
-  /** Starts a class of the harness that uses only the JDK. It never outlives the harness. */
+  /** Runs a JDK-only class of the harness in a new JVM, which never outlives the harness. */
   Child startJvm(List<String> flags, String mainClass, List<String> arguments) throws IOException;
 
-  /** The kernel that it runs on. */
+  /** Describes the host's kernel. */
   Kernel kernel();
 
   /** Whether a process exists. */
@@ -28,7 +31,7 @@ public interface Host extends Remote {
   /** Whether the kernel shows a process as stopped. */
   boolean isStopped(long pid);
 
-  /** Empty if the process has ended or the kernel does not count. */
+  /** Returns a process's thread times, or empty if it has exited or the kernel lacks them. */
   Optional<ThreadTimes> threadTimes(long pid);
 
   /** Creates a directory and its parents. */
@@ -37,16 +40,16 @@ public interface Host extends Remote {
   /** Writes a text file. */
   void write(Path file, String text) throws IOException;
 
-  /** The length of a file, or -1 if there is none. */
+  /** Returns the size of a file, or -1 if it does not exist. */
   long size(Path file);
 
-  /** Part of a file; shorter than asked only at its end. */
+  /** Reads part of a file. Returns fewer bytes than requested only at the end of the file. */
   byte[] read(Path file, long from, int bytesMax) throws IOException;
 
-  /** Whether a directory has no entry. */
+  /** Whether a directory is empty. */
   boolean isEmpty(Path directory) throws IOException;
 
-  /** The files below a directory, which need not exist. */
+  /** Lists the files below a directory, which need not exist. */
   List<StoredFile> list(Path directory) throws IOException;
 
   /** Writes the dirty pages of the log files below a directory to disk. */
@@ -58,16 +61,16 @@ public interface Host extends Remote {
   /**
    * A running kernel.
    *
-   * @param id equal for containers of one machine
-   * @param cores the CPUs that the host may use
+   * @param id an identifier that all containers on one machine share
+   * @param cores the number of CPUs that the host may use
    */
   record Kernel(String id, int cores, long memoryBytes) {}
 
   /**
-   * A file of a listing.
+   * One file in a directory listing.
    *
-   * @param name relative to the listed directory
-   * @param written its size without preallocated space at its end
+   * @param name the path relative to the listed directory
+   * @param written the size without any preallocated space at the end
    */
   record StoredFile(String name, long size, long written) {}
 }

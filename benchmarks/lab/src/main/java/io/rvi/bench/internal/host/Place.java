@@ -11,12 +11,15 @@ import java.util.Optional;
  * @param address the host's data address, which servers bind
  */
 public record Place(Host host, String address, Path directory) {
-  /** A subdirectory; it is not created. */
+  /** Returns a subdirectory without creating it. */
   public Place resolve(String name) {
     return new Place(host, address, directory.resolve(name));
   }
 
-  /** The last bytes of a text file, without this directory's path; empty if there is no file. */
+  /**
+   * Returns the last bytes of a text file, with this directory's path replaced by {@code $WORK}, or
+   * empty if the file does not exist.
+   */
   public Optional<String> tail(Path file, int bytesMax) throws IOException {
     long size = host.size(file);
     if (size < 0) {

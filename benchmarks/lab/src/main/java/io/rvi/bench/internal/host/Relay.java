@@ -5,28 +5,26 @@ import io.rvi.bench.lab.link.Direction;
 import io.rvi.bench.lab.link.LinkShape;
 import io.rvi.spi.Endpoint;
 
-/**
- * The controls of a {@link io.rvi.bench.lab.link.Link} on any host; see there for their effects.
- */
+/** Controls a {@link io.rvi.bench.lab.link.Link} on any host. That class documents each action. */
 public interface Relay extends Remote {
-  /** Where the dialer connects. */
+  /** Returns the address that the dialer connects to. */
   Endpoint listen();
 
-  /** Delays or limits one direction. */
+  /** Sets the delay and the bandwidth limit of one direction. */
   void shape(Direction direction, LinkShape shape);
 
-  /** Lets nothing pass in one direction. */
+  /** Silently blocks all traffic in one direction. */
   void silence(Direction direction);
 
   /** Resets connections and refuses new ones. */
   void refuse();
 
-  /** Ends every cut; shapes stay. */
+  /** Removes all cuts. Delays and bandwidth limits stay in effect. */
   void heal();
 
-  /** Refuses dialers while the target's process is down. */
+  /** Sets whether the target process is down, in which case connections are refused. */
   void targetDown(boolean down);
 
-  /** What has passed in one direction, and whether more can. */
+  /** Returns how much traffic has passed in one direction, and whether that direction is open. */
   Connections.Traffic traffic(Direction direction);
 }

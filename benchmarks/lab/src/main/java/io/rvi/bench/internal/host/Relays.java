@@ -8,7 +8,7 @@ public interface Relays extends Remote, AutoCloseable {
   /** Opens a proxy in front of a port of this host. The name appears in messages. */
   Relay open(String name, Endpoint target) throws StartException;
 
-  /** Closes all of them and frees their ports. */
+  /** Closes all proxies and frees their ports. */
   @Override
   void close();
 }

@@ -1,6 +1,7 @@
 /**
- * The interfaces of a machine. Released signatures name some of them, so they cannot join their
- * implementations in {@code lab.internal.host}.
+ * The interfaces for controlling a local or remote machine. Start with {@code Host}. Released
+ * signatures refer to some of these types, so they cannot be moved next to their implementations in
+ * {@code lab.internal.host}.
  */
 @NullMarked
 package io.rvi.bench.internal.host;
