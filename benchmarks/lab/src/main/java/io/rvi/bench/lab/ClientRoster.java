@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The clients of a cluster, so that none outlives it. */
+/** Tracks the clients of a cluster, so that they are closed with it. */
 final class ClientRoster implements AutoCloseable {
   private final String cluster;
   private final List<LogClient> clients = new ArrayList<>();
@@ -90,7 +90,7 @@ final class ClientRoster implements AutoCloseable {
     closing.finish("clients of " + cluster);
   }
 
-  /** Makes the observer. */
+  /** Creates the observer client. */
   interface Maker {
     LogClient make() throws StartException;
   }

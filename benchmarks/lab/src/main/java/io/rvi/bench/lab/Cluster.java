@@ -56,7 +56,7 @@ public final class Cluster implements AutoCloseable {
   private final ClusterNetwork wires;
   private final Placement placement;
 
-  /** The cluster whose JVMs run this one's nodes too; null if they have their own. */
+  /** The cluster whose JVMs also run this cluster's nodes, or null if they have their own JVMs. */
   private final @Nullable Cluster host;
 
   // Filled by startAll before anyone else sees the cluster.
@@ -168,7 +168,7 @@ public final class Cluster implements AutoCloseable {
         directories.withBootToken(id, backend, settings));
   }
 
-  /** Closes all clients. Clients and nodes that start from now on get these settings. */
+  /** Closes all clients, and applies these settings to clients and nodes that start later. */
   void reconfigure(Map<String, String> given) {
     settings = Settings.resolve(backend.settings(), given);
     spec = spec.withSettings(given);
@@ -179,22 +179,22 @@ public final class Cluster implements AutoCloseable {
     return external != null;
   }
 
-  /** The backend of its nodes and clients. */
+  /** Returns the backend that the nodes and clients use. */
   public LogBackend backend() {
     return backend;
   }
 
-  /** The specification that it was started from. */
+  /** Returns the specification that the cluster was started from. */
   public ClusterSpec spec() {
     return spec;
   }
 
-  /** Its name, unique among the clusters of this host. */
+  /** Returns the cluster's name, which is unique on this host. */
   public String name() {
     return name;
   }
 
-  /** Its nodes, running or not, in the order of their ids. */
+  /** Returns all nodes, running or not, ordered by id. */
   public List<NodeId> nodes() {
     return List.copyOf(nodes.keySet());
   }
@@ -240,9 +240,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * The leader of a partition as the cluster reports it now.
-   *
-   * @return empty when there is none, or none was found within seconds
+   * Returns the partition leader that the cluster currently reports, or empty if there is no leader
+   * or no response arrives within a few seconds.
    */
   public Optional<NodeId> leader(String topic, int partition) {
     return describe(topic).stream()
@@ -306,7 +305,7 @@ public final class Cluster implements AutoCloseable {
     return host == null ? place(node).directory().resolve(node + ".log") : host.logFile(node);
   }
 
-  /** The last 256 KiB of {@link #logFile}, on whichever host; empty if there is no such file. */
+  /** Returns the last 256 KiB of {@link #logFile} from the node's host, if the file exists. */
   public Optional<String> logTail(NodeId node) throws IOException {
     return place(node).tail(logFile(node), 256 << 10);
   }
@@ -383,7 +382,8 @@ public final class Cluster implements AutoCloseable {
     closing.attempt(clients::close);
     closing.attempt(launcher::close);
     if (spec.topology() == Topology.EMBEDDED && !Thread.currentThread().isInterrupted()) {
-      // A halt can wait a second for a node's threads. The next line retries any that failed.
+      // Halt in parallel, because each halt can wait a second for the node's threads. The loop
+      // below retries any halt that failed.
       closing.attempt(
           () -> ParallelStart.concurrently(List.copyOf(nodes.values()), ServerSlot::discard));
     }

@@ -32,7 +32,7 @@ final class ClusterNetwork implements AutoCloseable {
             : null;
   }
 
-  /** Refuses a wiring that the cluster's topology cannot have. */
+  /** Rejects a wiring that the cluster's topology does not support. */
   void requirePossible() throws StartException {
     if (namespaces != null && spec.topology() == Topology.EMBEDDED) {
       throw new StartException(
@@ -72,7 +72,7 @@ final class ClusterNetwork implements AutoCloseable {
     return view;
   }
 
-  /** Where a dialer reaches the port at which a target listens. */
+  /** Returns the address that a dialer must use to reach a target that listens on {@code real}. */
   Endpoint route(Party dialer, Party target, Endpoint real) throws StartException {
     return links == null || target.equals(dialer) ? real : links.route(dialer, target, real);
   }

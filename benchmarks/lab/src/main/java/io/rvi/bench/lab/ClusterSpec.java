@@ -3,14 +3,14 @@ package io.rvi.bench.lab;
 import java.util.Map;
 
 /**
- * A cluster to start.
+ * The specification of a cluster.
  *
  * @param backend the backend's name, such as {@code isr}
- * @param nodes how many nodes, 1 to {@value #NODES_MAX}
+ * @param nodes the number of nodes, 1 to {@value #NODES_MAX}
  * @param settings the backend's non-default settings, for both nodes and clients
  * @param services the supporting services, such as ZooKeeper
  * @param jvm how node JVMs are started
- * @param wiring how the parts reach each other
+ * @param wiring how servers and clients connect to each other
  * @param volumes the storage for the data directories
  */
 public record ClusterSpec(
@@ -22,7 +22,7 @@ public record ClusterSpec(
     JvmSpec jvm,
     Wiring wiring,
     Volumes volumes) {
-  /** More nodes than this on one host measure the host, not the protocol. */
+  /** With more nodes than this on one host, a benchmark measures the host, not the protocol. */
   public static final int NODES_MAX = 9;
 
   /** Copies the map and checks the number of nodes. */
@@ -65,13 +65,13 @@ public record ClusterSpec(
     return new ClusterSpec(backend, nodes, topology, settings, services, changed, wiring, volumes);
   }
 
-  /** This with all its servers in the caller's JVM. */
+  /** Returns a copy that runs all servers in the caller's JVM. */
   public ClusterSpec embedded() {
     return new ClusterSpec(
         backend, nodes, Topology.EMBEDDED, settings, services, jvm, wiring, volumes);
   }
 
-  /** This with JVMs for nodes that are killed and started all the time. */
+  /** Returns a copy with C2 disabled, which suits nodes that are restarted frequently. */
   public ClusterSpec startingOften() {
     return withJvm(jvm.withoutOptimizingCompiler());
   }

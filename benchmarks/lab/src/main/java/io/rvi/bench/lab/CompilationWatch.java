@@ -8,21 +8,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Follows JIT compilation in a cluster's nodes and in this JVM, which runs its clients. */
+/** Tracks JIT compilation time in a cluster's nodes and in this JVM, which runs its clients. */
 public final class CompilationWatch {
   private final Cluster cluster;
   private final Map<String, Long> totalsMs = new HashMap<>();
 
-  /** Starts watching a cluster whose nodes all run. */
+  /** Starts watching a cluster. All of its nodes must be running. */
   public CompilationWatch(Cluster cluster) {
     this.cluster = cluster;
     var unused = nextMs();
   }
 
   /**
-   * Compilation time since the previous call, of the JVM that compiled most.
+   * Returns the most time that any one JVM has spent compiling since the previous call.
    *
-   * @throws LabException when a node does not respond
+   * @throws LabException if a node does not respond
    */
   public long nextMs() {
     long most = advance("client", ownTotalMs());
@@ -40,7 +40,7 @@ public final class CompilationWatch {
     return before == null ? 0 : totalMs - before;
   }
 
-  /** Elapsed time of all compilations in this JVM; 0 if it only interprets. */
+  /** Returns this JVM's total compilation time, or 0 if it has no JIT compiler. */
   static long ownTotalMs() {
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
     return compiler == null ? 0 : compiler.getTotalCompilationTime();

@@ -17,11 +17,11 @@ public interface Connections {
   /**
    * Cuts two parties off from each other.
    *
-   * @throws LabException when connections of this kind cannot be cut in this style
+   * @throws LabException if this kind of connection does not support the style
    */
   void cut(Party a, Party b, CutStyle style);
 
-  /** Ends every cut between two parties. */
+  /** Removes every cut between two parties. */
   void heal(Party a, Party b);
 
   /** The traffic from one party to another. */
@@ -33,9 +33,9 @@ public interface Connections {
   /**
    * The traffic in one direction.
    *
-   * @param open whether bytes can pass at all
-   * @param passedBytes bytes seen to pass so far
-   * @param delayedBytes how many of them were delayed or throttled
+   * @param open whether the direction is open, that is, not cut
+   * @param passedBytes the number of bytes observed to pass so far
+   * @param delayedBytes how many of those bytes were delayed or throttled
    */
   record Traffic(boolean open, long passedBytes, long delayedBytes) {}
 }

@@ -3,11 +3,11 @@ package io.rvi.bench.lab;
 import io.rvi.api.NodeId;
 import java.io.IOException;
 
-/** Log data of a cluster that the kernel has not yet written to disk. */
+/** Flushes a cluster's log data from the page cache. */
 public final class DirtyPages {
   private DirtyPages() {}
 
-  /** Writes it now, so that a measurement is not throttled for the data of earlier loads. */
+  /** Writes dirty log pages to disk, so that earlier loads do not throttle a measurement. */
   public static void writeBack(Cluster cluster) throws IOException {
     for (NodeId node : cluster.nodes()) {
       NodeHosts.of(cluster, node).writeBack(cluster.dataDir(node));

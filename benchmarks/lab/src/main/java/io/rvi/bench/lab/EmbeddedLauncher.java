@@ -33,7 +33,7 @@ final class EmbeddedLauncher implements Launcher {
         null);
   }
 
-  /** Nothing runs beyond the servers themselves. */
+  /** Does nothing, because this launcher holds no resources of its own. */
   @Override
   public void close() {}
 

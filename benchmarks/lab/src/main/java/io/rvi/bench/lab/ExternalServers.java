@@ -50,7 +50,7 @@ final class ExternalServers {
     }
   }
 
-  /** A backend gets as many coordinators as another would get ZooKeeper servers. */
+  /** Lists the servers in a role. The number of coordinators is the ZooKeeper server count. */
   List<ServerId> servers(ServerId.Role role) {
     int coordinators = backend.hasCoordinators() ? spec.services().zooKeeperServers() : 0;
     return IntStream.rangeClosed(1, role == ServerId.Role.NODE ? spec.nodes() : coordinators)
@@ -68,7 +68,7 @@ final class ExternalServers {
     return endpoint;
   }
 
-  /** Where a client reaches the nodes without passing through a link. */
+  /** Returns the addresses at which a client reaches the nodes without going through a proxy. */
   Map<NodeId, Endpoint> observerView() throws StartException {
     String port =
         backend.announcesAddresses() ? ServerBackend.OBSERVER_PORT : ServerBackend.CLIENT_PORT;
@@ -90,7 +90,7 @@ final class ExternalServers {
         up -> wires.changed(party(server), up));
   }
 
-  /** What each server was started with, by server and file name. */
+  /** Returns the files and command line of each server, keyed by server and file name. */
   Map<String, String> configuration() {
     return new TreeMap<>(configuration);
   }
@@ -109,7 +109,7 @@ final class ExternalServers {
     }
     texts.put("command", command + "\n");
     Path directory = placement.of(party(server)).directory();
-    // Bundles are published, so they name no directory or address of a machine.
+    // Result bundles are published, so remove the machine's directories and addresses.
     texts.forEach(
         (name, text) ->
             configuration.put(
@@ -121,7 +121,7 @@ final class ExternalServers {
     return new Party(isNode ? Party.Kind.NODE : Party.Kind.COORDINATOR, server.toString());
   }
 
-  /** One server's view. */
+  /** The cluster as one server sees it. */
   private final class Site implements ServerSite {
     private final ServerId self;
     private final Path dataDir;

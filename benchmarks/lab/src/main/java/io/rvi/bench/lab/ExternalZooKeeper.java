@@ -30,7 +30,7 @@ public final class ExternalZooKeeper {
    * @throws StartException if either fails, or the ensemble grants another timeout
    */
   public void check(Optional<Duration> sessionTimeout) throws StartException {
-    // A node's short session could expire while this JVM loads the client, so use a long one first.
+    // A short session could expire while this JVM loads the client, so use a long one first.
     try (ZooKeeperProbe probe =
         ZooKeeperProbe.connect(servers, ZooKeeperProbe.SESSION_MS, CHECK_WAIT_MS)) {
       String path = base;

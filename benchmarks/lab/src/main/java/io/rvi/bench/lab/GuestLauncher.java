@@ -13,8 +13,9 @@ import io.rvi.spi.server.ServerLaunch;
 import java.nio.file.Path;
 
 /**
- * Starts each node in the JVM of another cluster's node with the same id, and services on their
- * own. The two nodes are one {@link Server}: what stops, kills or pauses one does so to both.
+ * Starts each node in the JVM of the node with the same id in another cluster. Services still get
+ * their own processes. The two nodes share one {@link Server}, so stopping, killing or pausing
+ * either node affects both.
  */
 record GuestLauncher(Cluster host, Launcher own) implements Launcher {
   @Override

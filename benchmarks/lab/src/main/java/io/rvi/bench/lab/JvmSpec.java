@@ -11,8 +11,8 @@ import java.util.List;
  */
 public record JvmSpec(int heapMiB, List<String> flags) {
   /**
-   * The serial collector on a small fixed heap: several nodes share few cores here, and concurrent
-   * collector threads of one node would compete with the request threads of another.
+   * The serial collector with a small fixed heap. Several nodes may share a few cores, where one
+   * node's concurrent collector threads would compete with another node's request threads.
    */
   public static final JvmSpec DEFAULT = new JvmSpec(512, List.of("-XX:+UseSerialGC"));
 

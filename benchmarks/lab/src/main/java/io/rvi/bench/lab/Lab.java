@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Starts clusters and makes sure that they are cleaned up.
  *
  * <p>The clusters keep all their files in one run directory, which {@link #close} deletes. A
- * shutdown hook closes the lab if the JVM is terminated, as by Ctrl-C.
+ * shutdown hook closes the lab if the JVM is terminated, for example by Ctrl-C.
  */
 public final class Lab implements AutoCloseable {
   private final LocalHost local = new LocalHost();
@@ -33,7 +33,7 @@ public final class Lab implements AutoCloseable {
   /** Held during the cleanup. */
   private final Object closing = new Object();
 
-  /** It is created only while the lab is open, so the shutdown hook never misses it. */
+  /** Created only while the lab is open, so that the shutdown hook never misses it. */
   private @Nullable RunDirectory run;
 
   /** The class data archive that server JVMs share; null if there is none. */
@@ -109,12 +109,12 @@ public final class Lab implements AutoCloseable {
     classArchive = archive;
   }
 
-  /** The archive from which servers take their classes, if they share them. */
+  /** Returns the class data archive that servers share, if there is one. */
   public synchronized Optional<Path> classArchive() {
     return Optional.ofNullable(classArchive);
   }
 
-  /** Sets the listener that sees each cluster once it has started. */
+  /** Sets the listener that is called with each cluster once it has started. */
   public void onStart(Consumer<Cluster> listener) {
     onStart = listener;
   }
@@ -127,7 +127,8 @@ public final class Lab implements AutoCloseable {
   /**
    * Finds a backend by its name, such as {@code raft}.
    *
-   * @throws SettingException for key {@code backend}, with the nearest name or all of them
+   * @throws SettingException for the key {@code backend} if the name is unknown; the message
+   *     suggests the closest name or lists all names
    */
   public static LogBackend backend(String name) {
     List<LogBackend> all = backends();
@@ -158,7 +159,8 @@ public final class Lab implements AutoCloseable {
    * Starts a cluster whose nodes run in another cluster's JVMs, so that one warm-up serves both.
    * Closing either cluster, or a fault in a node's process, affects both.
    *
-   * @param host has the same backend and node count, in processes of rvi's own on this machine
+   * @param host a cluster with the same backend and node count, whose nodes run in rvi's server
+   *     processes on this machine
    */
   public Cluster startBeside(Cluster host, ClusterSpec spec) throws StartException {
     if (host.isExternal()
@@ -219,7 +221,7 @@ public final class Lab implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException shutdownUnderWay) {
-      // The hook runs or ran, and closing twice does nothing.
+      // The hook is running or has run, and a second close has no effect.
     }
   }
 

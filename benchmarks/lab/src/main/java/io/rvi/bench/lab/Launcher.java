@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts servers. This is the only part that differs between topologies. */
 interface Launcher extends AutoCloseable {
-  /** The launcher of a cluster's topology. */
+  /** Returns the launcher for a cluster's topology. */
   static Launcher of(
       ClusterSpec spec,
       Path directory,

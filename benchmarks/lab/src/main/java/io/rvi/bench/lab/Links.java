@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * direction of the link that B dials.
  */
 public final class Links implements Connections, AutoCloseable {
-  /** Stands for every client after {@link #shareClientLinks}. */
+  /** The party that represents every client after {@link #shareClientLinks}. */
   static final Party ALL_CLIENTS = Party.client("clients");
 
   private final long seed;
@@ -64,7 +64,7 @@ public final class Links implements Connections, AutoCloseable {
     Route route = new Route(owner(dialer), target, real);
     Relay link = links.get(route);
     if (link == null) {
-      // On the target's host, so that the traffic crosses the network once.
+      // The proxy runs on the target's host, so that traffic crosses the network only once.
       Relays ofHost =
           relays.computeIfAbsent(
               placement.of(target), place -> place.host().relays(seed + relays.size()));

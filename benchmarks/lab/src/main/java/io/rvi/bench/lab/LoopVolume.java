@@ -104,7 +104,7 @@ public final class LoopVolume {
     }
   }
 
-  /** Where it is mounted. */
+  /** Returns the mount point. */
   public Path mountPoint() {
     return mountPoint;
   }
@@ -114,7 +114,7 @@ public final class LoopVolume {
     Commands.run("fsfreeze", "-f", mountPoint.toString());
   }
 
-  /** Whether it is frozen, which shows in a second freeze being refused. */
+  /** Whether the volume is frozen, which is detected by a second freeze being refused. */
   public boolean isFrozen() {
     try {
       freeze();
@@ -138,7 +138,7 @@ public final class LoopVolume {
     }
   }
 
-  /** Writes all its dirty pages to the device, as the kernel's write-back does. */
+  /** Writes all of the volume's dirty pages to the device, as kernel write-back does. */
   public void writeBack() {
     Commands.run("sync", "-f", mountPoint.toString());
   }
@@ -161,7 +161,7 @@ public final class LoopVolume {
     writeBootToken();
   }
 
-  /** Fills it to the last block; reserves blocks rather than writing them, so it is quick. */
+  /** Fills the volume to the last block. Most blocks are only allocated, which is fast. */
   public void fill() {
     for (long bytes = freeBytes(); bytes >= BLOCK_BYTES; bytes /= 2) {
       try {
@@ -209,7 +209,7 @@ public final class LoopVolume {
     }
   }
 
-  /** Unmounts and deletes it. */
+  /** Unmounts and deletes the volume. */
   void remove() {
     Mounts.unmountAllUnder(mountPoint);
     try {

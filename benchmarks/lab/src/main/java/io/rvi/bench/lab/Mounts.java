@@ -23,7 +23,8 @@ final class Mounts {
   private Mounts() {}
 
   /**
-   * The mount points under a directory, innermost first; none where the kernel has no such table.
+   * Returns the mount points under a directory, innermost first. The list is empty if the kernel
+   * has no mount table.
    *
    * @param directory may contain symbolic links, which are resolved to match the table
    */
@@ -37,7 +38,7 @@ final class Mounts {
     try {
       for (String line : Files.readAllLines(table.get(), StandardCharsets.UTF_8)) {
         String[] fields = line.split(" ", -1);
-        // Blanks in paths are escaped; our own paths have none.
+        // The table escapes spaces in paths, although the lab's own paths have none.
         Path point = Path.of(fields[MOUNT_POINT_FIELD].replace("\\040", " "));
         if (point.startsWith(real)) {
           found.add(point);
@@ -54,7 +55,7 @@ final class Mounts {
     try {
       return directory.toRealPath();
     } catch (IOException e) {
-      return directory.toAbsolutePath().normalize(); // It is missing, or its disk has failed.
+      return directory.toAbsolutePath().normalize(); // Missing, or on a failed disk.
     }
   }
 
@@ -76,7 +77,7 @@ final class Mounts {
     try {
       Commands.run("fsfreeze", "-u", point.toString());
     } catch (LabException notFrozen) {
-      // The usual case.
+      // Usually the file system is not frozen.
     }
   }
 

@@ -34,7 +34,7 @@ import java.util.random.RandomGenerator;
  * of a killed run. This class needs Linux, root, iproute2 and nsenter.
  */
 public final class Namespaces implements Connections, AutoCloseable {
-  /** Set aside for tests of networks (RFC 2544): 512 networks of 254 hosts. */
+  /** The range reserved for benchmarking (RFC 2544), used as 512 networks of 254 hosts. */
   private static final String NETWORKS = "198.";
 
   private static final int NETWORKS_FIRST = 18;
@@ -61,7 +61,7 @@ public final class Namespaces implements Connections, AutoCloseable {
   private final Map<Party, Place> places = new TreeMap<>();
   private final Set<Way> cuts = new HashSet<>();
 
-  /** Bytes of probes that arrived; grows only. */
+  /** The cumulative number of probe bytes that arrived in each direction. */
   private final Map<Way, Long> passed = new HashMap<>();
 
   /** The first three octets of every address; empty until the bridge exists. */
@@ -69,7 +69,7 @@ public final class Namespaces implements Connections, AutoCloseable {
 
   private boolean closed;
 
-  /** Creates an empty network for the cluster whose directory, within its run's, is given. */
+  /** Creates an empty network for a cluster, given its directory inside the run directory. */
   Namespaces(Path directory, RandomGenerator random) {
     this.name =
         NetworkNames.token(Objects.requireNonNull(directory.getParent())) + directory.getFileName();
@@ -150,7 +150,7 @@ public final class Namespaces implements Connections, AutoCloseable {
         continue;
       }
       Commands.run("ip", "addr", "add", candidate + "1/24", "dev", name);
-      // Another lab may have taken it in between; then both look for another.
+      // If another lab took the same network in the meantime, both try a different one.
       if (holders(candidate) == 1) {
         network = candidate;
         return;

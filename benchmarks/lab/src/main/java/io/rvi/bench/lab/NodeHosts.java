@@ -5,8 +5,8 @@ import io.rvi.bench.internal.host.Host;
 import java.util.OptionalLong;
 
 /**
- * A node's machine, for the harness's own experiments. {@link Host} is internal and may change in
- * any release.
+ * Gives the harness's own experiments access to a node's machine. {@link Host} is internal and may
+ * change in any release.
  */
 public final class NodeHosts {
   private NodeHosts() {}
@@ -16,7 +16,7 @@ public final class NodeHosts {
     return cluster.place(node).host();
   }
 
-  /** The node's process on that host; empty while it is down or embedded. */
+  /** Returns the node's pid on its host, or empty if the node is down or embedded. */
   public static OptionalLong pid(Cluster cluster, NodeId node) {
     return cluster.slot(node).pid();
   }

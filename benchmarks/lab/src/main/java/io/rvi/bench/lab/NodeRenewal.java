@@ -19,10 +19,10 @@ public final class NodeRenewal {
   private NodeRenewal() {}
 
   /**
-   * Closes the cluster's clients and nodes, deletes all they stored, and starts nodes with other
-   * settings. Each node must be running in a process of rvi's own.
+   * Closes the cluster's clients and nodes, deletes their data, and starts new nodes with other
+   * settings. Each node must be running in one of rvi's server processes.
    *
-   * @param settings replace all of the cluster's settings
+   * @param settings the new settings, which replace all existing ones
    */
   public static void run(Cluster cluster, Map<String, String> settings)
       throws StartException, IOException {
@@ -31,7 +31,7 @@ public final class NodeRenewal {
     }
     cluster.reconfigure(settings);
     List<NodeId> nodes = cluster.nodes();
-    // All stop before any starts, so that no old node talks to a new one.
+    // Stop all nodes before starting any, so that no old node talks to a new one.
     askAll(cluster, node -> ServerLine.HALT_NODE);
     for (NodeId node : nodes) {
       cluster.place(node).host().deleteTree(cluster.dataDir(node));
@@ -49,7 +49,7 @@ public final class NodeRenewal {
     askAll(cluster, node -> Objects.requireNonNull(starts.get(node)));
   }
 
-  /** Concurrently, because some protocols serve only once a majority is up. */
+  /** Sends the requests concurrently, because some nodes start only once a majority is up. */
   private static void askAll(Cluster cluster, Function<NodeId, String> request)
       throws StartException {
     ParallelStart.concurrently(

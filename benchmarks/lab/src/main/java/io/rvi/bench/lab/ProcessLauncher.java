@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * record ({@code n1.pid}).
  */
 final class ProcessLauncher implements Launcher, HostLauncher {
-  /** ZooKeeper holds a few kilobytes of state here. */
+  /** A small JVM is enough, because ZooKeeper holds only a few kilobytes of state. */
   private static final JvmSpec ZOOKEEPER_JVM =
       new JvmSpec(96, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
 
@@ -257,8 +257,8 @@ final class ProcessLauncher implements Launcher, HostLauncher {
   private List<String> options(String name, JvmSpec flags) {
     List<String> line = new ArrayList<>(flags(flags));
     line.addAll(SimulatedDisk.jvmFlags());
-    // The statistics file would stay in the host's temporary directory after a kill, and is mapped
-    // memory whose writes can stall the JVM on a busy disk.
+    // The perf data file would remain in the host's temporary directory after a kill. It is also
+    // memory-mapped, so writes to it can stall the JVM when the disk is busy.
     line.add("-XX:-UsePerfData");
     line.add("-XX:+ExitOnOutOfMemoryError");
     line.add("-XX:ErrorFile=" + directory.resolve(name + ".crash"));

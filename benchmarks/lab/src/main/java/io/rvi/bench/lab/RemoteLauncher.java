@@ -66,7 +66,7 @@ final class RemoteLauncher implements Launcher {
             dataDir);
   }
 
-  /** The same program, run from the host's cache. */
+  /** Copies a program to the host's cache, and returns the program with its remote paths. */
   private static Program copy(Program program, RemoteHost host) throws StartException {
     try {
       if (program instanceof Program.Native other) {
@@ -76,7 +76,8 @@ final class RemoteLauncher implements Launcher {
       return new Program.Jvm(
           host.copy(jvm.classPath()), jvm.properties(), jvm.mainClass(), jvm.arguments());
     } catch (IOException e) {
-      // The cause names the host and its paths, and the exception's message goes into the bundle.
+      // Only log the cause: it names the host and its paths, which must stay out of the exception's
+      // message because that goes into the result bundle.
       System.getLogger(RemoteLauncher.class.getName())
           .log(
               System.Logger.Level.WARNING,
@@ -88,7 +89,7 @@ final class RemoteLauncher implements Launcher {
     }
   }
 
-  /** Asks every host, so that a trial during which one was lost fails. */
+  /** Closes the launcher on every host, so that a trial fails if it has lost any host. */
   @Override
   public void close() {
     Cleanup closing = new Cleanup();

@@ -44,7 +44,7 @@ public final class ServerProcess {
   /** Exit code for a spec that cannot be used. */
   public static final int EXIT_CONFIGURATION = 3;
 
-  /** Exit code for a machine or service that does not allow the start. */
+  /** Exit code when the machine or a required service prevents the start. */
   public static final int EXIT_MACHINE = 6;
 
   private final InputStream in;
@@ -58,16 +58,16 @@ public final class ServerProcess {
   }
 
   /**
-   * A server process on the given streams.
+   * Creates a server process on the given streams.
    *
-   * @param in ends when the server is to stop
-   * @param out receives only the protocol's lines for the parent process
+   * @param in the request stream; the server stops when it ends
+   * @param out the stream to the parent process, which carries only protocol lines
    */
   public ServerProcess(InputStream in, PrintStream out) {
     this(in, out, Files::readString);
   }
 
-  /** The same for spec files that the lab did not write. */
+  /** Creates a server process with a custom reader, for spec files that the lab did not write. */
   public ServerProcess(InputStream in, PrintStream out, SpecReader reader) {
     this.reader = reader;
     this.in = in;
@@ -79,7 +79,7 @@ public final class ServerProcess {
    */
   public static void main(String[] arguments) {
     PrintStream lines = System.out;
-    // Whatever a library prints belongs in the log, not between the lines of the protocol.
+    // Send library output to the log, so that it does not mix with the protocol lines.
     System.setOut(System.err);
     int exit;
     try {
@@ -183,7 +183,7 @@ public final class ServerProcess {
     return server;
   }
 
-  /** Starts the node that follows the request in a line, and responds. Empty if it failed. */
+  /** Starts the node whose spec follows the request name, and responds. Empty on failure. */
   private Optional<Running> start(String request, String line) {
     try {
       Running node =
@@ -230,7 +230,7 @@ public final class ServerProcess {
 
   /** A running server. */
   private record Running(Supplier<NodeStatus> status, AutoCloseable closeable, Runnable halt) {
-    /** Both as one server, which runs only while both do. */
+    /** Combines two servers into one, which counts as running only while both are. */
     Running and(Running other) {
       return new Running(
           () -> {

@@ -53,9 +53,9 @@ public final class ThreadTimes {
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      return Optional.empty(); // The process has ended.
+      return Optional.empty(); // The process has exited.
     }
-    // A kernel that does not count gives zeros.
+    // A kernel without scheduler statistics reports zeros.
     boolean isCounted = threads.values().stream().anyMatch(spent -> spent.ranNs() > 0);
     return isCounted ? Optional.of(new ThreadTimes(threads, compilers)) : Optional.empty();
   }

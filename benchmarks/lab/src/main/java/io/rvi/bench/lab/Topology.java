@@ -2,13 +2,16 @@ package io.rvi.bench.lab;
 
 /** Where the servers of a cluster run. */
 public enum Topology {
-  /** Everything runs in this JVM, even ZooKeeper. It suits first tries and tests, not citations. */
+  /**
+   * Everything runs in this JVM, including ZooKeeper. This suits tests and quick experiments, but
+   * not published measurements.
+   */
   EMBEDDED,
-  /** One JVM on this host for each node and each ZooKeeper server, clients in this one. */
+  /** Each node and ZooKeeper server has its own JVM on this host. Clients run in this JVM. */
   PROCESSES,
   /**
-   * Each node on a machine of its own, reached over SSH; clients in this JVM. The command line and
-   * JMH connect to the hosts.
+   * Each node runs on its own machine, which is reached over SSH. Clients run in this JVM. The
+   * command line tool and JMH set up the connections to the hosts.
    */
   HOSTS,
   /** Like {@link #HOSTS}, with each node in a pod that is reached through kubectl. */

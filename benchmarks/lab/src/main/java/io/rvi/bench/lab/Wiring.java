@@ -1,12 +1,13 @@
 package io.rvi.bench.lab;
 
-/** How the parts of a cluster reach each other. */
+/** How the servers and clients of a cluster connect to each other. */
 public enum Wiring {
   /** All connections are direct, so link faults are not possible. */
   DIRECT,
   /**
-   * Each ordered pair has a TCP proxy of its own, in this JVM: node to node, node to ZooKeeper and
-   * client to node. Links can be delayed, limited and cut.
+   * Each pair of dialer and target has its own TCP proxy: node to node, node to ZooKeeper and
+   * client to node. The proxies run in this JVM or, with remote hosts, on the target's host. Links
+   * can be delayed, throttled and cut.
    */
   PROXIED,
   /**

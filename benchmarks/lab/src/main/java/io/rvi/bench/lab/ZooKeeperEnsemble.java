@@ -217,10 +217,10 @@ public final class ZooKeeperEnsemble {
     }
   }
 
-  /** Deletes what the cluster wrote here. No node may be running. */
+  /** Deletes the cluster's znodes. No node may be running. */
   void deleteClusterState() throws StartException {
     try (ZooKeeperProbe probe = ZooKeeperProbe.connect(connect())) {
-      // A deletion stops short when one of its znodes vanishes with an expiring session.
+      // A recursive delete stops early if a session expires and removes one of the znodes.
       for (int attempt = 0; probe.exists(root); attempt++) {
         if (attempt > ClusterSpec.NODES_MAX + 1) {
           throw new LabException("cannot delete " + root + ": something still writes there");
