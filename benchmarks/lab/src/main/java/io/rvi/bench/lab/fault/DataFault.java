@@ -126,7 +126,7 @@ record DataFault(Kind kind, Aim aim) implements Fault {
   }
 
   /** A damaged file and its original content. */
-  @SuppressWarnings("ArrayRecordComponent") // Handed over once, never changed.
+  @SuppressWarnings("ArrayRecordComponent") // The array is never modified.
   private record Harm(Path file, byte[] original) {}
 
   /** A stopped node with a damaged file or, if {@code harm} is empty, with no files. */

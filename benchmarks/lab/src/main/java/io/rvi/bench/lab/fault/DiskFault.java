@@ -91,8 +91,9 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
   /** Cuts the power of the given nodes, which must be running on loop volumes. */
   static Injected powerLossOf(Cluster cluster, List<NodeId> nodes) {
     Map<NodeId, LoopVolume> disks = disks(cluster, nodes);
-    // An fsync that overlaps the shutdown of its ext4 can succeed although its data is discarded,
-    // so a node that acknowledges after an fsync must not run on. An embedded one cannot be frozen.
+    // An fsync that overlaps the ext4 shutdown can succeed although its data is discarded. A node
+    // that acknowledges after fsync must therefore be paused first, or killed first if it is
+    // embedded and cannot be paused.
     boolean awaitsFsync = awaitsFsync(cluster);
     boolean canFreeze = cluster.spec().topology() == Topology.PROCESSES;
     if (awaitsFsync && canFreeze) {
@@ -164,7 +165,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
           restartIfFailed(node);
         }
         case ERROR -> {
-          // The file system stays failed until nobody uses it.
+          // A failed file system can be remounted only when no process uses it.
           if (cluster.status(node).state() != NodeStatus.State.STOPPED) {
             cluster.kill(node);
           }
@@ -175,7 +176,7 @@ record DiskFault(Kind kind, Aim aim) implements Fault {
       }
     }
 
-    /** A restart would hide a node's own recovery from a stall. */
+    /** Waits for a node to recover from a stall by itself, which a restart would hide. */
     private void awaitRecovery(NodeId node) {
       long deadline = System.nanoTime() + RECOVERY_MAX.toNanos();
       while (cluster.status(node).state() == NodeStatus.State.FAILED

@@ -79,12 +79,12 @@ public enum FaultKind {
     this.maker = maker;
   }
 
-  /** Its name in configuration. */
+  /** Returns the name used in configuration files. */
   public String text() {
     return text;
   }
 
-  /** The parameters it takes, in alphabetical order. */
+  /** Returns the names of the parameters, in alphabetical order. */
   public Set<String> parameterNames() {
     return new TreeSet<>(names);
   }

@@ -21,7 +21,7 @@ public final class FaultRunner {
   private final String topic;
   private final Duration patience;
 
-  /** Never goes back to false. */
+  /** Once true, this never becomes false again. */
   private volatile boolean over;
 
   /**

@@ -31,7 +31,7 @@ public record FaultSchedule(List<Entry> entries, long seed) {
   private static final int TENTHS_MAX = 4;
   private static final int TENTHS = 10;
 
-  /** Copies the list, orders it and refuses faults that overlap. */
+  /** Sorts the entries by time, and rejects overlapping faults. */
   public FaultSchedule {
     entries = entries.stream().sorted(Comparator.comparing(Entry::at)).toList();
     for (int i = 1; i < entries.size(); i++) {
@@ -63,7 +63,7 @@ public record FaultSchedule(List<Entry> entries, long seed) {
       }
     }
 
-    /** One line: {@code 5000ms 3000ms kill aim=leader}. */
+    /** Formats the entry on one line, such as {@code 5000ms 3000ms kill aim=leader}. */
     public String toText() {
       return at.toMillis() + "ms " + lasting.toMillis() + "ms " + spec.toText();
     }
@@ -81,7 +81,7 @@ public record FaultSchedule(List<Entry> entries, long seed) {
     return new FaultSchedule(entries, changed);
   }
 
-  /** When the last fault is healed, from the load's start. */
+  /** Returns the time from the start of the load until the last fault is healed. */
   public Duration length() {
     return entries.isEmpty()
         ? Duration.ZERO

@@ -3,7 +3,7 @@ package io.rvi.bench.lab.fault;
 import io.rvi.bench.lab.ClusterSpec;
 import java.util.Optional;
 
-/** The control, which shows how the same trial behaves without a fault. */
+/** The control case, which shows how the same trial behaves without a fault. */
 record NoFault() implements Fault {
   @Override
   public String name() {

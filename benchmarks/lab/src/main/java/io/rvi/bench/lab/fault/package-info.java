@@ -6,7 +6,8 @@
  * given cluster. Injecting a fault returns an {@link io.rvi.bench.lab.fault.Injected}, which
  * verifies that the fault took effect and later heals the fault. {@link
  * io.rvi.bench.lab.fault.FaultRunner} runs a schedule, and checks the cluster's health before and
- * after. A trial is invalid if one of its faults did not take effect.
+ * after. A trial is invalid if one of its faults did not take effect. Start reading at {@code
+ * FaultKind}, which lists all faults.
  */
 @NullMarked
 package io.rvi.bench.lab.fault;
