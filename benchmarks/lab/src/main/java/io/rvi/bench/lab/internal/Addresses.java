@@ -4,14 +4,13 @@ import io.rvi.bench.lab.Party;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.StartException;
 
-/** Where servers find addresses to listen at. */
+/** Allocates listen addresses for servers. */
 @FunctionalInterface
 public interface Addresses {
   /**
-   * An address that nobody listens at.
+   * Allocates an unused address for a server.
    *
-   * @param party who will
-   * @throws StartException when there is none
+   * @throws StartException if no address is available
    */
   Endpoint take(Party party) throws StartException;
 }

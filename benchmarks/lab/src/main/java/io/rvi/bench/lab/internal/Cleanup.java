@@ -3,11 +3,11 @@ package io.rvi.bench.lab.internal;
 import io.rvi.bench.lab.LabException;
 import org.jspecify.annotations.Nullable;
 
-/** Runs all steps of a clean-up, whichever of them fail, and reports the failures at the end. */
+/** Runs every step of a cleanup even if some fail, and reports the failures at the end. */
 public final class Cleanup {
   private @Nullable LabException failure;
 
-  /** Runs a step and keeps its failure. */
+  /** Runs a step, and saves any failure for {@link #finish}. */
   public void attempt(Step step) {
     try {
       step.run();
@@ -24,9 +24,9 @@ public final class Cleanup {
   }
 
   /**
-   * Throws what failed, if anything did.
+   * Throws the saved failures, if there are any.
    *
-   * @param what what was to be closed
+   * @param what the resource that was being closed, for the message
    */
   public void finish(String what) {
     if (failure != null) {
@@ -35,7 +35,7 @@ public final class Cleanup {
     }
   }
 
-  /** One step of a clean-up. */
+  /** One step of a cleanup. */
   public interface Step {
     void run() throws Exception;
   }

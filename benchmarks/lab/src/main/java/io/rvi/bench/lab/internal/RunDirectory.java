@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * The directory of one run of the lab, deleted with all it holds when the run ends.
+ * The directory of one lab run, which is deleted with its contents when the run ends.
  *
- * <p>Its name and its file {@code owner} say which process made it, so that a later run can tell
- * the leftovers of a dead one from the belongings of a live one.
+ * <p>The directory's name and its {@code owner} file identify the process that created it, so that
+ * a later run can distinguish the leftovers of a dead run from the files of a live one.
  */
 public final class RunDirectory implements AutoCloseable {
   public static final String PREFIX = "run-";
@@ -29,9 +29,10 @@ public final class RunDirectory implements AutoCloseable {
   }
 
   /**
-   * Creates one for this process.
+   * Creates a run directory for this process.
    *
-   * @param base where run directories lie; created when absent, and then deleted with the last
+   * @param base the parent of all run directories; if this call creates it, {@link #close} deletes
+   *     it again unless another run is using it
    */
   public static RunDirectory create(Path base) throws StartException {
     ProcessHandle self = ProcessHandle.current();
@@ -53,12 +54,12 @@ public final class RunDirectory implements AutoCloseable {
     }
   }
 
-  /** Where it is; absolute, without symbolic links. */
+  /** Returns the absolute path, with symbolic links resolved. */
   public Path path() {
     return path;
   }
 
-  /** Deletes it and all it holds. */
+  /** Deletes the directory and its contents. */
   @Override
   public void close() {
     try {
@@ -67,19 +68,15 @@ public final class RunDirectory implements AutoCloseable {
         Files.deleteIfExists(path.getParent());
       }
     } catch (DirectoryNotEmptyException e) {
-      // Another run is at work there: its directory.
+      // Another run is still using the base directory.
     } catch (IOException e) {
       throw new LabException("cannot delete the run directory " + path + ": " + e, e);
     }
   }
 
-  /**
-   * A process as it is told from others that had or will have its number.
-   *
-   * @param start when it started
-   */
+  /** Identifies a process by its pid and start time, because pids are reused. */
   public record ProcessRecord(long pid, Instant start) {
-    /** The kernel counts in ticks from boot; a step of the clock moves what it reports a little. */
+    /** The kernel stores start times as ticks since boot, so a clock step shifts them a little. */
     private static final long TOLERANCE_MS = 2_000;
 
     public static ProcessRecord of(ProcessHandle process) {
@@ -101,7 +98,7 @@ public final class RunDirectory implements AutoCloseable {
       return pid + " " + start.toEpochMilli() + "\n";
     }
 
-    /** Whether this very process still lives. */
+    /** Whether this process, rather than a later one with the same pid, is still alive. */
     public boolean isAlive() {
       return ProcessHandle.of(pid)
           .filter(ProcessHandle::isAlive)

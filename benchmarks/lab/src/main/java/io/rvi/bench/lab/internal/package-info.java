@@ -1,4 +1,7 @@
-/** Directories, addresses, time limits and clean-up that the parts of the lab share. */
+/**
+ * Shared internals of the lab: run directories, server placement, addresses, timeouts and cleanup.
+ * Start with {@code RunDirectory}.
+ */
 @NullMarked
 package io.rvi.bench.lab.internal;
 
