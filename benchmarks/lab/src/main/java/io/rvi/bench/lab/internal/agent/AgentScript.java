@@ -4,25 +4,27 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The shell script that copies rvi to a host and starts its agent. It is a constant: paths and
- * addresses follow as lines of its input, so no shell ever parses them.
+ * The shell script that copies rvi to a host and starts its agent. The script is a constant. Paths
+ * and addresses are sent as lines on its standard input, so no shell ever parses them.
  */
 final class AgentScript {
-  /** Starts each line that the script prints, because a login script may print others. */
+  /** The prefix of each line that the script prints, because a login script may print others. */
   static final String MARK = "rvi: ";
 
   /** The script prints this first on both streams, which separates its output from the login's. */
   static final String LOGGED_IN = MARK + "login";
 
-  /** Starts the word by which the agent reports a {@link SetupStage}, a cause and a remedy. */
+  /** The prefix of the message in which the agent reports a failed stage, a cause and a remedy. */
   static final String ERROR = "error ";
 
   /**
-   * Reads the host's settings; then a name, size and timeout per file to cache, and an empty line;
-   * then, if the input goes on, a main class to run on those files. It has no single quote,
-   * backslash or exclamation mark, and is sent as one line, so every login shell passes it on
-   * unchanged. Java knows {@code --enable-native-access} from release 17 on. Relative paths start
-   * at {@code $HOME}, because a login script may have changed the directory.
+   * The script's input is the host's settings, then one line with a name, size and timeout for each
+   * file to cache, then an empty line, and optionally a main class to run with those files.
+   *
+   * <p>The script contains no single quote, backslash or exclamation mark, and is sent as one line,
+   * so every login shell passes it on unchanged. It detects Java 17 or later by the option {@code
+   * --enable-native-access}. Relative paths are resolved against {@code $HOME}, because a login
+   * script may have changed the working directory.
    */
   static final String SCRIPT =
       """
@@ -79,7 +81,7 @@ final class AgentScript {
         "\n", java, anchored(host.work()), host.address(), Boolean.toString(host.sudo()), owner);
   }
 
-  /** The command that shows a stage fail when it is run on the host. */
+  /** Returns a command that reproduces a stage's failure when it is run on the host. */
   static String reproducing(HostSpec host, SetupStage stage, String java) {
     String work = remote(anchored(host.work()).replaceFirst("/?$", "/rvi-work"));
     return switch (stage) {
@@ -91,7 +93,7 @@ final class AgentScript {
     };
   }
 
-  /** A command line as a user types it. */
+  /** Formats a command line as a user would type it, with shell quoting. */
   static String typed(List<String> words) {
     return words.stream().map(AgentScript::quoted).collect(Collectors.joining(" "));
   }

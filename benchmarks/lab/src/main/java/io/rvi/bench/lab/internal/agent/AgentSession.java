@@ -13,14 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One process of ssh or kubectl, which runs {@link AgentScript#SCRIPT} on a host. */
+/** An ssh or kubectl process that runs {@link AgentScript#SCRIPT} on a host. */
 public final class AgentSession implements AutoCloseable {
   private static final long SETUP_MAX_S = 90;
 
   /** A copy that is slower than this counts as stalled. */
   private static final long BYTES_PER_SECOND_MIN = 50_000;
 
-  /** For the remote command to clean up after its input has ended. */
+  /** The time for the remote command to clean up after its input has ended. */
   private static final long END_MAX_S = 30;
 
   private static final long LAST_WORDS_MAX_S = 2;
@@ -37,7 +37,7 @@ public final class AgentSession implements AutoCloseable {
   private String word = "";
   private @Nullable Ending ending;
 
-  /** Connects. */
+  /** Starts the ssh or kubectl process for a host. */
   public AgentSession(HostSpec host) throws IOException {
     this(host, launch(Transport.of(host)));
   }
@@ -49,7 +49,10 @@ public final class AgentSession implements AutoCloseable {
     this.errors = ProcessOutput.all(process.getErrorStream());
   }
 
-  /** Ctrl-C reaches the whole process group, and the harness needs its connections to clean up. */
+  /**
+   * Starts the process with SIGINT ignored, because Ctrl-C reaches the whole process group and the
+   * harness needs its connections to clean up.
+   */
   private static Process launch(Transport transport) throws IOException {
     List<String> line =
         new ArrayList<>(List.of("sh", "-c", "trap '' INT; exec \"$@\"", "rvi-agent"));
@@ -67,7 +70,7 @@ public final class AgentSession implements AutoCloseable {
     return within(
         copyMaxSeconds(bytes),
         () -> {
-          // Reading comes first, so that a login that runs no command is heard out.
+          // Read before writing, to capture all output of a login that never runs the command.
           expect("login");
           proxies = process.descendants().toList();
           reached = SetupStage.LOGIN;
@@ -77,7 +80,7 @@ public final class AgentSession implements AutoCloseable {
           Path cache = Path.of(expect("cache "));
           for (Upload upload : uploads) {
             long size = Files.size(upload.file());
-            // There is no lease yet, so the host needs a limit of its own.
+            // There is no lease yet, so the host needs its own timeout.
             say(upload.name() + " " + size + " " + copyMaxSeconds(size));
             expect("send", "have");
             if (word.equals("send")) {
@@ -96,11 +99,11 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Runs a class on the files of {@link #cache}. Its arguments are rvi's directory, the data
-   * address, whether sudo is allowed, and a pod's name. It prints {@link #ready} or {@link
-   * #failed}.
+   * Runs a main class with the files from {@link #cache} as its class path. Its arguments are rvi's
+   * directory, the data address, whether sudo is allowed, and the pod's name. The class must print
+   * {@link #ready} or {@link #failed}.
    *
-   * @return the text that it gave to {@link #ready}
+   * @return the text that the class passed to {@link #ready}
    */
   public String start(String mainClass) throws IOException {
     return within(
@@ -112,12 +115,12 @@ public final class AgentSession implements AutoCloseable {
         });
   }
 
-  /** The line by which a started class reports success. */
+  /** Returns the line that a started class prints to report success. */
   public static String ready(String text) {
     return AgentScript.MARK + "ready " + text;
   }
 
-  /** The line by which it reports a cause and a remedy instead. */
+  /** Returns the line that a started class prints to report a failure's cause and remedy. */
   public static String failed(SetupStage stage, String text) {
     return AgentScript.MARK + AgentScript.ERROR + stage + " " + text.replaceAll("\\s+", " ");
   }
@@ -127,7 +130,7 @@ public final class AgentSession implements AutoCloseable {
     return process.getOutputStream();
   }
 
-  /** Its standard output. */
+  /** The remote command's standard output. */
   public BufferedReader output() {
     return output;
   }
@@ -146,7 +149,7 @@ public final class AgentSession implements AutoCloseable {
     try {
       return exchange.run();
     } catch (IOException e) {
-      // A failed write leaves the script's last word unread.
+      // After a failed write, the script's last message is still unread.
       if (output.ready()) {
         next();
       }
@@ -157,7 +160,7 @@ public final class AgentSession implements AutoCloseable {
     }
   }
 
-  /** Records how the process has ended, and only then kills it, which would hide that. */
+  /** Records how the process ended before killing it, because the kill would hide the cause. */
   private synchronized Ending end(boolean isStalled) {
     if (ending == null) {
       Integer exitCode =
@@ -180,7 +183,7 @@ public final class AgentSession implements AutoCloseable {
     var unused = end(false);
   }
 
-  /** Why the agent no longer answers, and the remedy. For a pod, this asks the API. */
+  /** Explains why the agent no longer responds and what to do. For a pod, this queries the API. */
   public String explainLoss() {
     Ending last = end(false);
     return Transport.of(host)
@@ -215,7 +218,7 @@ public final class AgentSession implements AutoCloseable {
     word = "";
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       int mark = line.indexOf(AgentScript.MARK);
-      // A login script may print anything, even the mark.
+      // A login script may print anything, even the script's prefix.
       if (reached == SetupStage.CONNECTION ? line.endsWith(AgentScript.LOGGED_IN) : mark >= 0) {
         word =
             reached == SetupStage.CONNECTION
@@ -230,9 +233,9 @@ public final class AgentSession implements AutoCloseable {
   }
 
   /**
-   * Kills the process and the proxies that ssh started for jump hosts, which also frees threads
-   * that are blocked on it. Proxies are noted at login too, because they are orphans once ssh has
-   * died.
+   * Kills the process and the proxies that ssh started for jump hosts, which also releases threads
+   * that are blocked on it. The proxies are also recorded at login, because they are no longer
+   * descendants once ssh has died.
    */
   public void abort() {
     List<ProcessHandle> children = process.descendants().toList();
@@ -256,7 +259,7 @@ public final class AgentSession implements AutoCloseable {
     }
   }
 
-  /** Part of the dialogue with the script. */
+  /** One step of the exchange with the script. */
   private interface Exchange<T> {
     T run() throws IOException;
   }

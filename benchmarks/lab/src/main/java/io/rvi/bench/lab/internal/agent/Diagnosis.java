@@ -3,19 +3,20 @@ package io.rvi.bench.lab.internal.agent;
 import java.util.List;
 
 /**
- * Explains a session that ended during its setup: its stage, the cause in the host's words, the
- * remedy and a command that shows the same.
+ * Explains why a session ended during setup. The explanation gives the stage, the cause with the
+ * host's output, the remedy and a command that reproduces the failure.
  *
- * @param reached the last stage that the script announced, or the connection before that
- * @param java the command that the script chose
- * @param word the script's last word, if it had one
+ * @param reached the last stage that the script announced, or the connection stage if it announced
+ *     none
+ * @param java the Java command that the script chose
+ * @param word the script's last message, if any
  */
 record Diagnosis(HostSpec host, SetupStage reached, String java, String word, Ending ending) {
   private static final String SET_JAVA =
       "install a JDK 17 or later there, or set hostJava to its bin/java";
   private static final String SET_WORK = "set hostWork to another directory";
 
-  /** One line for the user. */
+  /** Returns the explanation as one line for the user. */
   String text() {
     if (word.startsWith(AgentScript.ERROR)) {
       String[] parts = word.substring(AgentScript.ERROR.length()).split(" ", 2);

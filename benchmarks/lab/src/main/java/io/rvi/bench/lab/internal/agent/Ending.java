@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * How the process of a {@link Transport} ended.
  *
  * @param output what the login printed on standard output
- * @param errors its standard error, which includes banners and the remote command's
- * @param exitCode null if it stalled
+ * @param errors the standard error, including banners and the remote command's errors
+ * @param exitCode the exit code, or null if the process stalled
  */
 record Ending(String output, String errors, @Nullable Integer exitCode) {
 
@@ -16,7 +16,7 @@ record Ending(String output, String errors, @Nullable Integer exitCode) {
     return exitCode != null && exitCode == code;
   }
 
-  /** What precedes the script's mark is a banner or comes from a login script. */
+  /** Returns the error lines after the login marker, which skips banners and login scripts. */
   List<String> sinceLogin() {
     int mark = errors.lastIndexOf(AgentScript.LOGGED_IN);
     return lines(errors.substring(mark < 0 ? 0 : mark + AgentScript.LOGGED_IN.length()));
@@ -27,7 +27,7 @@ record Ending(String output, String errors, @Nullable Integer exitCode) {
     return all.subList(Math.max(0, all.size() - Failure.QUOTED_LINES_MAX), all.size());
   }
 
-  /** Without control characters, which a terminal would obey. */
+  /** Splits text into lines, and removes control characters that a terminal would interpret. */
   static List<String> lines(String text) {
     return text.lines()
         .map(line -> line.replaceAll("\\p{Cntrl}", " ").strip())

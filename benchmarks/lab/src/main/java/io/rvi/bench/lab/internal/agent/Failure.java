@@ -3,9 +3,9 @@ package io.rvi.bench.lab.internal.agent;
 import java.util.List;
 
 /**
- * Why a host cannot be used.
+ * The reason why a host cannot be used.
  *
- * @param said the host's own words
+ * @param said the relevant lines of the host's output
  */
 record Failure(SetupStage stage, String cause, List<String> said, String remedy) {
   static final int QUOTED_LINES_MAX = 3;

@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How to reach and use one host. An empty text leaves a value to the SSH configuration.
+ * Describes how to reach and use one host. An empty string leaves a value to the SSH configuration.
  *
- * @param destination {@code [user@]host}, where host may be an alias of the SSH configuration
- * @param address the data address; empty for the one at which the host took the SSH connection
- * @param work an existing or creatable directory, in which rvi uses only {@code rvi-work}
- * @param sudo whether cuts may use nftables
- * @param zone its availability zone; empty if it is unknown
- * @param pod null for a host that is reached over SSH; else the destination is the pod's name
+ * @param destination {@code [user@]host}, where host may be an alias in the SSH configuration
+ * @param address the data address; if empty, the address on which the host accepted the SSH
+ *     connection
+ * @param work a directory that exists or can be created; rvi uses only {@code rvi-work} inside it
+ * @param sudo whether link cuts may use nftables
+ * @param zone the host's availability zone, or empty if it is unknown
+ * @param pod the pod, whose name is then the destination, or null for an SSH host
  */
 public record HostSpec(
     String destination,
@@ -32,12 +33,12 @@ public record HostSpec(
   private static final String NAME = "[A-Za-z0-9_][A-Za-z0-9._-]*";
 
   /**
-   * Options of ssh.
+   * The options for ssh.
    *
-   * @param config a file to use in place of the user's SSH configuration
+   * @param config a file to use instead of the user's SSH configuration
    */
   public record Login(String config, String port, String keyFile) {
-    /** Throws {@link IllegalArgumentException} for a port that is none. */
+    /** Throws {@link IllegalArgumentException} for an invalid port. */
     public Login {
       require(
           port.isEmpty() || (port.matches("[1-9]\\d{0,4}") && Integer.parseInt(port) <= 65_535),
@@ -61,7 +62,7 @@ public record HostSpec(
         zone.isEmpty() || zone.matches(NAME),
         zone,
         "is not the name of a zone; use letters, digits, dots, dashes and underscores");
-    // Paths travel as lines, and end up in a class path and in a quoted JVM option.
+    // Paths are sent as lines, and end up in a class path and in a quoted JVM option.
     for (String path : List.of(work, java)) {
       require(
           path.matches("[^\\p{Cntrl}:\"]+"),
@@ -70,26 +71,29 @@ public record HostSpec(
     }
   }
 
-  /** An SSH host in an unknown zone. */
+  /** Creates the spec of an SSH host in an unknown zone. */
   public HostSpec(
       String destination, Login login, String address, String work, String java, boolean sudo) {
     this(destination, login, address, work, java, sudo, "", null);
   }
 
-  /** A pod; the directory and the Java command are taken from this one. */
+  /** Returns the spec of a pod, with this spec's work directory and Java command. */
   public HostSpec at(Pods.Found found) {
     return new HostSpec(
         found.pod().name(), login, found.address(), work, java, false, found.zone(), found.pod());
   }
 
-  /** Reads {@code destination} or {@code destination=address}; the rest is taken from this one. */
+  /**
+   * Parses {@code destination} or {@code destination=address}, and takes the login, work directory,
+   * Java command and sudo setting from this spec.
+   */
   public HostSpec at(String entry) {
     String[] parts = entry.strip().split("\\s*=\\s*", 2);
     require(parts.length == 1 || !parts[1].isEmpty(), entry, "lacks the address after =");
     return new HostSpec(parts[0], login, parts.length == 2 ? parts[1] : "", work, java, sudo);
   }
 
-  /** Writes a list for a JMH fork, to a file that is deleted when this process ends. */
+  /** Writes the hosts to a file for a JMH fork. The file is deleted when this process exits. */
   public static Path write(List<HostSpec> hosts) {
     try {
       Path file = Files.createTempFile("rvi-hosts", ".json");
@@ -100,7 +104,7 @@ public record HostSpec(
     }
   }
 
-  /** Reads what {@link #write} wrote. */
+  /** Reads a file from {@link #write}. */
   public static List<HostSpec> read(Path file) throws IOException {
     return List.of(JsonMapper.shared().readValue(Files.readString(file), HostSpec[].class));
   }

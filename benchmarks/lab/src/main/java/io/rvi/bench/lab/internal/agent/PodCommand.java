@@ -9,7 +9,7 @@ import java.util.Optional;
  * their cause is read from the API.
  */
 record PodCommand(Pod pod) implements Transport {
-  /** A process that a signal has ended has a higher exit code. */
+  /** A process that was killed by a signal exits with this value plus the signal number. */
   private static final int SIGNALLED = 128;
 
   @Override
@@ -44,7 +44,7 @@ record PodCommand(Pod pod) implements Transport {
         .map(one -> new Failure(SetupStage.CONNECTION, one.cause(), List.of(), one.remedy()));
   }
 
-  /** Why kubectl itself has ended; empty if it has only passed on the exit code of its command. */
+  /** Explains why kubectl itself ended, or returns empty if it only relayed the command's exit. */
   static Optional<Failure> ofKubectl(Ending ending) {
     Integer code = ending.exitCode();
     List<String> said = ending.sinceLogin();

@@ -11,7 +11,7 @@ public enum SetupStage {
   DATA_ADDRESS,
   FIREWALL;
 
-  /** Its name in messages. */
+  /** Returns the name used in messages. */
   String label() {
     return this == JAVA ? "Java" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }

@@ -12,7 +12,10 @@ record SshCommand(HostSpec host) implements Transport {
   private static final int SSH_FAILED = 255;
   private static final int NO_COMMAND = 127;
 
-  /** ssh exits with 255 whatever went wrong. Whole lines must match, so that banners do not. */
+  /**
+   * Known ssh errors, recognized by their messages because ssh exits with 255 for all of them. The
+   * patterns match whole lines, so that banners do not match by accident.
+   */
   private enum Complaint {
     CHANGED_KEY("@ +WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! +@"),
     UNKNOWN_KEY("Host key verification failed\\."),
@@ -39,7 +42,7 @@ record SshCommand(HostSpec host) implements Transport {
     }
   }
 
-  /** Host-key checks, keys and jump hosts stay as the user has configured them. */
+  /** Leaves host key checks, keys and jump hosts as the user has configured them. */
   @Override
   public List<String> line() {
     List<String> line = new ArrayList<>(List.of("ssh", "-T", "-a", "-x"));
@@ -50,7 +53,7 @@ record SshCommand(HostSpec host) implements Transport {
             // Ends ssh within a minute if the host goes silent after rvi was killed.
             "ServerAliveInterval=15",
             "ServerAliveCountMax=4",
-            // A master would carry the user's own sessions, and rvi kills its ssh at the end.
+            // A control master would carry the user's own sessions, and rvi kills its ssh on exit.
             "ControlMaster=no",
             "ClearAllForwardings=yes",
             "RemoteCommand=none")) {

@@ -14,12 +14,12 @@ interface Transport {
   /** The program's command line. */
   List<String> line();
 
-  /** What a user types to run a shell command on the host in the same way. */
+  /** Returns the command line that a user would type to run a shell command on the host. */
   String typed(String command);
 
   /** Why the script did not start. */
   Failure beforeLogin(Ending ending);
 
-  /** Why the connection broke; empty if the script or the agent ended by itself. */
+  /** Explains why the connection broke, or returns empty if the script or agent exited itself. */
   Optional<Failure> afterLogin(Ending ending);
 }

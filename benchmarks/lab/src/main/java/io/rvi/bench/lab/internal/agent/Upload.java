@@ -14,14 +14,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A local file and its name in a host's cache, which is its SHA-256.
+ * A local file and its name in a host's cache, which is its SHA-256 hash.
  *
- * @param name ends in {@code .jar} unless the file is an executable
+ * @param name the hash, followed by {@code .jar} unless the file is an executable
  */
 public record Upload(Path file, String name) {
   private static final Map<Path, Upload> KNOWN = new HashMap<>();
 
-  /** A jar, a class directory or an executable. Each is hashed once per process. */
+  /** Prepares a jar, class directory or executable for upload. Each is hashed once per process. */
   public static synchronized Upload of(Path entry) throws IOException {
     Upload known = KNOWN.get(entry);
     if (known == null) {
@@ -33,7 +33,7 @@ public record Upload(Path file, String name) {
     return known;
   }
 
-  /** Sorted and without times, so that equal contents have equal hashes. */
+  /** Packs a directory into a jar. Sorted entries and fixed timestamps make the hash stable. */
   private static Path pack(Path directory) throws IOException {
     Path jar = Files.createTempFile("rvi-classes", ".jar");
     jar.toFile().deleteOnExit();
