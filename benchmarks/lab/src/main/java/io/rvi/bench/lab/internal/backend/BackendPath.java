@@ -25,29 +25,30 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The jars and class directories of key {@code backendPath}.
+ * The jars and class directories listed in the setting {@code backendPath}.
  *
  * <p>They extend the class path of the whole process, because JMH builds a fork's class path from
- * property {@code java.class.path} alone. Node processes inherit them through the same property.
+ * the property {@code java.class.path} alone. Node processes inherit them through the same
+ * property.
  */
 public final class BackendPath {
   private static final String PROPERTY = "java.class.path";
   private static final String OWN = ManagementFactory.getRuntimeMXBean().getClassPath();
 
-  // Guarded by the class. A replaced loader stays open, because its backends may still be in use.
+  // Guarded by the class lock. A replaced loader stays open, because its backends may be in use.
   private static List<Path> entries = List.of();
   private static @Nullable ClassLoader loader;
 
-  // Every Cell looks its backend up, and a scan opens every entry of the class path.
+  // Cached because every Cell looks up its backend, and a scan opens every class path entry.
   private static @Nullable ClassLoader scanned;
   private static List<ServiceLoader.Provider<LogBackend>> providers = List.of();
 
   private BackendPath() {}
 
   /**
-   * Replaces the extension; an empty list removes it.
+   * Replaces the class path extension. An empty list removes it.
    *
-   * @throws IOException saying why the paths cannot be used; nothing has changed then
+   * @throws IOException if the paths cannot be used, in which case nothing changes
    */
   public static synchronized void use(List<String> paths) throws IOException {
     List<Path> found = new ArrayList<>();

@@ -4,21 +4,22 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 
 /**
- * How long the servers of the lab's ZooKeeper ensemble wait for a silent member. No session expires
- * while the ensemble has no leader, so a longer wait than {@code failureDetection} would prolong
- * the outages of only those backends that need ZooKeeper.
+ * Computes how long the lab's ZooKeeper servers wait for an unresponsive ensemble member. No
+ * session expires while the ensemble has no leader, so waiting longer than {@code failureDetection}
+ * would prolong outages only for the backends that need ZooKeeper.
  */
 public final class SyncLimit {
-  /** The row of the parity sheet. */
+  /** The key of this limit's row in the parity sheet. */
   public static final String KEY = "zooKeeperSyncLimit";
 
   /**
-   * The limit also bounds a follower's fsync and the handshake of an election, which cold JVMs on a
-   * busy machine can miss. An ensemble that flaps renews every session, and so hides real failures.
+   * The limit also applies to a follower's fsync and to the election handshake, and cold JVMs on a
+   * busy machine can miss a shorter one. The ensemble would then flap, which renews every session
+   * and hides real failures.
    */
   private static final long MS_MIN = 500;
 
-  /** The leader counts whole ticks, so a limit of one could pass at once. */
+  /** The leader counts whole ticks, so a limit of one tick could expire immediately. */
   private static final int TICKS_MIN = 2;
 
   private SyncLimit() {}
@@ -28,7 +29,7 @@ public final class SyncLimit {
     return ticks(settings.get(CommonSettings.FAILURE_DETECTION).toMillis(), tickMs);
   }
 
-  /** The nearest {@code syncLimit} to a time that an ensemble can keep. */
+  /** Returns the {@code syncLimit} closest to a duration, but at least the safe minimum. */
   public static int ticks(long limitMs, int tickMs) {
     return (int) Math.max(TICKS_MIN, Math.round((double) Math.max(MS_MIN, limitMs) / tickMs));
   }
