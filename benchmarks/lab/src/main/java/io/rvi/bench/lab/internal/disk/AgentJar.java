@@ -13,7 +13,10 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Packs {@link FsyncAgent} with its delays and a patched file channel, for JVMs of this JDK. */
+/**
+ * Builds a jar with {@link FsyncAgent}, its delay table and a patched file channel class. The jar
+ * works only with the JDK that built it.
+ */
 final class AgentJar {
   private AgentJar() {}
 

@@ -16,8 +16,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The Java agent that delays {@link FileChannel#force}. This one class file joins the class paths
- * of other products, so it may use only the JDK.
+ * The Java agent that delays {@link FileChannel#force}. This single class file is added to the
+ * class paths of other products, so it may use only the JDK.
  */
 public final class FsyncAgent {
   static final String CHANNEL = "sun.nio.ch.FileChannelImpl";
@@ -35,7 +35,7 @@ public final class FsyncAgent {
 
   private FsyncAgent() {}
 
-  /** A failure here ends the JVM, so no server can run without its delay. */
+  /** Installs the patch. A failure aborts the JVM, so no server can run without its delay. */
   public static void premain(String isLinux, Instrumentation jvm)
       throws IOException, ClassNotFoundException, UnmodifiableClassException {
     hasExactTimers = Boolean.parseBoolean(isLinux);
@@ -49,21 +49,22 @@ public final class FsyncAgent {
     }
   }
 
-  /** Runs before the real fsync, so a power loss during the delay still takes the data. */
+  /** Runs before the real fsync, so that a power loss during the delay still loses the data. */
   public static void pause() {
     long delayNs = delaysNs.get(ThreadLocalRandom.current().nextInt(delaysNs.limit()));
     lastDelayNs = delayNs;
     long endNs = System.nanoTime() + delayNs;
     while (endNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
       long leftNs = endNs - System.nanoTime();
-      // These are the steps of TimedWaits, which is not on this class path.
+      // This duplicates the stepping in TimedWaits, which is not on this class path.
       LockSupport.parkNanos(
           hasExactTimers || leftNs <= LAST_STEP_NS ? leftNs : leftNs - leftNs / 5);
     }
   }
 
   /**
-   * Takes a file and a record size, and prints the times of fsyncs unless one escapes its delay.
+   * Prints the durations of a series of fsyncs, and fails if any was not delayed. The arguments are
+   * a file and a record size.
    */
   public static void main(String[] arguments) throws IOException {
     ByteBuffer record = ByteBuffer.allocate(Integer.parseInt(arguments[1]));

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The time added to each fsync: {@code usual}, plus {@code stall} for a share of them. */
+/** The time added to each fsync: {@code usual}, plus {@code stall} for a fraction of them. */
 public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
   private static final Pattern WITH_STALLS =
       Pattern.compile("([^+]+)\\+(.+) at +(\\d*\\.?\\d+) *%");
@@ -21,7 +21,7 @@ public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
               + " lognormal(2ms, 0.6) and, with rare stalls, 2ms + 30ms at 1%.",
           FsyncDelay::validate);
 
-  /** The rarest stall, at 0.01%, gets ten of these. */
+  /** The size of the delay table. The rarest allowed stall, 0.01%, gets ten entries. */
   private static final int DRAWS = 100_000;
 
   private static final long MAX_NS = 10_000_000_000L;
@@ -39,7 +39,7 @@ public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
         Delay.parse(parts.group(1).strip()), Delay.parse(parts.group(2).strip()), percent / 100);
   }
 
-  /** Whether a valid value of the key delays anything. */
+  /** Whether a valid {@code fsyncDelay} value adds any delay. */
   public static boolean delays(String text) {
     FsyncDelay delay = parse(text);
     return delay.usual.meanNs() + delay.stall.meanNs() > 0;

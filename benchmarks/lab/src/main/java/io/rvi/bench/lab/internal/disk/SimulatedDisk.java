@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 
 /**
  * The {@link FsyncDelay} of the servers that this process starts. Like the fleet of hosts, it is
- * shared by the whole process, so that clusters, baselines and the calibration cannot differ in it.
+ * global to the process, so that clusters, baselines and calibration all use the same delay.
  */
 public final class SimulatedDisk {
-  // Guarded by the class. A jar stays until this process ends, because servers may be reading it.
+  // Guarded by the class lock. Jars are kept until exit, because servers may be reading them.
   private static final Map<String, Path> JARS = new HashMap<>();
   private static String current = FsyncDelay.KEY.defaultText();
 
   private SimulatedDisk() {}
 
-  /** Applies a value of the key to the servers that start from now on. */
+  /** Applies an {@code fsyncDelay} value to all servers that start later. */
   public static synchronized void use(String delay) throws IOException {
     if (FsyncDelay.delays(delay) && !JARS.containsKey(delay)) {
       try {
@@ -37,26 +37,27 @@ public final class SimulatedDisk {
     current = delay;
   }
 
-  /** Returns to the real disk. */
+  /** Removes the delay for servers that start later. */
   public static synchronized void reset() {
     current = FsyncDelay.KEY.defaultText();
   }
 
-  /** The value of the key that is in use. */
+  /** Returns the current {@code fsyncDelay} value. */
   public static synchronized String current() {
     return current;
   }
 
-  /** The options that a server's JVM needs; none on the real disk. */
+  /** Returns the JVM options that apply the delay, or none if there is no delay. */
   public static synchronized List<String> jvmFlags() {
     Path jar = JARS.get(current);
     return jar == null ? List.of() : List.of("-javaagent:" + jar + "=" + Linux.isAvailable());
   }
 
   /**
-   * The nanoseconds that fsyncs of an existing file take in a server's JVM.
+   * Measures fsyncs of an existing file in a JVM that has the servers' delay.
    *
-   * @throws IOException if one of them was not delayed
+   * @return the duration of each fsync in nanoseconds
+   * @throws IOException if any fsync was not delayed
    */
   public static List<Long> measure(Path file, int recordBytes) throws IOException {
     List<String> arguments = List.of(file.toString(), Integer.toString(recordBytes));
