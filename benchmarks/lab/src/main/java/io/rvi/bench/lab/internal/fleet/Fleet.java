@@ -20,8 +20,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The hosts that this process uses. There is one set per process, as there is one backend path,
- * because checks, calibration, baselines and labs must all share its connections.
+ * The remote hosts that this process uses. Like the backend path, the fleet is global to the
+ * process, because checks, calibration, baselines and labs must all share its connections.
  */
 public final class Fleet implements AutoCloseable {
   private static volatile Fleet current = new Fleet(List.of(), Map.of());
@@ -34,7 +34,7 @@ public final class Fleet implements AutoCloseable {
     this.problems = problems;
   }
 
-  /** Replaces the hosts in use, and connects to all at once. See {@link #problems} for failures. */
+  /** Replaces the current fleet, connecting in parallel. See {@link #problems} for failures. */
   public static synchronized Fleet open(List<HostSpec> specs) {
     current.close();
     List<CompletableFuture<RemoteHost>> attempts = new ArrayList<>();
@@ -58,12 +58,12 @@ public final class Fleet implements AutoCloseable {
     return current;
   }
 
-  /** The neutral name of the host at an index of the user's list. */
+  /** Returns the anonymous name of the host at an index in the user's list. */
   public static String name(int index) {
     return "host" + (index + 1);
   }
 
-  /** The index of a coordinator's host: those after the last node's, and then the first again. */
+  /** Returns a coordinator's host index. Coordinators follow the last node and wrap around. */
   public static int coordinatorHost(int coordinator, int nodes, int hosts) {
     return (nodes + coordinator) % hosts;
   }
@@ -81,13 +81,13 @@ public final class Fleet implements AutoCloseable {
     return current;
   }
 
-  /** Where a baseline's nodes run: on the hosts in use, or else locally. */
+  /** Returns where a baseline's nodes run: on the fleet's hosts if there are any, else locally. */
   public static List<Place> placesOr(Place local) {
     List<Place> places = current.hosts().stream().map(RemoteHost::place).toList();
     return places.isEmpty() ? List.of(local) : places;
   }
 
-  /** Replaces the hosts' directories and data addresses with neutral names. */
+  /** Replaces the hosts' directories and data addresses with anonymous names. */
   public static String redact(String text) {
     Map<String, String> names = new HashMap<>();
     for (RemoteHost host : current.connected) {
@@ -98,7 +98,7 @@ public final class Fleet implements AutoCloseable {
     return redact(text, names);
   }
 
-  /** The name under which bundles know a host; empty for this machine. */
+  /** Returns a host's name in result bundles, or empty for this machine. */
   public static Optional<String> nameOf(Host host) {
     return current.connected.stream()
         .filter(remote -> remote.place().host().equals(host))
@@ -106,7 +106,10 @@ public final class Fleet implements AutoCloseable {
         .findFirst();
   }
 
-  /** Longest first, because a run directory contains both its host's root and its address. */
+  /**
+   * Replaces the longest names first, because a run directory's path contains both its host's root
+   * directory and its address.
+   */
   static String redact(String text, Map<String, String> names) {
     String redacted = text;
     for (String name :
@@ -124,15 +127,15 @@ public final class Fleet implements AutoCloseable {
     return Collections.unmodifiableMap(problems);
   }
 
-  /** The other hosts. */
+  /** Returns the hosts that connected successfully. */
   public List<RemoteHost> connected() {
     return connected;
   }
 
   /**
-   * All hosts, in the user's order.
+   * Returns all hosts, in the user's order.
    *
-   * @throws LabException naming the first that could not be used
+   * @throws LabException naming the first host that could not be used
    */
   public List<RemoteHost> hosts() {
     for (Map.Entry<HostSpec, String> problem : problems.entrySet()) {

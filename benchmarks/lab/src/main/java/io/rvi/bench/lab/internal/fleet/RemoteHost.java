@@ -22,9 +22,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A host with a running agent. Its errors go into bundles, so they use only its neutral name. */
+/** A host with a running agent. Its errors go into bundles, so they use its anonymous name. */
 public final class RemoteHost implements AutoCloseable {
-  /** It is in the lab because it starts the lab's servers. */
+  /** The agent's main class is in the lab package because it starts the lab's servers. */
   private static final String AGENT = "io.rvi.bench.lab.HostAgent";
 
   private final String name;
@@ -58,50 +58,51 @@ public final class RemoteHost implements AutoCloseable {
     place = new Place(caller.root(Host.class), ready[1], Path.of(ready[2]));
   }
 
-  /** Such as {@code host2}. */
+  /** Returns the anonymous name, such as {@code host2}. */
   public String name() {
     return name;
   }
 
-  /** How the user described it. */
+  /** Returns the host as the user specified it. */
   public HostSpec spec() {
     return spec;
   }
 
-  /** What enforces its link cuts. */
+  /** Names the mechanism that cuts links on this host. */
   public String cuts() {
     return spec.sudo() ? "nftables" : "proxy";
   }
 
-  /** The directory of this connection, which goes when the connection does. */
+  /** Returns this connection's directory, which is deleted when the connection ends. */
   public Place place() {
     return place;
   }
 
-  /** Its {@code rvi-work}, which holds the cache and the run directories. */
+  /** Returns the host's {@code rvi-work} directory, which holds the cache and run directories. */
   public Path workRoot() {
     return workRoot;
   }
 
-  /** Another object that the agent offers. */
+  /** Returns a proxy for one of the agent's root objects. */
   public <T extends Remote> T root(Class<T> type) {
     return caller.root(type);
   }
 
-  /** Why the connection was lost; empty while it stands. */
+  /** Returns why the connection was lost, or empty while it is up. */
   public Optional<String> loss() {
     return caller.loss();
   }
 
-  /** The cause of a {@link #loss} and its remedy. It names the host, so no bundle may hold it. */
+  /** Explains a {@link #loss} and its remedy. The text names the host; keep it out of bundles. */
   public String explainLoss() {
     isExplained = true;
     return session.explainLoss();
   }
 
   /**
-   * The paths of local files on the host. Copying has its own process, so heartbeats do not queue
-   * behind a file. It shares the TCP connection only if the user has a control master running.
+   * Copies local files to the host if necessary, and returns their paths there. The copy runs in a
+   * separate process, so that heartbeats do not queue behind a file. It shares the TCP connection
+   * only if the user has an SSH control master running.
    */
   public synchronized List<Path> copy(List<Path> files) throws IOException {
     if (!copies.keySet().containsAll(files)) {
@@ -122,14 +123,14 @@ public final class RemoteHost implements AutoCloseable {
     return uploads;
   }
 
-  /** Also tells the user of a loss that no command has explained, such as one before a run. */
+  /** Disconnects, and logs any connection loss not yet explained, such as one before a run. */
   @Override
   public void close() {
     if (loss().isPresent() && !isExplained) {
       System.getLogger(RemoteHost.class.getName())
           .log(System.Logger.Level.WARNING, "host " + spec.destination() + ": " + explainLoss());
     }
-    // Closing ends the connection too.
+    // Closing also ends the connection, which must not be reported as a loss.
     isExplained = true;
     session.close();
   }

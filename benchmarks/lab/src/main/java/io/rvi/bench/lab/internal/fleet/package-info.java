@@ -1,4 +1,7 @@
-/** Connects to the remote machines of topology {@code hosts}, and measures their properties. */
+/**
+ * Holds the connections to the remote hosts or pods on which a run starts its servers. Start with
+ * {@code Fleet}.
+ */
 @NullMarked
 package io.rvi.bench.lab.internal.fleet;
 
