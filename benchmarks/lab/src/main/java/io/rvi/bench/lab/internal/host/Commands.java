@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the host's own commands: mounts, loop devices, namespaces. */
+/** Runs the system commands that manage mounts, loop devices and network namespaces. */
 public final class Commands {
-  /** A command here takes milliseconds; one that hangs holds something of the kernel's. */
+  /** These commands take milliseconds, so one that exceeds this limit is stuck in the kernel. */
   private static final long WAIT_SECONDS = 20;
 
   private static final List<Path> PLACES =
@@ -39,10 +39,10 @@ public final class Commands {
   }
 
   /**
-   * Runs a command and returns what it printed.
+   * Runs a command, given as its name and arguments, and returns its output.
    *
-   * @param command the command and its arguments
-   * @throws LabException with the command and what it printed, when it fails or hangs
+   * @throws LabException if the command fails or hangs; the message has the command and any error
+   *     output
    */
   public static String run(String... command) {
     command[0] = located(command[0]);

@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The processor's model, which each architecture's {@code /proc/cpuinfo} gives in its own way. */
+/** Reads the CPU model, which {@code /proc/cpuinfo} reports differently on each architecture. */
 public final class CpuModel {
   private static final String UNKNOWN = "unknown";
 
   private CpuModel() {}
 
-  /** This machine's. */
+  /** Returns this machine's CPU model. */
   public static String here() throws IOException {
     if (Platform.isMac()) {
       return printedBy("sysctl", "-n", "machdep.cpu.brand_string");

@@ -9,15 +9,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CPU quotas of this process's cgroup and its ancestors, in version 1 or 2.
+ * The CPU quotas of this process's cgroup and its ancestors, for cgroup v1 or v2.
  *
- * @param cores the tightest quota; null without one
- * @param throttledPeriods how often any of them has run out
+ * @param cores the lowest quota, or null if there is none
+ * @param throttledPeriods the total number of periods in which these cgroups were throttled
  */
 public record CpuQuota(@Nullable Double cores, long throttledPeriods) {
   private static final CpuQuota NONE = new CpuQuota(null, 0);
 
-  /** The present reading. */
+  /** Reads the current values. */
   public static CpuQuota now() throws IOException {
     Optional<Path> membership = Linux.file("/proc/self/cgroup");
     return membership.isEmpty()
@@ -25,7 +25,7 @@ public record CpuQuota(@Nullable Double cores, long throttledPeriods) {
         : read(Files.readAllLines(membership.get()), Path.of("/sys/fs/cgroup"));
   }
 
-  /** From the lines of {@code /proc/self/cgroup}, and the directory where cgroups are mounted. */
+  /** Reads the quotas, given the lines of {@code /proc/self/cgroup} and the cgroup mount point. */
   static CpuQuota read(List<String> membership, Path mount) throws IOException {
     CpuQuota all = NONE;
     for (String line : membership) {

@@ -13,14 +13,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The time of the CPUs that this process may use, in clock ticks.
+ * The CPU time of the CPUs that this process may use, in clock ticks.
  *
- * @param stolen the part in which a virtual CPU had work but the hypervisor ran another guest
- * @param busy the part in which it ran something
- * @param ioWait the part in which it was idle while a task waited for a disk
+ * @param stolen the time in which a virtual CPU had work but the hypervisor ran another guest
+ * @param busy the time in which a CPU was running code
+ * @param ioWait the time in which a CPU was idle while a task waited for disk I/O
  */
 public record CpuTicks(long stolen, long busy, long ioWait, long total) {
-  /** No time at all; also what a kernel that does not count yields. */
+  /** All counters at zero, which is also the reading if the kernel has no such statistics. */
   public static final CpuTicks ZERO = new CpuTicks(0, 0, 0, 0);
 
   /** Steal time is the eighth column. The later ones are already included in the first two. */
@@ -47,8 +47,8 @@ public record CpuTicks(long stolen, long busy, long ioWait, long total) {
   }
 
   /**
-   * Sums the lines of {@code /proc/stat} for CPUs such as {@code 0-3,8}; for all if it lists none
-   * of them.
+   * Sums the lines of {@code /proc/stat} for a CPU list such as {@code 0-3,8}. Uses the total of
+   * all CPUs if the file has none of those listed.
    */
   static CpuTicks parse(List<String> stat, String permitted) {
     Set<String> names = new HashSet<>();
@@ -86,13 +86,13 @@ public record CpuTicks(long stolen, long busy, long ioWait, long total) {
         total - earlier.total);
   }
 
-  /** The sum of two spans. */
+  /** Returns the sum of two intervals. */
   public CpuTicks plus(CpuTicks other) {
     return new CpuTicks(
         stolen + other.stolen, busy + other.busy, ioWait + other.ioWait, total + other.total);
   }
 
-  /** The stolen share of the time, from 0 to 1. */
+  /** Returns steal time as a fraction of the total, from 0 to 1. */
   public double stolenShare() {
     return total <= 0 ? 0 : (double) stolen / total;
   }

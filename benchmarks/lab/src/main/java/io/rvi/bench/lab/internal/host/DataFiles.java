@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Operations on a directory of this machine that a server may be changing meanwhile. */
+/** Operations on a local directory that a server may be changing concurrently. */
 public final class DataFiles {
   private static final int BLOCK_BYTES = 4096;
   private static final int SCAN_BYTES = 64 << 10;
@@ -27,7 +27,7 @@ public final class DataFiles {
 
   private DataFiles() {}
 
-  /** Files that vanish meanwhile are left out. */
+  /** Lists the files below a directory, omitting any that are deleted during the listing. */
   public static List<Host.StoredFile> list(Path directory) throws IOException {
     List<Host.StoredFile> files = new ArrayList<>();
     if (!Files.isDirectory(directory)) {
@@ -40,7 +40,7 @@ public final class DataFiles {
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
               throws IOException {
             long size = attributes.size();
-            // Closing a lock file would release an embedded node's lock, so small files stay shut.
+            // Do not open small files: closing a lock file releases an embedded node's lock.
             long written = size < BLOCK_BYTES ? size : bytesWritten(file);
             files.add(new Host.StoredFile(directory.relativize(file).toString(), size, written));
             return FileVisitResult.CONTINUE;
@@ -85,12 +85,12 @@ public final class DataFiles {
       try (FileChannel channel = FileChannel.open(file.toPath())) {
         channel.force(false);
       } catch (NoSuchFileException gone) {
-        // The node has rolled or deleted this segment meanwhile.
+        // The node has rolled or deleted this segment in the meantime.
       }
     }
   }
 
-  /** Deletes a directory and all it holds; files that vanish meanwhile are fine. */
+  /** Deletes a directory recursively, and tolerates files that are deleted concurrently. */
   public static void deleteTree(Path root) throws IOException {
     if (!Files.exists(root)) {
       return;

@@ -8,18 +8,18 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 as lower-case hex. */
+/** Computes SHA-256 digests as lower-case hex strings. */
 public final class Digests {
   private static final int BUFFER_BYTES = 1 << 13;
 
   private Digests() {}
 
-  /** The digest of some bytes. */
+  /** Returns the digest of a byte array. */
   public static String sha256(byte[] bytes) {
     return HexFormat.of().formatHex(digest().digest(bytes));
   }
 
-  /** The digest of a file's bytes. */
+  /** Returns the digest of a file's contents. */
   public static String sha256(Path file) throws IOException {
     MessageDigest digest = digest();
     try (InputStream in = Files.newInputStream(file)) {

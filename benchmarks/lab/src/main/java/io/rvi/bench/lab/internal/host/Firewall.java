@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops the packets of link ports, in an nftables table of its own.
+ * Drops packets on the ports of link proxies, using a dedicated nftables table.
  *
- * <p>It matches only the data address and ports that rvi holds, so SSH is never affected. A
+ * <p>The rules match only the data address and ports that rvi holds, so SSH is never affected. A
  * watchdog deletes the table if this JVM dies, and entries expire unless they are renewed.
  */
 public final class Firewall implements AutoCloseable {
@@ -96,7 +96,7 @@ public final class Firewall implements AutoCloseable {
     }
   }
 
-  /** Once no drop is wanted, forgets a failure, so that it ends with the cluster that had it. */
+  /** Clears a failure once no drops remain, so that it does not affect the next cluster. */
   void reset() {
     CompletableFuture.runAsync(this::recover, worker)
         .orTimeout(APPLY_MAX_S, TimeUnit.SECONDS)
@@ -106,7 +106,7 @@ public final class Firewall implements AutoCloseable {
   private void recover() {
     if (failure != null && wanted.isEmpty()) {
       failure = null;
-      // A failed change may have left entries that are not in applied.
+      // A failed change may have left entries that are missing from the applied set.
       write(Set.of());
     }
   }
@@ -144,7 +144,10 @@ public final class Firewall implements AutoCloseable {
         .collect(Collectors.joining("", "flush set " + name + "\n", ""));
   }
 
-  /** Local packets pass the same hooks, and the counter shows that a rule stopped the attempt. */
+  /**
+   * Tests a drop by connecting locally. Local packets pass through the same hooks, and the counter
+   * shows that a rule blocked the attempt.
+   */
   private void probe(int port) {
     // A socket that may use a proxy can spend its whole timeout before it sends a packet.
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {

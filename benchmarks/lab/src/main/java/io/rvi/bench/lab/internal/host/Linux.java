@@ -19,7 +19,7 @@ public final class Linux {
 
   private Linux() {}
 
-  /** Makes this process and its servers run as on other systems. Call it before Netty loads. */
+  /** Makes this process and its servers behave as if not on Linux. Call it before Netty loads. */
   public static void disable() {
     available = false;
     NO_EPOLL.forEach(property -> System.setProperty(property, "true"));
@@ -36,10 +36,10 @@ public final class Linux {
   }
 
   /**
-   * Calls a C function that returns 0 on success. Each is bound on its own, so a missing one does
-   * not affect the others.
+   * Calls a C function that returns 0 on success. Each function is bound separately, so a missing
+   * one does not affect the others.
    *
-   * @return whether it exists and succeeded
+   * @return whether the function exists and succeeded
    */
   public static boolean call(String name, Object... arguments) {
     if (!available) {

@@ -62,16 +62,16 @@ final class LocalChild implements Child {
     }
   }
 
-  /** The line with the prefix, or else the last one that is no stack frame. */
+  /** Returns the first line with the prefix, or else the last line that is not a stack frame. */
   private String readUntil(String prefix) {
-    // Left open: the process's output belongs to the process.
+    // The reader is not closed, because the process owns the stream.
     BufferedReader output = process.inputReader(StandardCharsets.UTF_8);
     try {
       String last = "it printed nothing";
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         last = line.startsWith("\t") ? last : line;
         if (line.startsWith(prefix)) {
-          break; // A JVM may say something of its own before, such as which options it picked up.
+          break; // Earlier lines may be JVM notices, such as picked-up options.
         }
       }
       return last;

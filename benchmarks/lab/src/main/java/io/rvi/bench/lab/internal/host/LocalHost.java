@@ -22,25 +22,25 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** This machine. Until a port is taken, it holds nothing that needs closing. */
+/** The local machine. It holds nothing that needs closing until a port is taken. */
 public final class LocalHost implements Host, AutoCloseable {
   private final InetAddress address;
   private final @Nullable Firewall firewall;
   private final PortPool ports;
 
-  /** With servers on loopback. */
+  /** Creates a host whose servers listen on the loopback address. */
   public LocalHost() {
     this(InetAddress.getLoopbackAddress(), null);
   }
 
-  /** With servers at a data address, and with cuts that drop packets if there is a firewall. */
+  /** Creates a host whose servers listen on an address. With a firewall, cuts drop packets. */
   public LocalHost(InetAddress address, @Nullable Firewall firewall) {
     this.address = address;
     this.firewall = firewall;
     this.ports = new PortPool(new SplittableRandom(), address);
   }
 
-  /** One of its directories. */
+  /** Returns a directory on this host as a {@link Place}. */
   public Place place(Path directory) {
     return new Place(this, address.getHostAddress(), directory);
   }
@@ -135,7 +135,7 @@ public final class LocalHost implements Host, AutoCloseable {
     DataFiles.deleteTree(directory);
   }
 
-  /** Releases its ports. */
+  /** Releases the host's ports. */
   @Override
   public void close() {
     ports.close();

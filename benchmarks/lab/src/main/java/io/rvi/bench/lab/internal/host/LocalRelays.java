@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Link proxies in this JVM. With a firewall, silence also drops the link's packets. */
+/** Link proxies in this JVM. With a firewall, a silent cut also drops the link's packets. */
 public final class LocalRelays implements Relays {
   private final Network network;
   private final PortPool ports;
@@ -61,7 +61,7 @@ public final class LocalRelays implements Relays {
       link.shape(direction, shape);
     }
 
-    /** The proxy stops at once, so a cut of many links is not spread over many runs of nft. */
+    /** Silences the proxy immediately, so that a cut of many links does not wait for nft runs. */
     @Override
     public void silence(Direction direction) {
       link.silence(direction);

@@ -36,7 +36,7 @@ public final class NativeLibraries {
     isPrepared = true;
   }
 
-  /** Has JNA unpack its library in a directory, unless one is already chosen. */
+  /** Makes JNA unpack its library in a directory, unless one has already been chosen. */
   public static void unpackIn(Path directory) {
     System.getProperties().putIfAbsent(JNA_DIRECTORY, directory.toString());
   }
@@ -53,8 +53,9 @@ public final class NativeLibraries {
   }
 
   /**
-   * As {@link #failure}, for a process that ends by halting. JNA deletes a library that it could
-   * not load only at an orderly exit, so this has it unpack in a directory that is then removed.
+   * Like {@link #failure}, but for a process that exits by halting. JNA deletes a library that it
+   * could not load only on a normal exit, so this method unpacks it in a temporary subdirectory and
+   * then removes that.
    */
   public static Optional<String> failureBelow(Path directory) throws IOException {
     Path own = Files.createTempDirectory(directory, "jna");
@@ -71,7 +72,7 @@ public final class NativeLibraries {
     }
   }
 
-  /** Whether this process has epoll, and so will nodes that unpack it below a directory. */
+  /** Whether epoll works in this process, and in nodes that unpack it below a directory. */
   public static boolean hasEpoll(Path work) {
     return Linux.isAvailable() && Epoll.isAvailable() && canLoadFrom(work);
   }

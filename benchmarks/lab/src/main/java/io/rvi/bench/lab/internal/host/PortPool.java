@@ -19,16 +19,17 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Ports of one address, for servers that bind them later, possibly again and again.
+ * Reserves ports on one address for servers that bind them later, possibly many times.
  *
- * <p>Ports come in blocks. The first port of a block is held open as its lock for as long as the
- * pool lives, so two runs on one host never share a block, and a node that is down finds its port
- * free when it returns; the kernel drops the lock when this process dies. Blocks lie outside the
- * host's ephemeral range, where an outgoing connection of anyone could take a port at any time.
- * They lie inside it only if there is no room outside.
+ * <p>Ports are reserved in blocks. The pool keeps the first port of each block open as a lock, so
+ * two runs on one host never share a block, and a restarted node finds its port free. The kernel
+ * releases the lock if this process dies.
+ *
+ * <p>Blocks lie outside the host's ephemeral range, in which any outgoing connection could take a
+ * port at any time. The pool uses that range only if there is no room outside it.
  */
 public final class PortPool implements AutoCloseable {
-  /** Small enough that a block rarely meets a port in use, large enough for a cluster. */
+  /** A block is large enough for a cluster, but rarely overlaps a port that is in use. */
   private static final int BLOCK_PORTS = 32;
 
   private static final int LOWEST = 10_000;
@@ -44,7 +45,7 @@ public final class PortPool implements AutoCloseable {
   private int next;
   private int end;
 
-  /** A pool of loopback ports. */
+  /** Creates a pool of loopback ports. */
   public PortPool(RandomGenerator random) {
     this(random, InetAddress.getLoopbackAddress());
   }
@@ -60,9 +61,9 @@ public final class PortPool implements AutoCloseable {
   }
 
   /**
-   * An address whose port nobody listens at.
+   * Returns an endpoint with a free port.
    *
-   * @throws StartException when no free block is found
+   * @throws StartException if no free block is found
    */
   public synchronized Endpoint take() throws StartException {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
@@ -136,8 +137,9 @@ public final class PortPool implements AutoCloseable {
   }
 
   /**
-   * The probe binds but does not listen. A child process that another thread is starting holds a
-   * copy of it for a moment after it is closed, and a listening copy would block the port.
+   * Probes a port by binding it without listening. A child process that another thread is starting
+   * briefly holds a copy of the socket after it is closed, and a listening copy would block the
+   * port.
    */
   private boolean isFree(int port) {
     try (Socket socket = new Socket()) {
@@ -151,10 +153,11 @@ public final class PortPool implements AutoCloseable {
 
   private static int[] ephemeralRange(Optional<Path> range) throws IOException {
     if (range.isEmpty()) {
-      // Not Linux: the range that IANA recommends and macOS uses.
+      // Outside Linux, assume the range that IANA recommends and macOS uses.
       return new int[] {49_152, 65_535};
     }
-    // In one read: the kernel answers only the first, and Files.readString begins with one byte.
+    // Use a single read: the kernel returns data only for the first read of this file, and
+    // Files.readString starts by reading one byte.
     byte[] text = new byte[RANGE_TEXT_BYTES_MAX];
     try (InputStream in = Files.newInputStream(range.get())) {
       int length = Math.max(0, in.read(text));
@@ -167,7 +170,7 @@ public final class PortPool implements AutoCloseable {
     }
   }
 
-  /** Gives all blocks back. */
+  /** Releases all blocks. */
   @Override
   public synchronized void close() {
     for (ServerSocket lock : locks) {

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** The few system calls that Java has no words for. */
+/** The few system calls for which Java has no API. */
 public final class Posix {
   private static final int O_RDONLY = 0;
   private static final int CLONE_NEWNET = 0x40000000;
@@ -22,10 +22,9 @@ public final class Posix {
   private Posix() {}
 
   /**
-   * Sends a signal.
+   * Sends a signal to a process.
    *
-   * @param pid to which process
-   * @throws LabException when the system refuses
+   * @throws LabException if the system call fails
    */
   public static void signal(long pid, Signal signal) {
     try {
@@ -43,16 +42,12 @@ public final class Posix {
     };
   }
 
-  /**
-   * Whether a process is frozen by a signal.
-   *
-   * @param pid which process
-   */
+  /** Whether a process is stopped by a signal. */
   public static boolean isStopped(long pid) {
     return isStopped(pid, Linux.file("/proc/" + pid + "/stat"));
   }
 
-  /** Asks {@code ps} where the kernel provides no status file. */
+  /** Reads the state from a stat file, or runs {@code ps} if the kernel provides none. */
   public static boolean isStopped(long pid, Optional<Path> stat) {
     try {
       String state =
@@ -71,18 +66,15 @@ public final class Posix {
     }
   }
 
-  /** The name of a process is in parentheses and may hold any character, these included. */
+  /** Skips the process name, which is in parentheses and may itself contain parentheses. */
   private static String afterName(String stat) {
     return stat.substring(stat.lastIndexOf(')') + 1).strip();
   }
 
   /**
-   * Makes an ioctl with one integer argument, passed by address, on a file or directory.
+   * Calls ioctl on a file or directory, with a pointer to one integer as its argument.
    *
-   * @param path the file
-   * @param request the request's number
-   * @param argument the integer
-   * @throws LabException when the system refuses
+   * @throws LabException if the system call fails
    */
   public static void ioctl(String path, long request, int argument) {
     int file = -1;
@@ -100,11 +92,11 @@ public final class Posix {
   }
 
   /**
-   * Does something inside a network namespace: sockets that are made there belong to it for good.
+   * Runs a task inside a network namespace. Sockets that the task creates stay in that namespace.
    *
-   * @param namespace the file that stands for it
-   * @param task runs on a thread of its own, which no other task ever gets
-   * @throws LabException when the namespace cannot be entered, or the task fails
+   * @param namespace the namespace's file
+   * @param task the task, which runs on a new thread that is never reused
+   * @throws LabException if the namespace cannot be entered or the task fails
    */
   public static <T> T inNetwork(Path namespace, Callable<T> task) {
     FutureTask<T> entered =
@@ -132,7 +124,7 @@ public final class Posix {
     }
   }
 
-  /** Bound all at once at the first call, so each function must exist on macOS too. */
+  /** All of these functions are bound at the first call, so each must also exist on macOS. */
   private static final class Calls {
     static final Calls C = new Calls();
 

@@ -7,19 +7,19 @@ import java.util.Optional;
 
 /** The JVM's temporary directory, which calibration, JMH and native libraries write to. */
 public final class TemporaryDirectory {
-  /** How to choose another. The launcher passes the variable on as the property. */
+  /** Tells the user how to choose another directory. The launcher maps TMPDIR to the property. */
   public static final String REMEDY = "set TMPDIR (with java -jar, -Djava.io.tmpdir)";
 
   private static final int PROBE_BYTES = 4_096;
 
   private TemporaryDirectory() {}
 
-  /** Writes a file to this process's, and returns its path. */
+  /** Writes a test file to the temporary directory, and returns the directory's path. */
   public static Path probe() throws IOException {
     return fill(Files.createTempFile("rvi-probe", null)).toAbsolutePath().resolveSibling("");
   }
 
-  /** Writes a file to this process's, and returns the cause and the remedy if that fails. */
+  /** Tests the temporary directory, and returns the cause and the remedy if a write fails. */
   public static Optional<String> failure() {
     try {
       probe();
@@ -29,7 +29,7 @@ public final class TemporaryDirectory {
     }
   }
 
-  /** Writes a file to a directory, and returns the cause and the remedy if that fails. */
+  /** Tests the given directory, and returns the cause and the remedy if a write fails. */
   public static Optional<String> failure(Path directory) {
     try {
       fill(Files.createTempFile(directory, "rvi-probe", null));
@@ -39,7 +39,7 @@ public final class TemporaryDirectory {
     }
   }
 
-  /** A full disk still lets an empty file be created. */
+  /** Writes real data, because an empty file can be created even on a full disk. */
   private static Path fill(Path probe) throws IOException {
     try {
       return Files.write(probe, new byte[PROBE_BYTES]);

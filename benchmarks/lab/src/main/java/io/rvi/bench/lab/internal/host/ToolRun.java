@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** One running query of a tool of the user's, such as Ansible or kubectl. */
+/** One run of a tool that the user has installed, such as Ansible or kubectl. */
 public final class ToolRun implements AutoCloseable {
-  /** A tool may have to ask a cloud's API. */
+  /** The timeout is long because a tool may have to call a cloud API. */
   private static final long WAIT_S = 120;
 
   private final String tool;
@@ -15,7 +15,7 @@ public final class ToolRun implements AutoCloseable {
   private final CompletableFuture<String> output;
   private final CompletableFuture<String> errors;
 
-  /** Starts it without input. */
+  /** Starts the tool with its standard input closed. */
   public ToolRun(ProcessBuilder builder) throws IOException {
     tool = builder.command().get(0);
     process = builder.start();
@@ -25,10 +25,10 @@ public final class ToolRun implements AutoCloseable {
   }
 
   /**
-   * Waits for its output.
+   * Waits for the tool to exit, and returns its output.
    *
-   * @param subject what it reads, for messages
-   * @throws IllegalArgumentException if it fails, with what it said
+   * @param subject what the tool reads, for messages
+   * @throws IllegalArgumentException with the tool's error output if it fails
    */
   public String output(String subject) throws InterruptedException {
     String text = outputOfAnyExit(subject);
@@ -43,7 +43,7 @@ public final class ToolRun implements AutoCloseable {
     return text;
   }
 
-  /** The same for a query whose exit code is part of its answer. */
+  /** Like {@link #output(String)}, but accepts any exit code. */
   public String outputOfAnyExit(String subject) throws InterruptedException {
     if (!process.waitFor(WAIT_S, TimeUnit.SECONDS)) {
       throw new IllegalArgumentException(

@@ -17,8 +17,9 @@ public final class Watchdog {
   /**
    * Guards a process until it exits.
    *
-   * @return ends the shell and waits for it; to be run only once the process has exited
-   * @throws IOException if no shell starts; the process is killed then
+   * @return an action that ends the shell and waits for it; run it only after the process has
+   *     exited
+   * @throws IOException if the shell cannot start, in which case the process is killed
    */
   public static Runnable guard(Process process) throws IOException {
     Process shell;
@@ -32,14 +33,14 @@ public final class Watchdog {
     return () -> end(shell);
   }
 
-  /** Runs a command when this JVM ends, unless the returned action has called that off. */
+  /** Runs a command when this JVM exits, unless the returned action has canceled it. */
   static Runnable atExit(List<String> command) throws IOException {
     Process shell = start("exec \"$@\"", command);
     return () -> end(shell);
   }
 
   private static Process start(String action, List<String> arguments) throws IOException {
-    // Ctrl-C reaches the whole process group, and must not end the guard before the guarded.
+    // Ctrl-C reaches the whole process group, and must not kill the watchdog before its process.
     String script = "trap '' HUP INT TERM; read -r released || " + action;
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, "rvi-watchdog");
     shell.command().addAll(arguments);
