@@ -30,7 +30,7 @@ public record Kubectl(String context, String namespace) {
     }
   }
 
-  /** The given context and namespace. Inside a pod, either may be empty for the pod's own. */
+  /** Uses the given context and namespace. In a pod, empty values can mean the pod's own. */
   public static Kubectl of(String context, String namespace, Path serviceAccount) {
     Path own = serviceAccount.resolve("namespace");
     if (context.isEmpty() ? !Files.isReadable(own) : namespace.isEmpty()) {
@@ -45,7 +45,7 @@ public record Kubectl(String context, String namespace) {
     }
   }
 
-  /** A command line. Values are joined to their options, so that none is read as an option. */
+  /** Builds a command line. Values are joined to their options, so none is parsed as an option. */
   public List<String> command(String... arguments) {
     List<String> line = new ArrayList<>(List.of("kubectl"));
     // Without a configuration, kubectl uses the service account. --request-timeout would stop that.
@@ -55,7 +55,7 @@ public record Kubectl(String context, String namespace) {
     return line;
   }
 
-  /** Reads objects. The result is a missing node if kubectl prints nothing. */
+  /** Runs {@code kubectl get}. Returns a missing JSON node if kubectl prints nothing. */
   JsonNode get(String subject, String... arguments) {
     List<String> line = command("get", "--output=json");
     line.addAll(List.of(arguments));
@@ -67,11 +67,11 @@ public record Kubectl(String context, String namespace) {
     }
   }
 
-  /** Whether the API server denies an action. A server that does not answer denies none. */
+  /** Whether the API server explicitly denies an action. No response counts as not denied. */
   boolean denies(String verb, String resource, String... options) {
     List<String> line = command("auth", "can-i", verb, resource);
     line.addAll(List.of(options));
-    // The documented answers are "yes" and "no", which a reason may follow.
+    // The documented answers are "yes" and "no", optionally followed by a reason.
     return ask(line, run -> run.outputOfAnyExit("a permission")).startsWith("no");
   }
 

@@ -8,9 +8,9 @@ import tools.jackson.databind.node.MissingNode;
 /**
  * One container of one pod, as it was when the pods were listed.
  *
- * @param uid tells the pod from a replacement, which a StatefulSet gives the same name
- * @param restarts of the container
- * @param cpuLimit such as {@code 500m}; empty without one
+ * @param uid distinguishes the pod from a StatefulSet replacement with the same name
+ * @param restarts the container's restart count
+ * @param cpuLimit the CPU limit, such as {@code 500m}, or empty if there is none
  */
 public record Pod(
     Kubectl kubectl,
@@ -25,7 +25,7 @@ public record Pod(
   /** Why a pod cannot be used, and what to do about it. */
   public record Trouble(String cause, String remedy) {}
 
-  /** Reads a pod of the API, and chooses the container that kubectl would. */
+  /** Parses a pod from the API, and chooses the same container that kubectl would. */
   static Pod of(Kubectl kubectl, JsonNode pod) {
     String container =
         pod.at("/metadata/annotations")
@@ -43,7 +43,7 @@ public record Pod(
             .asString(pod.at("/spec/resources/limits/cpu").asString("")));
   }
 
-  /** The command line that runs a shell command in it, with the caller's input. */
+  /** Returns the command line that runs a shell command in the pod, with the caller's input. */
   public List<String> exec(String command) {
     return kubectl.command(
         "exec", "--stdin", "--container=" + container, name, "--", "sh", "-c", command);
@@ -66,7 +66,7 @@ public record Pod(
     }
   }
 
-  /** What has happened to it, judged by the pod that now has its name, if there is one. */
+  /** Determines what happened to this pod from the pod that now has its name, if there is one. */
   Optional<Trouble> trouble(JsonNode now) {
     String wait = "keep drains and autoscalers off its node, and wait until it runs again";
     if (!now.at("/metadata/uid").asString("").equals(uid)) {
@@ -102,7 +102,7 @@ public record Pod(
                 : "see \"kubectl describe pod " + name + "\""));
   }
 
-  /** Why the container is not running, in Kubernetes' words; empty if it is. */
+  /** Returns Kubernetes' reason why the container is not running, or empty if it is running. */
   Optional<String> whyNotRunning(JsonNode pod) {
     JsonNode state = status(pod, container).path("state");
     if (pod.path("metadata").has("deletionTimestamp")) {

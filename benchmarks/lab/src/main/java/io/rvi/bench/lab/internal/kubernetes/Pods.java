@@ -25,15 +25,16 @@ public final class Pods {
   /**
    * A running pod.
    *
-   * @param zone empty if it is unknown
+   * @param zone the availability zone, or empty if it is unknown
    */
   public record Found(Pod pod, String address, String zone) {}
 
   /**
-   * The pods of a label selector, ordered so that the first ones are as far apart as possible.
+   * Returns the pods that match a label selector, ordered so that the first ones are spread over as
+   * many zones and nodes as possible.
    *
-   * @param notes told if zones cannot be read
-   * @throws IllegalArgumentException with the cause and the remedy, unless all of them run
+   * @param notes receives a note if zones cannot be read
+   * @throws IllegalArgumentException with the cause and the remedy, unless all pods are running
    */
   public static List<Found> select(Kubectl kubectl, String selector, Consumer<String> notes) {
     String subject = "the pods of namespace " + kubectl.namespace();
@@ -60,7 +61,7 @@ public final class Pods {
         read(kubectl, list, node -> zones.computeIfAbsent(node, one -> zone(kubectl, one, notes))));
   }
 
-  /** The pod that rvi runs in, if that is in the namespace and its host name is its name. */
+  /** Finds the pod that rvi runs in, if it is in this namespace and is named like its host. */
   public static Optional<Found> own(Kubectl kubectl) throws IOException {
     Optional<Path> hostName = Linux.file("/proc/sys/kernel/hostname");
     if (!kubectl.context().isEmpty() || hostName.isEmpty()) {
@@ -112,7 +113,7 @@ public final class Pods {
             .filter(ip -> !ip.contains(":"))
             .findFirst()
             .orElse("");
-    // Recent releases copy the node's label to the pod, which needs no permission on nodes.
+    // Recent Kubernetes releases copy the node's label to the pod, so no node access is needed.
     String zone = zone(item);
     return new Found(pod, address, zone.isEmpty() ? zoneOfNode.apply(pod.node()) : zone);
   }
@@ -134,8 +135,9 @@ public final class Pods {
   }
 
   /**
-   * A run uses the first pods, so each next one comes from the least used zone and then node. Zones
-   * take turns in a fixed order, fullest first, because the fourth host is lost with the first.
+   * Orders pods so that each comes from the least used zone, and then from the least used node,
+   * because a run takes the first pods. Zones rotate in a fixed order, largest first, because the
+   * loss of a zone is assumed to take the fourth host together with the first.
    */
   static List<Found> spread(List<Found> pods) {
     List<Found> left = new ArrayList<>(pods);

@@ -1,4 +1,4 @@
-/** Reads pods, nodes and permissions through the user's kubectl. */
+/** Reads pods, nodes and permissions through the user's kubectl. Start with {@code Pods}. */
 @NullMarked
 package io.rvi.bench.lab.internal.kubernetes;
 
