@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** The harness's end of a connection. Safe for several threads; a lost connection stays lost. */
+/** The harness's end of a connection. It is thread-safe, and never reconnects after a loss. */
 public final class RpcClient {
   private static final int HEARTBEATS_PER_LEASE = 10;
 
@@ -41,10 +41,10 @@ public final class RpcClient {
   private volatile long heardNs = System.nanoTime();
 
   /**
-   * Starts the heartbeats.
+   * Creates the client and starts sending heartbeats.
    *
-   * @param name the peer, in messages
-   * @param redact applied to the peer's error messages
+   * @param name the peer's name, for messages
+   * @param redact the filter for the peer's error messages
    */
   public RpcClient(
       String name,
@@ -67,12 +67,12 @@ public final class RpcClient {
     whenLost(timers::shutdown);
   }
 
-  /** One of the objects that the agent was started with. */
+  /** Returns a proxy for one of the root objects that the agent was started with. */
   public <T extends Remote> T root(Class<T> type) {
     return proxy(type, type.getName());
   }
 
-  /** Why the connection was lost; empty while it stands. */
+  /** Returns why the connection was lost, or empty while it is up. */
   public Optional<String> loss() {
     return Optional.ofNullable(lost.getNow(null));
   }

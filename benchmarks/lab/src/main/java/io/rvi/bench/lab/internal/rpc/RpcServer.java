@@ -20,12 +20,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** The agent's end of a connection. Everything that it hands out is closed when its lease ends. */
+/** The agent's end of a connection. It closes all objects it returned when the lease ends. */
 public final class RpcServer {
   private static final int CHECKS_PER_LEASE = 20;
 
   private final OutputStream out;
-  // Kept until the lease ends: a few objects per server and link that a run starts.
+  // Entries stay until the lease ends. A run adds only a few per server and link.
   private final Map<String, Target> targets = new ConcurrentHashMap<>();
   private final Deque<AutoCloseable> newestFirst = new ConcurrentLinkedDeque<>();
   // One thread per waiting thread of the harness.
@@ -35,7 +35,7 @@ public final class RpcServer {
 
   private record Target(Class<?> type, Object object) {}
 
-  /** Replies go to {@code out}. */
+  /** Creates a server that writes its responses to {@code out}. */
   public RpcServer(OutputStream out) {
     this.out = out;
   }
@@ -96,7 +96,7 @@ public final class RpcServer {
     try {
       Wire.send(out, new Wire.Reply(call.id(), value, failure));
     } catch (IOException harnessGone) {
-      // The input ends or falls silent too, which ends the lease.
+      // The input will also end or go silent, which ends the lease.
     }
   }
 

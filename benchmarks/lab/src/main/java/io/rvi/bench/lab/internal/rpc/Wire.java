@@ -20,7 +20,7 @@ import tools.jackson.databind.module.SimpleModule;
 
 /** The messages between harness and agent, one JSON object per line. */
 public final class Wire {
-  /** Both ends run the same jar; an agent still announces this before its first message. */
+  /** The protocol version. Both ends run the same jar, but the agent still announces it. */
   public static final int VERSION = 5;
 
   /** Either end gives up on the other after this much silence. */
@@ -51,9 +51,9 @@ public final class Wire {
   record Reply(long id, JsonNode value, @Nullable Failure failure) {}
 
   /**
-   * An exception.
+   * A serialized exception.
    *
-   * @param kind {@code io}, {@code lab}, or that of a {@link StartException}
+   * @param kind {@code io}, {@code lab}, or the kind of a {@link StartException}
    */
   record Failure(String kind, String message) {
     static Failure of(Throwable e) {
@@ -74,7 +74,7 @@ public final class Wire {
     }
   }
 
-  /** Names the class of a value of a sealed type. */
+  /** A mix-in that adds the class name to the JSON of a sealed type. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
   private interface Typed {}
 
