@@ -2,9 +2,9 @@ package io.rvi.bench.lab.internal.secret;
 
 import java.util.regex.Pattern;
 
-/** Recognizes passwords and the like by their keys' names, and removes them from texts. */
+/** Recognizes passwords and other secrets by their key names, and redacts them from text. */
 public final class Secrets {
-  /** What takes a secret's place. */
+  /** The text that replaces a secret. */
   public static final String HIDDEN = "<hidden>";
 
   /** A JAAS entry has options of its own, and any of them may be secret. */
@@ -13,7 +13,7 @@ public final class Secrets {
   /** The value of {@code storage.boot.token} is only the path of a file. */
   private static final String TOKEN = "(?<!storage[._-]boot[._-])token";
 
-  /** How the name of a secret ends. */
+  /** Matches the end of a secret's key name. */
   private static final String NAME =
       "(?:passw(?:or)?d|passphrase|[._-]pass|secret|credentials?|user[._-]?info"
           + "|(?:secret|private|api|access|keystore)[._-]?key|"
@@ -30,7 +30,7 @@ public final class Secrets {
   private static final Pattern IN_SOURCE =
       Pattern.compile("(?i)(" + NAME + "[\"']?\\s*+[:=]\\s*+|[._]" + NAME + "\\h++).+");
 
-  /** A value without quotes ends where the message closes its own quotation. */
+  /** An unquoted value ends at the quote that closes the message's own quotation. */
   private static final Pattern IN_MESSAGE =
       Pattern.compile(
           "(?i)("
@@ -43,7 +43,7 @@ public final class Secrets {
   private static final Pattern JAAS_IN_MESSAGE =
       Pattern.compile("(?i)(" + JAAS + "\\h*+=\\h*+)" + NOT_HIDDEN + ".+");
 
-  /** As in {@code user:password@host}. */
+  /** Matches the password in {@code user:password@host}. */
   private static final Pattern LOGIN = Pattern.compile("(?<![\\w.-])([\\w.-]++:)[^\\s/@:]++(?=@)");
 
   private static final Pattern IN_JSON =
@@ -56,20 +56,20 @@ public final class Secrets {
     return KEY.matcher(key).find();
   }
 
-  /** Lines of a user's file or command, each hidden from a secret's value to its end. */
+  /** Redacts lines of a user's file or command, from a secret's value to the end of the line. */
   public static String inSource(String text) {
     return hide(LOGIN, hide(IN_SOURCE, text));
   }
 
   /**
-   * A message that may quote input. Unlike {@link #inSource}, this keeps what follows {@code key:
-   * }, because that is how messages start their complaints.
+   * Redacts a message that may quote input. Unlike {@link #inSource}, this keeps the text after
+   * {@code key: }, because error messages use that form to introduce the problem.
    */
   public static String inMessage(String text) {
     return hide(LOGIN, hide(IN_MESSAGE, hide(JAAS_IN_MESSAGE, text)));
   }
 
-  /** JSON with the same structure, in which the texts of secret fields are hidden. */
+  /** Redacts the string values of secret fields in JSON, and keeps its structure. */
   public static String inJson(String json) {
     return IN_JSON.matcher(json).replaceAll("$1\"" + HIDDEN + "\"");
   }

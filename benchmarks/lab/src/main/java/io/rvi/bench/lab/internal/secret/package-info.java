@@ -1,4 +1,7 @@
-/** Keeps the passwords that users put in their settings out of messages and bundles. */
+/**
+ * Keeps the passwords that users put in their settings out of messages and bundles. See {@code
+ * Secrets}.
+ */
 @NullMarked
 package io.rvi.bench.lab.internal.secret;
 
