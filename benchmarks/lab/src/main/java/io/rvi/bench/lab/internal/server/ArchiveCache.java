@@ -15,15 +15,16 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Keeps one class archive beside the jar, for later runs with the same jar and JDK. A run works
- * without it, so a directory that cannot be written is no error.
+ * Caches one class data archive next to the jar, for later runs with the same jar and JDK. The
+ * cache is optional, so an unwritable directory is not an error.
  *
- * @param file the archive's place, whose name depends on all that a JVM checks when it loads one
+ * @param file the archive's path, whose name depends on everything that a JVM checks when it loads
+ *     an archive
  */
 record ArchiveCache(Path jar, Path file) {
   private static final String SUFFIX = ".jsa";
 
-  /** Empty for several jars, which belong to an application and not to rvi. */
+  /** Returns empty if the class path has several jars, as those belong to an application. */
   static Optional<ArchiveCache> of(String classPath) throws IOException {
     if (classPath.contains(File.pathSeparator)) {
       return Optional.empty();
@@ -50,7 +51,7 @@ record ArchiveCache(Path jar, Path file) {
     return Optional.of(file).filter(Files::isReadable);
   }
 
-  /** Replaces the archives of other builds. A JVM whose archive has gone loads its classes anew. */
+  /** Replaces the archives of other builds. A JVM without its archive loads classes normally. */
   void store(Path archive) {
     try {
       deleteOthers();

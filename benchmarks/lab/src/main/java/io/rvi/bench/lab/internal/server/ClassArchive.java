@@ -11,26 +11,27 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The classes of servers, loaded and verified once for all the JVMs of a lab (class data sharing,
- * JEP 350).
+ * Builds a class data sharing archive (JEP 350), so that the server classes are loaded and verified
+ * once for all JVMs of a lab.
  *
- * <p>A server's start is mostly that work, and servers are started by the hundred. What runs
- * afterwards is the same: the archive holds classes, and neither compiled code nor objects.
+ * <p>Class loading dominates a server's startup time, and a run starts hundreds of servers. The
+ * archive does not affect later behavior, because it holds only classes, not compiled code or
+ * objects.
  */
 public final class ClassArchive {
-  /** A rehearsal is cut short then; it takes seconds where nothing else runs. */
+  /** The timeout for the training run, which takes seconds on an idle machine. */
   private static final long REHEARSAL_MAX_S = 120;
 
   private ClassArchive() {}
 
   /**
-   * Finds the archive that an earlier run left beside the jar, or else makes one in a JVM that
-   * starts a cluster of every backend and ends.
+   * Finds the archive that an earlier run cached next to the jar, or else builds one in a JVM that
+   * runs {@link ClassArchiveTraining}.
    *
-   * @param directory where a new one is made, which exists
-   * @return its file; empty where the class path has directories, which a JVM does not archive
-   * @throws IOException when it was not made, with what the JVM said
-   * @throws InterruptedException when the thread is interrupted; the JVM is ended
+   * @param directory an existing directory for a new archive
+   * @return the archive, or empty if the class path has directories, which a JVM cannot archive
+   * @throws IOException with the JVM's last output line if the archive could not be built
+   * @throws InterruptedException if the thread is interrupted, in which case the JVM is killed
    */
   public static Optional<Path> make(Path directory) throws IOException, InterruptedException {
     String classPath = ManagementFactory.getRuntimeMXBean().getClassPath();

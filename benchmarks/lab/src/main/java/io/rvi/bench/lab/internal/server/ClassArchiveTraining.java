@@ -22,12 +22,12 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What a server may do in its life, done once: a cluster of each backend is started in this JVM,
- * appended to, read, and loses its leader, by a crash and by an orderly stop. The classes that this
- * loads are the ones that servers load.
+ * The training run that loads the classes for {@link ClassArchive}. It starts a cluster of each
+ * embeddable backend in this JVM, appends, kills the leader, stops the next leader gracefully, and
+ * reads. This loads the same classes that a server loads during its lifetime.
  */
 final class ClassArchiveTraining {
-  /** The exit code if some backend's rehearsal ended early. */
+  /** The exit code if the training of any backend ended early. */
   static final int EXIT_PARTIAL = 64;
 
   private static final String TOPIC = "rehearsal";
@@ -38,11 +38,11 @@ final class ClassArchiveTraining {
   private ClassArchiveTraining() {}
 
   /**
-   * Runs it.
+   * Runs the training.
    *
-   * @param arguments the base directory of its lab
-   * @throws StartException when the lab cannot be opened there
-   * @throws IOException when nothing can be written there
+   * @param arguments the base directory for the lab
+   * @throws StartException if the lab cannot be opened in that directory
+   * @throws IOException if the directory is not writable
    */
   public static void main(String[] arguments) throws StartException, IOException {
     Thread parent = new Thread(ClassArchiveTraining::endWithParent, "parent");
@@ -57,13 +57,14 @@ final class ClassArchiveTraining {
         }
       }
     }
-    // Also when a library's thread would keep the JVM alive.
+    // Exit explicitly, because a library's thread could keep the JVM alive.
     System.exit(isWhole ? ServerProcess.EXIT_FINE : EXIT_PARTIAL);
   }
 
   /**
-   * Goes as far as it gets: on a busy machine an append may miss its deadline. The classes that
-   * were loaded until then are worth archiving; servers load the others as ever.
+   * Trains one backend, and returns false if that fails, as when an append misses its deadline on a
+   * busy machine. The classes loaded until then are still worth archiving, and servers load the
+   * others normally.
    */
   private static boolean attempt(Lab lab, String backend) {
     try {
@@ -76,8 +77,8 @@ final class ClassArchiveTraining {
   }
 
   /**
-   * What a server does only as a process: it reads its spec, and prints a line. No backend has this
-   * one's name, so nothing is started.
+   * Exercises the code that only a server process runs: reading its spec and printing a response.
+   * The spec names an unknown backend, so nothing is started.
    */
   private static void refuse(Path directory) throws IOException {
     String address = "127.0.0.1:1";
@@ -105,10 +106,10 @@ final class ClassArchiveTraining {
   private static void endWithParent() {
     try {
       while (System.in.read() >= 0) {
-        // Nothing is sent.
+        // The parent sends nothing; this only waits for the end of the input.
       }
     } catch (IOException e) {
-      // As if it had ended.
+      // Treat a read error as the end of the input.
     }
     Runtime.getRuntime().halt(ServerProcess.EXIT_INTERNAL);
   }

@@ -4,7 +4,7 @@ import io.rvi.spi.NodeStatus;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A process of another program: it reports no status, and a signal stops it. */
+/** A third-party server process. It reports no status, and is stopped with a signal. */
 public record ExternalServer(ProcessServer process, boolean isJvm) implements Server {
   @Override
   public boolean alive() {

@@ -12,7 +12,7 @@ public interface HostLauncher extends Remote, AutoCloseable {
 
   Server startZooKeeper(ZooKeeperFile spec) throws StartException;
 
-  /** All paths are those of the host. */
+  /** Starts a third-party server. All paths refer to the remote host. */
   Server external(ServerId id, ServerLaunch launch, Path dataDir) throws StartException;
 
   @Override

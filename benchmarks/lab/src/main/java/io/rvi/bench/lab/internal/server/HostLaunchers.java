@@ -4,7 +4,7 @@ import io.rvi.bench.internal.host.Remote;
 import io.rvi.bench.lab.JvmSpec;
 import java.nio.file.Path;
 
-/** An agent's source of launchers, one per cluster. */
+/** An agent's factory for launchers, which creates one per cluster. */
 public interface HostLaunchers extends Remote {
   HostLauncher open(Path directory, JvmSpec jvm);
 }

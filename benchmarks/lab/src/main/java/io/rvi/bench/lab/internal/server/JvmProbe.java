@@ -11,14 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Runs another program's main class, and answers the requests of {@link ServerLine} beside it, so
- * that warm-up treats its JVM like ours. This one class file is added to that program's class path,
- * so it may use only the JDK.
+ * Runs another program's main class while answering {@link ServerLine} requests on a background
+ * thread, so that warm-up can treat that JVM like rvi's own. This single class file is added to the
+ * program's class path, so it may use only the JDK.
  */
 public final class JvmProbe {
   private JvmProbe() {}
 
-  /** Takes the main class, then its arguments. */
+  /** Runs the main class in the first argument with the remaining arguments. */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     PrintStream responses = System.out;
     System.setOut(System.err);

@@ -26,7 +26,7 @@ final class LogExcerpt {
       return "its log is empty";
     }
     List<String> last = all.subList(Math.max(0, all.size() - LINES_MAX), all.size());
-    // A server that fails often goes on to log its shutdown.
+    // A failing server often logs its shutdown afterwards, which displaces the exception.
     return all.stream()
             .filter(IS_EXCEPTION)
             .reduce((earlier, later) -> later)

@@ -12,16 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A node's spec as the JSON file that its process reads.
+ * A node's spec in the JSON form that its process reads.
  *
  * @param backend the backend's name
  * @param cluster the cluster's name
- * @param id the node's number
- * @param listen host:port
- * @param peers host:port by node number
- * @param dataDir the node's directory
- * @param services connect string by service, in lower case
- * @param settings text by key
+ * @param listen the listen address as host:port
+ * @param peers the host:port of each node, by node id
+ * @param services the connect string of each service, by lower-case service name
+ * @param settings the unparsed settings, by key
  */
 public record NodeFile(
     String backend,
@@ -55,11 +53,11 @@ public record NodeFile(
   }
 
   /**
-   * The spec.
+   * Converts this file to a spec.
    *
-   * @param known the backend, whose settings these are
-   * @throws IllegalArgumentException naming an address, id or service that is none
-   * @throws io.rvi.spi.SettingException naming a bad setting
+   * @param known the backend that defines the settings
+   * @throws IllegalArgumentException naming an invalid address, id or service
+   * @throws io.rvi.spi.SettingException naming an invalid setting
    */
   public NodeSpec toSpec(LogBackend known) {
     Map<NodeId, Endpoint> endpoints = new TreeMap<>();

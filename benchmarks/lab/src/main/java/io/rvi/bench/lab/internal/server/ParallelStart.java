@@ -14,17 +14,17 @@ public final class ParallelStart {
   private ParallelStart() {}
 
   /**
-   * Starts all, and returns when each is ready.
+   * Starts all servers, and returns when each is ready.
    *
-   * @param slots the servers' places, all empty
-   * @throws StartException the first failure; other starts are abandoned, and the caller discards
-   *     whatever of them runs
+   * @param slots the servers' slots, which must be empty
+   * @throws StartException the first failure; the other starts are abandoned, and the caller must
+   *     discard any server that is running
    */
   public static void all(List<ServerSlot> slots) throws StartException {
     concurrently(slots, ServerSlot::start);
   }
 
-  /** The same for any action on servers. */
+  /** Runs an action on all servers concurrently, and handles failures as {@link #all} does. */
   public static <T> void concurrently(List<T> servers, Action<T> action) throws StartException {
     ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, servers.size()));
     try {
@@ -52,7 +52,7 @@ public final class ParallelStart {
     }
   }
 
-  /** What is done to one server. */
+  /** An action on one server. */
   public interface Action<T> {
     void run(T server) throws StartException;
   }

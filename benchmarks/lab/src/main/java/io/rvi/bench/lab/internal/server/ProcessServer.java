@@ -26,9 +26,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A server that is a child process of this one. */
+/** A server that runs as a child process. */
 public final class ProcessServer implements Server {
-  /** More lines than a server may owe at a time: one answer, and the last word before it. */
+  /** The queue capacity. Normally at most a response and the line before it are pending. */
   private static final int LINES_MAX = 16;
 
   private static final long POLL_MS = 20;
@@ -64,7 +64,7 @@ public final class ProcessServer implements Server {
         accept(line);
       }
     } catch (IOException processEnded) {
-      // The pipe of a process that is gone; whoever waits for a line sees that it is.
+      // The process has exited, which any thread that waits for a line detects by itself.
     }
   }
 
@@ -81,9 +81,9 @@ public final class ProcessServer implements Server {
   }
 
   /**
-   * Waits until the server says that it serves.
+   * Waits until the server reports that it is ready.
    *
-   * @throws StartException what the server says instead, or how it ended
+   * @throws StartException if the server reports an error, exits or times out
    */
   public void awaitReady() throws StartException {
     ServerLine line = nextLine(Timeouts.READY_WAIT);
@@ -218,12 +218,12 @@ public final class ProcessServer implements Server {
     try {
       process.getOutputStream().close();
     } catch (IOException alreadyGone) {
-      // Its end of the pipe is closed, so it is ending; the wait below sees it.
+      // The process has closed the pipe, so it is already exiting. The wait below confirms that.
     }
     awaitStop();
   }
 
-  /** As {@link #stop}, by SIGTERM. */
+  /** Like {@link #stop}, but sends SIGTERM. */
   void terminate() {
     process.toHandle().destroy();
     awaitStop();
@@ -271,7 +271,7 @@ public final class ProcessServer implements Server {
         try {
           return process.waitFor(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
-          // A clean-up goes on; the interrupt is handed back below.
+          // Cleanup must finish, so keep waiting. The interrupt flag is restored below.
           interrupted = true;
         }
       }

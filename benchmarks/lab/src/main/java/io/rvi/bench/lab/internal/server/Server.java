@@ -8,33 +8,34 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One started server of a cluster, a node or a ZooKeeper server, whatever it runs in. Safe for use
- * by several threads. Once stopped or killed it never runs again; the cluster starts another.
+ * A started server of a cluster, such as a node or a ZooKeeper server, in any topology.
+ * Implementations are thread-safe. A stopped or killed instance never runs again; a restart creates
+ * a new one.
  */
 public interface Server extends Remote {
-  /** Whether it runs, paused or not. */
+  /** Whether the server is alive, even if it is paused. */
   boolean alive();
 
-  /** How it says it is; within {@link Timeouts#STATUS_WAIT}, also when it does not answer. */
+  /** Returns the status within {@link Timeouts#STATUS_WAIT}, even if the server is silent. */
   NodeStatus status();
 
-  /** Stops it in order and waits for it; past {@link Timeouts#STOP_WAIT} it is killed. */
+  /** Stops the server gracefully and waits. It is killed after {@link Timeouts#STOP_WAIT}. */
   void stop();
 
-  /** Stops it as SIGKILL does and waits until it is gone. */
+  /** Stops the server abruptly, as SIGKILL does, and waits until it is gone. */
   void kill();
 
   /**
-   * Freezes it (SIGSTOP).
+   * Pauses the server (SIGSTOP).
    *
-   * @throws LabException where it has no process of its own
+   * @throws LabException if it does not run in its own process
    */
   void pause();
 
-  /** Thaws it (SIGCONT); nothing when it is not paused. */
+  /** Resumes the server (SIGCONT). This has no effect if it is not paused. */
   void resume();
 
-  /** Its process on its host, where it has one of its own. */
+  /** Returns the server's pid on its host, if it runs in its own process. */
   OptionalLong pid();
 
   /**

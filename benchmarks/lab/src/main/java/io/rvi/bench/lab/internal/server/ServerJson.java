@@ -3,8 +3,8 @@ package io.rvi.bench.lab.internal.server;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * JSON between the lab and its server processes. One mapper for all of it, as each one examines
- * every type anew, and that is a good part of a server's start.
+ * The JSON mapper for messages between the lab and its server processes. It is shared because each
+ * mapper introspects every type again, which is a large part of a server's startup time.
  */
 public final class ServerJson {
   public static final JsonMapper MAPPER = JsonMapper.builder().build();

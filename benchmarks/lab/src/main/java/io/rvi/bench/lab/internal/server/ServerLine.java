@@ -5,13 +5,13 @@ import io.rvi.spi.StartException;
 import tools.jackson.core.JacksonException;
 
 /**
- * One line that a server process prints on its standard output, as JSON. It prints {@code ready} or
- * {@code error} once, then one response for each request that it reads.
+ * One line that a server process prints on its standard output, as JSON. The process prints {@code
+ * ready} or {@code error} once, then one response for each request that it reads.
  *
  * @param event {@code ready}, {@code error}, or the request that this responds to
- * @param kind for an error its {@link StartException.Kind}, for a status its {@link
- *     NodeStatus.State}; else empty
- * @param text the error's message, the status's detail or the requested value; else empty
+ * @param kind the {@link StartException.Kind} of an error, the {@link NodeStatus.State} of a
+ *     status, or empty
+ * @param text the error's message, the status's detail or the requested value, if any
  */
 public record ServerLine(String event, String kind, String text) {
   public static final String ASK_STATUS = "status";
@@ -22,16 +22,16 @@ public record ServerLine(String event, String kind, String text) {
   /** Requests a garbage collection; also the response's event. */
   public static final String COLLECT = "collect";
 
-  /** Requests that the node halt while its JVM goes on; also the response's event. */
+  /** Requests that the node halt while its JVM keeps running; also the response's event. */
   public static final String HALT_NODE = "halt-node";
 
   /**
-   * Followed by a space and a {@link NodeFile} as JSON, requests a new node in place of a halted
-   * one. The response's text is empty, or says why it did not start.
+   * Requests a new node in place of a halted one. The request name is followed by a space and a
+   * {@link NodeFile} as JSON. The response's text is empty, or says why the node did not start.
    */
   public static final String START_NODE = "start-node";
 
-  /** Like {@link #START_NODE}, but for a node of another cluster, beside those that run. */
+  /** Like {@link #START_NODE}, but adds a node of another cluster next to the running ones. */
   public static final String ADD_NODE = "add-node";
 
   static final String READY = "ready";
@@ -55,9 +55,9 @@ public record ServerLine(String event, String kind, String text) {
   }
 
   /**
-   * Reads a line.
+   * Parses a line.
    *
-   * @throws IllegalArgumentException when it is none of ours
+   * @throws IllegalArgumentException if the line does not belong to this protocol
    */
   static ServerLine parse(String line) {
     try {

@@ -6,24 +6,18 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of one server in a cluster, which outlives the server: it is filled by {@link #start},
- * emptied by {@link #stop} and {@link #kill}, and filled again.
+ * Holds one server of a cluster across restarts. {@link #start} fills the slot with a new server,
+ * and {@link #stop} and {@link #kill} empty it.
  */
 public final class ServerSlot {
   private final String name;
   private final Starter starter;
   private final Watcher watcher;
 
-  /** The server, or null while it is down. A server that died by itself is still here. */
+  /** The server, or null while it is down. A server that exited by itself stays in the slot. */
   private volatile @Nullable Server server;
 
-  /**
-   * An empty place.
-   *
-   * @param name the server's name
-   * @param starter starts it
-   * @param watcher hears of each change
-   */
+  /** Creates an empty slot for the named server. */
   public ServerSlot(String name, Starter starter, Watcher watcher) {
     this.name = name;
     this.starter = starter;
@@ -45,14 +39,14 @@ public final class ServerSlot {
     watcher.changed(true);
   }
 
-  /** Shuts the server down in order, and empties the slot. */
+  /** Stops the server gracefully, and empties the slot. */
   public synchronized void stop() {
     running().stop();
     server = null;
     watcher.changed(false);
   }
 
-  /** Crashes the server, and empties the slot. */
+  /** Kills the server, and empties the slot. */
   public synchronized void kill() {
     running().kill();
     server = null;
@@ -67,7 +61,7 @@ public final class ServerSlot {
     running().resume();
   }
 
-  /** Whether a server is here and alive. */
+  /** Whether the slot holds a live server. */
   public boolean alive() {
     Server current = server;
     return current != null && current.alive();
@@ -86,7 +80,7 @@ public final class ServerSlot {
     return current == null ? OptionalLong.empty() : current.pid();
   }
 
-  /** Kills what is here, if anything is. */
+  /** Kills the server if there is one, without notifying the watcher. */
   public synchronized void discard() {
     Server current = server;
     if (current != null) {
@@ -109,7 +103,7 @@ public final class ServerSlot {
     Server start() throws StartException;
   }
 
-  /** Hears of a server's start and end by the lab's hand. */
+  /** Notified when the lab starts, stops or kills the server. */
   public interface Watcher {
     void changed(boolean up);
   }

@@ -4,8 +4,8 @@ import io.rvi.spi.StartException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Starts a node again that timed out on a service which is known to be running. On a busy machine a
- * new JVM can use up its start timeout by itself, and that says nothing about the backend.
+ * Retries a node start that timed out on a service that is known to be running. On a busy machine,
+ * a new JVM alone can use up the start timeout, which says nothing about the backend.
  */
 public final class SlowStarts {
   private static final int ATTEMPTS_MAX = 3;

@@ -6,15 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ZooKeeper server's spec as the JSON file that its process reads.
+ * A ZooKeeper server's spec in the JSON form that its process reads.
  *
- * @param id its number in the ensemble
- * @param client host:port where it serves clients
- * @param quorum host:port where each member serves followers, in the order of ids; empty for a
- *     single server
- * @param election host:port of each member in elections, in the same order
- * @param tickMs the tick
- * @param syncLimit the ticks that it waits for a silent member; null in a user's file
+ * @param id the server's id in the ensemble
+ * @param client the client address as host:port
+ * @param quorum each member's quorum address as host:port, ordered by id; empty for a standalone
+ *     server
+ * @param election each member's election address as host:port, in the same order
+ * @param tickMs ZooKeeper's {@code tickTime}
+ * @param syncLimit how many ticks to wait for an unresponsive member; null in a user's file
  */
 public record ZooKeeperFile(
     int id,
@@ -38,9 +38,9 @@ public record ZooKeeperFile(
   }
 
   /**
-   * The spec.
+   * Converts this file to a spec.
    *
-   * @throws IllegalArgumentException naming an address that is none
+   * @throws IllegalArgumentException naming an invalid address
    */
   public ZooKeeperSpec toSpec() {
     if (quorum.size() != election.size()) {

@@ -12,12 +12,12 @@ import java.util.Properties;
 import org.apache.zookeeper.server.embedded.ExitHandler;
 import org.apache.zookeeper.server.embedded.ZooKeeperServerEmbedded;
 
-/** A ZooKeeper server, alone or of an ensemble, in this JVM. */
+/** Runs a ZooKeeper server in this JVM, either standalone or as a member of an ensemble. */
 public final class ZooKeeperHost implements AutoCloseable {
-  /** Sessions may be this many ticks long at the most; long pauses are a test's business. */
+  /** The maximum session timeout in ticks. It is high so that tests can use long pauses. */
   private static final int SESSION_TICKS_MAX = 10_000;
 
-  /** What a member may take to join and load its leader's state, whatever the tick. */
+  /** The time that a member may take to join and load the leader's state, for any tick length. */
   private static final int INIT_LIMIT_MS = 20_000;
 
   private final ZooKeeperServerEmbedded server;
@@ -29,11 +29,7 @@ public final class ZooKeeperHost implements AutoCloseable {
     this.client = client;
   }
 
-  /**
-   * Starts one and returns when its port is open.
-   *
-   * @param spec the server; its directory exists
-   */
+  /** Starts a server, whose directory must exist, and returns when its port is open. */
   public static ZooKeeperHost start(ZooKeeperSpec spec) throws StartException {
     requireFree(spec.client());
     try {
@@ -75,9 +71,9 @@ public final class ZooKeeperHost implements AutoCloseable {
     }
   }
 
-  /** Asked before ZooKeeper tries, which would only say so in its log. */
+  /** Checks the port first, because ZooKeeper would report a bind failure only in its log. */
   private static void requireFree(Endpoint endpoint) throws StartException {
-    // It does not listen, for the reason given in PortPool.
+    // The probe binds without listening, for the reason given in PortPool.isFree.
     try (Socket probe = new Socket()) {
       probe.setReuseAddress(true);
       probe.bind(new InetSocketAddress(endpoint.host(), endpoint.port()));
@@ -100,7 +96,7 @@ public final class ZooKeeperHost implements AutoCloseable {
     int initLimit = Math.max(Math.max(5, spec.syncLimit()), INIT_LIMIT_MS / tickMs);
     properties.setProperty("initLimit", Integer.toString(initLimit));
     properties.setProperty("syncLimit", Integer.toString(spec.syncLimit()));
-    // On loopback all connections come from one address; ZooKeeper's limit per address is off.
+    // On loopback all connections come from one address, so disable the limit per address.
     properties.setProperty("maxClientCnxns", "0");
     properties.setProperty("admin.enableServer", "false");
     for (int i = 0; i < spec.members().size(); i++) {
@@ -112,17 +108,17 @@ public final class ZooKeeperHost implements AutoCloseable {
     return properties;
   }
 
-  /** Whether it was not stopped yet. */
+  /** Whether the server has not been closed yet. */
   public boolean isRunning() {
     return running;
   }
 
-  /** Where it serves clients. */
+  /** Returns the client address. */
   public Endpoint client() {
     return client;
   }
 
-  /** Stops it and frees its port, threads and files. */
+  /** Stops the server, and releases its port, threads and files. */
   @Override
   public void close() {
     running = false;
@@ -130,7 +126,10 @@ public final class ZooKeeperHost implements AutoCloseable {
     awaitMainThread();
   }
 
-  /** That thread closes the transaction log, and ZooKeeper has no public way to wait for it. */
+  /**
+   * Waits for ZooKeeper's main thread, which closes the transaction log. This uses reflection
+   * because there is no public way to wait for it.
+   */
   private void awaitMainThread() {
     try {
       Field field = server.getClass().getDeclaredField("thread");

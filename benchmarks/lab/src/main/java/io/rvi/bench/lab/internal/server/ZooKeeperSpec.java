@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One ZooKeeper server.
+ * The specification of one ZooKeeper server.
  *
- * @param id its number in the ensemble, 1 or more
- * @param client where it serves clients
- * @param members all servers of the ensemble, in the order of their ids
- * @param tickMs its tick
- * @param syncLimit the ticks that it waits for a silent member
+ * @param id the server's id in the ensemble, 1 or more
+ * @param client the client address
+ * @param members all servers of the ensemble, ordered by id
+ * @param tickMs ZooKeeper's {@code tickTime}
+ * @param syncLimit how many ticks to wait for an unresponsive member
  */
 public record ZooKeeperSpec(
     int id, Endpoint client, List<Member> members, int tickMs, int syncLimit, Path dataDir) {
@@ -27,19 +27,15 @@ public record ZooKeeperSpec(
     members = List.copyOf(members);
   }
 
-  /** A server that a user starts, which knows no cluster's {@code failureDetection}. */
+  /** Describes a server that a user starts, for which no {@code failureDetection} is known. */
   public ZooKeeperSpec(int id, Endpoint client, List<Member> members, int tickMs, Path dataDir) {
     this(id, client, members, tickMs, SyncLimit.ticks(UNMANAGED_SYNC_LIMIT_MS, tickMs), dataDir);
   }
 
   /**
-   * The servers of one ensemble.
+   * Creates the specs for all servers of an ensemble. Their directories are not created.
    *
-   * @param servers how many; a single one has no members to agree with
-   * @param tickMs the tick of each
-   * @param syncLimit the ticks that each waits for a silent member
-   * @param placement where each has a directory of its own, not created here
-   * @param addresses where their addresses come from
+   * @param servers the number of servers; a single server is standalone and has no member list
    */
   public static List<ZooKeeperSpec> ensemble(
       int servers, int tickMs, int syncLimit, Placement placement, Addresses addresses)
@@ -63,16 +59,16 @@ public record ZooKeeperSpec(
     return ensemble;
   }
 
-  /** Its name in logs and on disk. */
+  /** Returns the server's name in logs and on disk. */
   public String name() {
     return "zk" + id;
   }
 
   /**
-   * A server as the others of the ensemble reach it.
+   * The addresses at which the other members of the ensemble reach a server.
    *
-   * @param quorum where it serves followers
-   * @param election where it takes part in elections
+   * @param quorum the address that followers connect to
+   * @param election the address for leader election
    */
   record Member(Endpoint quorum, Endpoint election) {}
 }

@@ -1,4 +1,7 @@
-/** One server of a cluster: its configuration, its process and its life cycle. */
+/**
+ * Configures, starts and stops the individual servers of a cluster. Start with {@code Server}, and
+ * then read {@code ServerSlot} and {@code ProcessServer}.
+ */
 @NullMarked
 package io.rvi.bench.lab.internal.server;
 
