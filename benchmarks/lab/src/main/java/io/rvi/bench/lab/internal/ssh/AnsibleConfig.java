@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 record AnsibleConfig(Map<String, String> values) {
   static final AnsibleConfig NONE = new AnsibleConfig(Map.of());
 
-  /** As in {@code port(/etc/ansible/ansible.cfg) = 2200}. */
+  /** Matches a line such as {@code port(/etc/ansible/ansible.cfg) = 2200}. */
   private static final Pattern LINE = Pattern.compile("(?m)^(\\w+)\\(.*?\\) = (.*)$");
 
-  /** These change how Ansible connects. Nearly every file sets some, so they are not refused. */
+  /** Connection settings that rvi ignores. Nearly every file has some, so they are allowed. */
   private static final List<String> NOT_APPLIED =
       List.of(
           "ssh_args",
@@ -45,7 +45,7 @@ record AnsibleConfig(Map<String, String> values) {
     return values.getOrDefault("private_key_file", "");
   }
 
-  /** Names what is set but not applied. */
+  /** Returns a note that lists the ignored settings, if there are any. */
   Optional<String> note() {
     List<String> names = NOT_APPLIED.stream().filter(values::containsKey).toList();
     return names.isEmpty()

@@ -30,7 +30,7 @@ public final class Inventory {
   private static final Set<String> OWN =
       Set.of("rvi_address", "rvi_work", "rvi_java", "rvi_sudo", "rvi_zone");
 
-  /** Ignoring these would connect in another way than Ansible does. */
+  /** These are rejected, because ignoring them would connect differently from Ansible. */
   private static final List<String> UNSUPPORTED =
       List.of(
           "ansible_ssh_args",
@@ -43,12 +43,14 @@ public final class Inventory {
   private Inventory() {}
 
   /**
-   * The hosts, in Ansible's order.
+   * Returns the hosts, in Ansible's order.
    *
-   * @param group the user's choice; empty for the obvious one
-   * @param defaults supplies what neither the inventory nor Ansible's configuration sets
+   * @param group the group that the user chose; if empty, the group {@code rvi}, or all hosts if
+   *     that is unambiguous
+   * @param defaults the values for anything that neither the inventory nor Ansible's configuration
+   *     sets
    * @param directory where Ansible looks for {@code ansible.cfg}
-   * @param notes told of settings that are not applied
+   * @param notes receives notes about settings that are not applied
    * @throws IllegalArgumentException with the cause and the remedy
    */
   public static List<HostSpec> read(
@@ -124,7 +126,7 @@ public final class Inventory {
     return hosts;
   }
 
-  /** A site's inventory also lists bastions and production hosts, so rvi never guesses. */
+  /** Chooses the group without guessing, as inventories also list bastion and production hosts. */
   private static String choose(JsonNode root, String given) {
     // A group without hosts appears only as a child of another.
     List<String> groups =
@@ -165,7 +167,7 @@ public final class Inventory {
     return names;
   }
 
-  /** Ansible rejects cycles of groups. */
+  /** The recursion terminates because Ansible rejects cyclic groups. */
   private static void collect(JsonNode root, String group, Set<String> names) {
     root.path(group).path("hosts").forEach(host -> names.add(text(host)));
     root.path(group).path("children").forEach(child -> collect(root, text(child), names));
@@ -215,7 +217,7 @@ public final class Inventory {
         null);
   }
 
-  /** The first of some synonyms that is set. */
+  /** Returns the value of the first of several synonymous keys that is set. */
   private static String value(JsonNode variables, String fallback, String... keys) {
     for (String key : keys) {
       if (variables.hasNonNull(key)) {

@@ -1,4 +1,4 @@
-/** Reads the user's SSH hosts from an Ansible inventory. */
+/** Reads the user's SSH hosts from an Ansible inventory. Start with {@code Inventory}. */
 @NullMarked
 package io.rvi.bench.lab.internal.ssh;
 
