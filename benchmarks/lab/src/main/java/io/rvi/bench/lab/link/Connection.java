@@ -7,10 +7,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection through a link: the dialer's channel, and the link's own to the target once it is
- * made.
+ * One connection through a link. It consists of the channel from the dialer and, once that is
+ * established, the link's own channel to the target.
  */
-// A write that fails closes its channel, a close cannot fail, and timers are never cancelled.
+// A failed write closes its channel, a close cannot fail, and timers are never canceled.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Connection {
   private final Link link;
@@ -24,12 +24,12 @@ final class Connection {
     this.near = near;
   }
 
-  /** Whether the target was dialed. */
+  /** Whether the link has connected to the target. */
   boolean dialed() {
     return far != null;
   }
 
-  /** The link dialed the target. */
+  /** Joins the two channels after the link has connected to the target. */
   void dialed(Channel target, Transport transport) {
     far = target;
     forward = new Flow(transport, link.lane(Direction.FORWARD), near, target);
@@ -37,7 +37,7 @@ final class Connection {
     near.pipeline().addLast(new End(forward, backward));
     target.pipeline().addLast(new BackwardEnd(backward, forward));
     if (!near.isActive() || !target.isActive()) {
-      // One side went before the two were joined; nothing was read from either yet.
+      // One side closed before the channels were joined. Nothing has been read from either yet.
       reset();
       link.forget(this);
       return;
@@ -45,7 +45,7 @@ final class Connection {
     pump();
   }
 
-  /** Sees to both directions after a change of their lanes. */
+  /** Pumps both directions, as is needed after their lanes have changed. */
   void pump() {
     if (forward != null && backward != null) {
       forward.pump();
@@ -53,7 +53,7 @@ final class Connection {
     }
   }
 
-  /** Ends both sides with a reset. */
+  /** Closes both sides with a TCP reset. */
   void reset() {
     if (forward != null && backward != null) {
       forward.discard();
@@ -75,7 +75,7 @@ final class Connection {
     }
   }
 
-  /** One end: what it reads goes out by one flow, and it drains the other. */
+  /** The handler for one channel. It feeds its reads into one flow and is the other's sink. */
   private class End extends ChannelInboundHandlerAdapter {
     private final Flow out;
     private final Flow in;
@@ -109,13 +109,13 @@ final class Connection {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      // A broken connection is what links carry too: the other end sees a reset.
+      // Propagate the broken connection, so that the other end sees a reset.
       failed = true;
       context.close();
     }
   }
 
-  /** The target's end, whose bursts are replies and can be counted down to a cut. */
+  /** The handler for the target's channel. It counts reads as responses, to trigger a cut. */
   private final class BackwardEnd extends End {
     BackwardEnd(Flow out, Flow in) {
       super(out, in);

@@ -3,10 +3,10 @@ package io.rvi.bench.lab.link;
 /** How a link is cut. */
 public enum CutStyle {
   /**
-   * As a network that loses every packet: connections stay open and hear nothing; what is under way
-   * arrives after the heal, as TCP would send it again.
+   * Simulates total packet loss. Connections stay open but receive nothing. Bytes in flight arrive
+   * after the cut is healed, as they would through TCP retransmission.
    */
   SILENCE,
-  /** As a host whose process is gone: connections are reset and new ones refused. */
+  /** Simulates a dead process on a live host: connections are reset and new ones are refused. */
   RESET
 }

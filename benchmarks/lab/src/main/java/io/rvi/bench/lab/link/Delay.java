@@ -14,27 +14,18 @@ import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
 
-/** The one-way delay of a link: a distribution, sampled for bytes that come together. */
+/** The distribution of a link's one-way delay. Bytes that arrive together share one sample. */
 public sealed interface Delay {
-  /** No delay: bytes are passed on as they come. */
+  /** No delay: bytes are forwarded immediately. */
   Delay NONE = new Constant(0);
 
-  /**
-   * Draws a delay.
-   *
-   * @param random where chance comes from
-   * @return nanoseconds, 0 or more
-   */
+  /** Draws a non-negative delay in nanoseconds. */
   long sampleNs(RandomGenerator random);
 
-  /** The mean of what is drawn, in nanoseconds. */
+  /** Returns the mean delay in nanoseconds. */
   double meanNs();
 
-  /**
-   * Always the same.
-   *
-   * @param ns nanoseconds, 0 or more
-   */
+  /** A constant, non-negative delay in nanoseconds. */
   record Constant(long ns) implements Delay {
     public Constant {
       requireRange(0, ns);
@@ -51,12 +42,7 @@ public sealed interface Delay {
     }
   }
 
-  /**
-   * Equally likely between two bounds.
-   *
-   * @param lowNs the least, in nanoseconds
-   * @param highNs the most, not below it
-   */
+  /** A delay that is uniformly distributed between two inclusive bounds, in nanoseconds. */
   record Uniform(long lowNs, long highNs) implements Delay {
     public Uniform {
       requireRange(lowNs, highNs);
@@ -74,13 +60,13 @@ public sealed interface Delay {
   }
 
   /**
-   * Lognormal, as delays of real networks are, roughly: its logarithm is normal.
+   * A lognormal delay, which approximates the delays of real networks.
    *
-   * @param medianNs half of the delays are shorter, in nanoseconds
+   * @param medianNs the median in nanoseconds
    * @param sigma the standard deviation of the logarithm, 0 to {@value #SIGMA_MAX}
    */
   record Lognormal(long medianNs, double sigma) implements Delay {
-    /** Past this the mean is thousands of medians, and no experiment ends. */
+    /** Above this, the mean is thousands of times the median and no experiment would finish. */
     static final double SIGMA_MAX = 4;
 
     public Lognormal {
@@ -101,15 +87,15 @@ public sealed interface Delay {
     }
   }
 
-  /** As often as a histogram has it. */
+  /** A delay that follows a recorded histogram. */
   final class Recorded implements Delay {
-    /** Fine enough for a p99.9 to show. */
+    /** Enough quantiles to reproduce p99.9. */
     private static final int QUANTILES = 10_000;
 
     @JsonProperty private final String name;
     @JsonProperty private final long[] quantilesNs;
 
-    /** For the copy that a remote host's proxies use. */
+    /** Deserializes the copy that a remote host's proxies use. */
     @JsonCreator
     private Recorded(String name, long[] quantilesNs) {
       this.name = name;
@@ -117,10 +103,10 @@ public sealed interface Delay {
     }
 
     /**
-     * A delay drawn from recorded values.
+     * Creates a delay that is drawn from recorded values.
      *
-     * @param name what was recorded, for messages
-     * @param recorded the values, in nanoseconds; not empty
+     * @param name the name of the recording, for messages
+     * @param recorded a non-empty histogram in nanoseconds
      */
     public Recorded(String name, Histogram recorded) {
       if (recorded.getTotalCount() == 0) {
@@ -185,7 +171,7 @@ public sealed interface Delay {
         return new Lognormal(nanos(first), Double.parseDouble(second));
       }
     } catch (IllegalArgumentException e) {
-      // A malformed duration has no message but its own text.
+      // The exception for a malformed duration only repeats the input, so omit it.
       String detail = text.strip().equals(e.getMessage()) ? "" : " (" + e.getMessage() + ")";
       throw new IllegalArgumentException(complaint(text) + detail, e);
     }

@@ -8,16 +8,16 @@ import io.netty.channel.ChannelOption;
 import java.util.ArrayDeque;
 
 /**
- * The bytes of one direction of one connection, from a source channel to a sink channel.
+ * Forwards one direction of one connection, from a source channel to a sink channel.
  *
- * <p>Order is kept because a burst is never due before the one ahead of it. Memory is bounded: past
- * {@link #QUEUED_BYTES_MAX}, and while the sink cannot take more, the source is not read, so that
- * TCP pushes back on the sender.
+ * <p>Order is preserved because a burst is never due before its predecessor. Memory is bounded
+ * because the source is not read while more than {@link #QUEUED_BYTES_MAX} bytes are queued or the
+ * sink is unwritable, so TCP applies backpressure to the sender.
  */
-// A write that fails closes its channel, a close cannot fail, and timers are never cancelled.
+// A failed write closes its channel, a close cannot fail, and timers are never canceled.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Flow {
-  /** More than any sensible delay times any loopback bandwidth of these experiments. */
+  /** Exceeds the bandwidth-delay product of any reasonable experiment on loopback. */
   private static final long QUEUED_BYTES_MAX = 16 << 20;
 
   private final Transport transport;
@@ -39,7 +39,7 @@ final class Flow {
     this.lastDueNs = System.nanoTime();
   }
 
-  /** Takes bytes from the source. */
+  /** Forwards or queues bytes that were read from the source. */
   void accept(ByteBuf bytes) {
     if (queue.isEmpty() && !lane.silent() && lane.shape().isPlain()) {
       pass(bytes, false);
@@ -49,16 +49,16 @@ final class Flow {
     enqueue(bytes, lane.dueNs(bytes.readableBytes(), delay, nowNs), Burst.BYTES);
   }
 
-  /** The source has no more bytes for now. */
+  /** Called when the source has no more bytes to read for now. */
   void acceptedAll() {
     flush();
     pump();
   }
 
   /**
-   * The source has ended; so does the sink, once it has all bytes.
+   * Called when the source has closed. The sink is closed after it has received all bytes.
    *
-   * @param reset whether it ended with a reset
+   * @param reset whether the source closed with a reset
    */
   void end(boolean reset) {
     long nowNs = System.nanoTime();
@@ -73,7 +73,7 @@ final class Flow {
     queue.add(new Burst(bytes, lastDueNs, kind));
   }
 
-  /** Passes on what is due, and sees to what is not yet. */
+  /** Forwards the bursts that are due, and sets a timer for the next one. */
   void pump() {
     long nowNs = System.nanoTime();
     while (!lane.silent() && !queue.isEmpty() && queue.peek().dueNs() - nowNs <= 0) {
@@ -110,7 +110,7 @@ final class Flow {
 
   private void pass(ByteBuf bytes, boolean delayed) {
     lane.passed(bytes.readableBytes(), delayed);
-    // A failed write closes the sink, whose end then goes the other way.
+    // A failed write closes the sink, and the opposite flow then propagates the close.
     sink.write(bytes, sink.voidPromise());
     unflushed = true;
   }
@@ -122,7 +122,7 @@ final class Flow {
     }
   }
 
-  /** Reads the source, or leaves it, as the present state wants it. */
+  /** Pauses or resumes reading from the source, according to the current state. */
   void updateReading() {
     boolean reading = !lane.silent() && queuedBytes < QUEUED_BYTES_MAX && sink.isWritable();
     if (source.isOpen() && source.config().isAutoRead() != reading) {
@@ -130,7 +130,7 @@ final class Flow {
     }
   }
 
-  /** Frees what is queued; the connection is gone. */
+  /** Releases the queued buffers after the connection has closed. */
   void discard() {
     for (Burst burst : queue) {
       lane.held(-burst.bytes().readableBytes());
@@ -148,7 +148,7 @@ final class Flow {
     }
   }
 
-  /** Bytes, or the end after them, and when they may pass. */
+  /** A chunk of bytes or an end-of-stream marker, and the time at which it is due. */
   private record Burst(ByteBuf bytes, long dueNs, int kind) {
     static final int BYTES = 0;
     static final int END = 1;

@@ -3,12 +3,13 @@ package io.rvi.bench.lab.link;
 import java.util.SplittableRandom;
 
 /**
- * The delay that one direction of a connection has now: drawn anew once the last one drawn is over.
+ * The current delay of one direction of a connection. A new delay is drawn only after the previous
+ * one has elapsed.
  *
- * <p>A message comes in several reads, as buffers and writers will have it. Order is kept, so that
- * a delay drawn for each read would make the message wait for the longest of them, and a protocol
- * that writes in more pieces look slower. Packets that follow each other closely meet the same
- * queues, and take as long.
+ * <p>Depending on buffers and writers, a message can arrive in several reads. Because order is
+ * preserved, a separate delay for each read would make the message wait for the longest of them,
+ * and a protocol that writes in more pieces would look slower. In a real network, packets that
+ * follow each other closely meet the same queues and have similar delays.
  */
 final class HeldDelay {
   private Delay from = Delay.NONE;
@@ -16,11 +17,10 @@ final class HeldDelay {
   private long untilNs;
 
   /**
-   * The delay of bytes that came now.
+   * Returns the delay for bytes that have just arrived.
    *
-   * @param delay what it is drawn from; another one than before holds at once
-   * @param random by which
-   * @param nowNs on the clock of System.nanoTime
+   * @param delay the distribution; a change of distribution takes effect immediately
+   * @param nowNs the current {@link System#nanoTime}
    */
   long ns(Delay delay, SplittableRandom random, long nowNs) {
     if (!delay.equals(from) || nowNs - untilNs >= 0) {

@@ -2,7 +2,7 @@ package io.rvi.bench.lab.link;
 
 import java.util.SplittableRandom;
 
-/** One direction of a link, over all its connections. Only the link's event loop touches it. */
+/** One direction of a link, shared by all its connections. Confined to the link's event loop. */
 final class Lane {
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -13,7 +13,7 @@ final class Lane {
   private long delayedBytes;
   private long heldBytes;
 
-  /** When the last byte that was let onto the wire is through, on the clock of System.nanoTime. */
+  /** The {@link System#nanoTime} at which the simulated wire finishes sending its last byte. */
   private long wireFreeNs;
 
   Lane(SplittableRandom random) {
@@ -38,9 +38,9 @@ final class Lane {
   }
 
   /**
-   * When a burst that came now may be passed on, were it alone on its connection.
+   * Returns when a burst that arrives now is due, ignoring earlier bursts on its connection.
    *
-   * @param delay of its connection
+   * @param delay the current delay of the burst's connection
    */
   long dueNs(int bytes, HeldDelay delay, long nowNs) {
     long throughNs = nowNs;

@@ -24,13 +24,13 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proxy between one dialer and one target. Safe for use by several threads; each call takes
- * effect before it returns.
+ * A TCP proxy between one dialer and one target. It is thread-safe, and each call takes effect
+ * before it returns.
  */
-// A write that fails closes its channel, a close cannot fail, and timers are never cancelled.
+// A failed write closes its channel, a close cannot fail, and timers are never canceled.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class Link implements AutoCloseable {
-  /** An event loop that is this late is stuck. */
+  /** An event loop that does not run a task within this time is stuck. */
   private static final long CALL_WAIT_SECONDS = 10;
 
   private static final int CONNECT_WAIT_MS = 5_000;
@@ -40,14 +40,14 @@ public final class Link implements AutoCloseable {
   private final Endpoint target;
   private final Transport transport;
 
-  // All below belongs to the event loop.
+  // All fields below are confined to the event loop.
   private final Map<Direction, Lane> lanes = new EnumMap<>(Direction.class);
   private final Set<Connection> connections = new LinkedHashSet<>();
   private @Nullable Channel listener;
   private boolean refusing;
   private boolean targetDown;
 
-  /** Replies still to pass before the cut that was asked for; 0 when none was. */
+  /** Counts down to the response that triggers a {@link #cutOnReply}; 0 if none is pending. */
   private int repliesToCut;
 
   private CutStyle replyCut = CutStyle.SILENCE;
@@ -63,12 +63,12 @@ public final class Link implements AutoCloseable {
     }
   }
 
-  /** Who dials whom, for messages. */
+  /** Returns the name for messages, which identifies the dialer and the target. */
   public String name() {
     return name;
   }
 
-  /** Where the dialer dials. */
+  /** Returns the address that the dialer connects to. */
   public Endpoint listen() {
     return listen;
   }
@@ -84,7 +84,7 @@ public final class Link implements AutoCloseable {
     }
   }
 
-  /** Changes how a direction carries bytes; those in flight keep the times they have. */
+  /** Sets a direction's delay and bandwidth. Bytes already in flight keep their due times. */
   public void shape(Direction direction, LinkShape shape) {
     call(
         () -> {
@@ -94,8 +94,8 @@ public final class Link implements AutoCloseable {
   }
 
   /**
-   * Cuts one direction by silence: its bytes are held back, and sent after the heal. A connection
-   * made meanwhile hears nothing in either direction.
+   * Silently cuts one direction. Its bytes are held back, and delivered after {@link #heal}. A
+   * connection that is opened during the cut carries nothing in either direction.
    */
   public void silence(Direction direction) {
     call(
@@ -106,15 +106,15 @@ public final class Link implements AutoCloseable {
         });
   }
 
-  /** Cuts by reset: connections are reset and new ones refused. */
+  /** Resets all connections and refuses new ones. */
   public void refuse() {
     awaitBound(call(this::refuseNow));
   }
 
   /**
-   * Cuts both directions when the target sends its n-th burst of bytes from now: the target has
-   * acted on a request, and its dialer will not hear of it. A burst is what one read returns: a
-   * reply, where each request waits for the last one's.
+   * Cuts both directions when the target sends its n-th burst from now. This simulates a lost
+   * response: the target has handled a request, but the dialer never learns the result. A burst is
+   * the data of one read, which equals one response if only one request is in flight at a time.
    *
    * @param n 1 or more
    */
@@ -130,7 +130,7 @@ public final class Link implements AutoCloseable {
         });
   }
 
-  /** Ends every cut, also one that was asked for; shapes stay. */
+  /** Removes all cuts, including a pending {@link #cutOnReply}. Shapes stay in effect. */
   public void heal() {
     awaitBound(
         call(
@@ -144,8 +144,8 @@ public final class Link implements AutoCloseable {
   }
 
   /**
-   * Tells that the target's process is down or up, so that dialers are refused meanwhile as they
-   * would be without a link.
+   * Sets whether the target's process is down. While it is, connections are refused, as they would
+   * be without a proxy.
    */
   public void targetDown(boolean down) {
     awaitBound(
@@ -156,7 +156,7 @@ public final class Link implements AutoCloseable {
             }));
   }
 
-  /** How it is now. */
+  /** Returns a snapshot of the link's state. */
   public LinkState state() {
     return call(
         () -> {
@@ -166,7 +166,7 @@ public final class Link implements AutoCloseable {
         });
   }
 
-  /** Resets all connections and frees the port. A second close does nothing. */
+  /** Resets all connections and frees the port. Closing again has no effect. */
   @Override
   public void close() {
     if (!transport.loop().isShuttingDown()) {
@@ -175,9 +175,9 @@ public final class Link implements AutoCloseable {
   }
 
   /**
-   * Counts a reply, and cuts when its turn has come.
+   * Counts a response, and triggers the pending cut if the count is reached.
    *
-   * @return whether the connections were reset, so that the reply has nowhere to go
+   * @return whether the connections were reset, in which case the caller must drop the response
    */
   boolean cutsThisReply() {
     if (repliesToCut == 0) {
@@ -207,7 +207,7 @@ public final class Link implements AutoCloseable {
     return updateListener();
   }
 
-  /** Opens or closes the listener; what it returns completes when that took effect. */
+  /** Opens or closes the listener as needed. The future completes when that has taken effect. */
   private Future<Void> updateListener() {
     boolean wanted = !refusing && !targetDown;
     if (wanted && listener == null) {

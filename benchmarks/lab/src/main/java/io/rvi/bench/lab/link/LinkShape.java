@@ -1,13 +1,13 @@
 package io.rvi.bench.lab.link;
 
 /**
- * How one direction of a link carries bytes.
+ * The delay and bandwidth of one direction of a link.
  *
  * @param delay the one-way delay
- * @param bytesPerSecond the bandwidth, shared by all connections of the direction; 0 is unlimited
+ * @param bytesPerSecond the bandwidth that all connections share in this direction; 0 is unlimited
  */
 public record LinkShape(Delay delay, long bytesPerSecond) {
-  /** Passes bytes on as they come. */
+  /** Forwards bytes immediately, with no delay or bandwidth limit. */
   public static final LinkShape PLAIN = new LinkShape(Delay.NONE, 0);
 
   public LinkShape {
@@ -16,16 +16,12 @@ public record LinkShape(Delay delay, long bytesPerSecond) {
     }
   }
 
-  /**
-   * A delay without a limit on bandwidth.
-   *
-   * @param delay the one-way delay
-   */
+  /** Returns a shape with a one-way delay and no bandwidth limit. */
   public static LinkShape delayed(Delay delay) {
     return new LinkShape(delay, 0);
   }
 
-  /** Whether bytes pass as they come. */
+  /** Whether bytes are forwarded immediately. */
   boolean isPlain() {
     return bytesPerSecond == 0 && delay.equals(Delay.NONE);
   }

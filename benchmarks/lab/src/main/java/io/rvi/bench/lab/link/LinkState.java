@@ -4,11 +4,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A link as it is now.
+ * A snapshot of a link's state.
  *
- * @param accepting whether new connections are taken
- * @param connections how many are open
- * @param directions each direction
+ * @param accepting whether the link accepts new connections
+ * @param connections the number of open connections
  */
 public record LinkState(
     boolean accepting, int connections, Map<Direction, DirectionState> directions) {
@@ -16,19 +15,18 @@ public record LinkState(
     directions = Map.copyOf(directions);
   }
 
-  /** One of its directions. */
+  /** Returns the state of one direction. */
   public DirectionState direction(Direction direction) {
     return Objects.requireNonNull(directions.get(direction), "both directions are always here");
   }
 
   /**
-   * A direction of a link.
+   * The state of one direction of a link.
    *
-   * @param silent whether bytes are held back
-   * @param shape how bytes are carried
-   * @param passedBytes bytes passed on since the link was made
-   * @param delayedBytes of them, those that waited for their delay or for bandwidth
-   * @param heldBytes bytes taken and not yet passed on
+   * @param silent whether bytes are held back by a silent cut
+   * @param passedBytes the bytes forwarded since the link was created
+   * @param delayedBytes how many of those bytes were queued before they were forwarded
+   * @param heldBytes the bytes received but not yet forwarded
    */
   public record DirectionState(
       boolean silent, LinkShape shape, long passedBytes, long delayedBytes, long heldBytes) {}

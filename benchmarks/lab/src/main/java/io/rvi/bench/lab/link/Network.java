@@ -19,11 +19,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All links of a cluster. Their delays are drawn from one seed: the same links, made in the same
+ * All links of a cluster. Their delays derive from one seed, so the same links, created in the same
  * order, draw the same delays.
  */
 public final class Network implements AutoCloseable {
-  /** One loop could keep up, but would make one busy link delay all others. */
+  /** One loop could handle the traffic, but then a busy link would delay all the others. */
   private static final int LOOPS = 2;
 
   private static final long STOP_WAIT_SECONDS = 5;
@@ -35,11 +35,7 @@ public final class Network implements AutoCloseable {
   private final SplittableRandom random;
   private final List<Link> links = new ArrayList<>();
 
-  /**
-   * A network without links.
-   *
-   * @param seed decides all delays
-   */
+  /** Creates an empty network. The seed determines all delays. */
   public Network(long seed) {
     this.epoll = Epoll.isAvailable();
     this.loops =
@@ -51,12 +47,12 @@ public final class Network implements AutoCloseable {
   }
 
   /**
-   * Makes a link and opens it.
+   * Creates and opens a link.
    *
-   * @param name who dials whom, for messages
-   * @param listen where the dialer dials; nobody listens there
-   * @param target what it reaches
-   * @throws StartException when the address is taken
+   * @param name identifies the dialer and the target in messages
+   * @param listen an unused address for the dialer to connect to
+   * @param target the address to forward to
+   * @throws StartException if the listen address is in use
    */
   public synchronized Link link(String name, Endpoint listen, Endpoint target)
       throws StartException {

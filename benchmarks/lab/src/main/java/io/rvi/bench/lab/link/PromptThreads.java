@@ -5,8 +5,8 @@ import io.rvi.bench.lab.internal.host.Linux;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Makes the daemon threads of event loops, with the least timer slack: by default Linux may wake a
- * thread 50 microseconds late, which would be added to each delay (prctl(2), PR_SET_TIMERSLACK).
+ * Creates daemon threads with minimal timer slack for the event loops. By default Linux may wake a
+ * thread 50 microseconds late, which would add to every delay (prctl(2), PR_SET_TIMERSLACK).
  */
 final class PromptThreads implements ThreadFactory {
   private static final int PR_SET_TIMERSLACK = 29;

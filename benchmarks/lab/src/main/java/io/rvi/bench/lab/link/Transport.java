@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a link runs on.
+ * The Netty transport of a link.
  *
- * @param loop the event loop of all its channels
- * @param serverChannel the kind of its listener
- * @param channel the kind of its connections
+ * @param loop the event loop for all of the link's channels
+ * @param serverChannel the channel type of the listener
+ * @param channel the channel type of the connections
  * @param timer replaces the loop's own timer, which NIO rounds up to milliseconds; null with epoll
  */
 record Transport(

@@ -1,10 +1,10 @@
 /**
  * TCP proxies for injecting network faults. Each link connects one dialer (the side that opens
  * connections) to one target. A link can delay, throttle or hold back the bytes in each direction,
- * and can reset connections. Within a connection, a link never reorders, skips or invents bytes.
+ * and can reset connections. Within a connection, a link never reorders, drops or inserts bytes.
  *
- * <p>{@link io.rvi.bench.lab.link.Network} is the entry point. The state of each {@link
- * io.rvi.bench.lab.link.Link} is confined to one event loop.
+ * <p>{@link io.rvi.bench.lab.link.Network} is the entry point; read it first. The state of each
+ * {@link io.rvi.bench.lab.link.Link} is confined to one event loop.
  *
  * <p>A proxy differs from a real network in two ways. First, packet loss on an open connection
  * appears only as delay, as it would after TCP's retransmission. Second, a link that is blocking
