@@ -2,9 +2,9 @@ package io.rvi.bench.load;
 
 import java.util.SplittableRandom;
 
-/** When the operations of an open loop are meant to start. */
+/** The arrival process of an open loop, which determines when operations are scheduled to start. */
 public sealed interface Arrivals {
-  /** The highest allowed rate per second, above which one sender could not keep its schedule. */
+  /** The maximum rate per second. Above it, a single sender could not keep to its schedule. */
   double RATE_MAX = 1_000_000;
 
   /** The mean rate, per second. */
@@ -13,10 +13,10 @@ public sealed interface Arrivals {
   /** Starts a new schedule. Equal arrivals give equal schedules. */
   Schedule schedule();
 
-  /** Successive start times. */
+  /** A sequence of start times. */
   @FunctionalInterface
   interface Schedule {
-    /** The next start, in nanoseconds since the start of the load. It never decreases. */
+    /** Returns the next start time in nanoseconds since the start of the load. Never decreases. */
     long nextNs();
   }
 
@@ -37,10 +37,10 @@ public sealed interface Arrivals {
   }
 
   /**
-   * Exponential gaps, which model independent users and the bursts of real traffic.
+   * Exponentially distributed gaps, which model independent users and bursty real traffic.
    *
-   * @param ratePerSecond the mean, above 0, at most {@link #RATE_MAX}
-   * @param seed fixes the gaps
+   * @param ratePerSecond the mean rate, above 0 and at most {@link #RATE_MAX}
+   * @param seed the seed for the gaps
    */
   record Poisson(double ratePerSecond, long seed) implements Arrivals {
     public Poisson {
@@ -65,8 +65,8 @@ public sealed interface Arrivals {
   /**
    * Evenly spaced bursts, as from clients that wake up together.
    *
-   * @param ratePerSecond the mean, above 0, at most {@link #RATE_MAX}
-   * @param size operations of one burst, 1 or more
+   * @param ratePerSecond the mean rate of operations, above 0 and at most {@link #RATE_MAX}
+   * @param size the number of operations per burst, 1 or more
    */
   record Bursts(double ratePerSecond, int size) implements Arrivals {
     public Bursts {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 public record Calibration(
     Sample fsync, Sample loopback, Sample hiccup, long timerGrainNs, @Nullable Noise noise) {
   /**
-   * The quantiles that are kept. The p99 of waiting for several replicas lies far out in the tail
-   * of each, where interpolating between the p99 and the maximum would be wrong.
+   * The quantiles that are stored. The p99 of a wait for several replicas lies far out in each
+   * replica's tail, where interpolating between the p99 and the maximum would be inaccurate.
    */
   private static final List<Double> SHARES =
       List.of(0.0, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.995, 0.999, 0.9999, 1.0);
@@ -29,8 +29,8 @@ public record Calibration(
    * A measured distribution.
    *
    * @param count the number of samples
-   * @param shares ascending from 0 to 1
-   * @param quantilesUs the times at these shares, in microseconds
+   * @param shares the quantile levels, ascending from 0 to 1
+   * @param quantilesUs the time at each level, in microseconds
    */
   public record Sample(long count, List<Double> shares, List<Double> quantilesUs) {
     public Sample {

@@ -20,7 +20,7 @@ public final class Calibrator {
   private static final long HICCUP_SLEEP_NS = 1_000_000;
   private static final int TIMER_STEPS = 1_000;
 
-  /** More samples would not improve the estimate. */
+  /** The sample limit, beyond which the estimate would not improve. */
   private static final int SAMPLES_MAX = 20_000;
 
   private static final int SOCKET_WAIT_MS = 2_000;
@@ -32,9 +32,9 @@ public final class Calibrator {
   /**
    * Creates a calibrator.
    *
-   * @param directory an existing directory on the disk that is to be measured
-   * @param recordBytes payload of a record, 1 or more
-   * @param each how long each of three parts takes; a single fsync may take longer
+   * @param directory an existing directory on the disk to measure
+   * @param recordBytes the record size, 1 or more
+   * @param each the duration of each of the three measurements; a single slow fsync may exceed it
    */
   public Calibrator(Path directory, int recordBytes, Duration each) {
     this.directory = directory;
@@ -99,7 +99,7 @@ public final class Calibrator {
       echo.setDaemon(true);
       echo.start();
       Histogram histogram = roundTrips(client);
-      client.shutdownOutput(); // Ends the echo.
+      client.shutdownOutput(); // Stops the echo thread.
       echo.join(SOCKET_WAIT_MS);
       return histogram;
     }
@@ -111,7 +111,7 @@ public final class Calibrator {
     DataInputStream in = new DataInputStream(client.getInputStream());
     OutputStream out = client.getOutputStream();
     long beginNs = System.nanoTime();
-    long countFromNs = beginNs + each.toNanos() / 3; // The first third warms the JVM.
+    long countFromNs = beginNs + each.toNanos() / 3; // The first third is warm-up.
     long endNs = beginNs + each.toNanos();
     do {
       long fromNs = System.nanoTime();

@@ -33,7 +33,7 @@ public final class ClosedLoop {
   private final Recorder service = new Recorder(DIGITS);
   private final Map<Outcome, LongAdder> counts = new ConcurrentHashMap<>();
   private final AtomicLong started = new AtomicLong();
-  // Of operations that fail at the same time, any one may count as the first.
+  // If several operations fail at the same time, any of them may count as the first.
   private volatile @Nullable Throwable firstError;
   private volatile boolean isChained;
   private volatile long fromNs;
@@ -56,7 +56,7 @@ public final class ClosedLoop {
    * is started by the calling thread.
    *
    * @return the results, with {@link Outcome#TIMED_OUT} for operations that never ended
-   * @throws InterruptedException if interrupted; operations in flight continue
+   * @throws InterruptedException if interrupted; operations in flight keep running
    */
   public Result run() throws InterruptedException {
     fromNs = clock.nowNs() + plan.warmUp().toNanos();
@@ -147,8 +147,8 @@ public final class ClosedLoop {
   /**
    * The results of a closed loop.
    *
-   * @param counts operations that ended in the measured part, and those that never ended
-   * @param service service times in nanoseconds of the committed ones
+   * @param counts the operations that ended in the measured part, plus those that never ended
+   * @param service the service times of the committed operations, in nanoseconds
    */
   public record Result(ClosedLoopPlan plan, OutcomeCounts counts, Histogram service) {
     /** Committed operations per second. Failed operations do not count. */

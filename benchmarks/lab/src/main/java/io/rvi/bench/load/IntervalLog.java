@@ -16,13 +16,14 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
 /**
- * Writes the operations of a load as an HdrHistogram interval log, format 1.3, which the usual
- * tools read. Values are nanoseconds; the column of maxima is in milliseconds, as those tools
- * expect. An operation lies in the interval in which it ended.
+ * Writes the operations of a load as an HdrHistogram interval log (format 1.3), which the standard
+ * tools can read. Values are in nanoseconds, and the column of maxima is in milliseconds, as those
+ * tools expect. An operation belongs to the interval in which it completed.
  *
- * <p>Tags, after the given prefix: {@code .response}, {@code .service} (committed operations),
- * {@code .lateness}, and {@code .response.<outcome>} for each failure. The number of values of a
- * tag, summed over its intervals, is the number of operations, warm-up included.
+ * <p>Each tag is the given prefix plus a suffix: {@code .response} and {@code .service} for
+ * committed operations, {@code .response.<outcome>} for each kind of failure, and {@code .lateness}
+ * for all of them. A tag has one value per operation, including the warm-up. Operations that never
+ * completed are only counted, in a final comment.
  */
 public final class IntervalLog {
   private static final long INTERVAL_NS = 1_000_000_000L;
@@ -41,11 +42,12 @@ public final class IntervalLog {
   private final List<Long> eventsNs;
 
   /**
-   * Prepares a log.
+   * Creates a writer.
    *
-   * @param prefix of the tags, such as {@code write}; without comma, space or line break
+   * @param prefix the tag prefix, such as {@code write}; letters, digits, dots, underscores and
+   *     hyphens only
    * @param startEpochMs the wall-clock time at which the load started
-   * @param eventsNs the times, since that start, of events around which intervals last 100 ms
+   * @param eventsNs the times of events since that start; intervals around them last 100 ms
    */
   public IntervalLog(
       OperationLog operations, String prefix, long startEpochMs, List<Long> eventsNs) {
@@ -133,7 +135,7 @@ public final class IntervalLog {
     return count;
   }
 
-  /** Ascending bounds of the intervals, from 0 to past the last end; two or more. */
+  /** Returns two or more ascending interval bounds, from 0 to after the last completion. */
   private long[] boundsNs() {
     long lastNs = 0;
     for (int i = 0; i < operations.size(); i++) {
@@ -149,7 +151,7 @@ public final class IntervalLog {
     return bounds.stream().mapToLong(Long::longValue).toArray();
   }
 
-  /** The length of the interval that starts here. It ends early if short intervals begin. */
+  /** Returns the length of the interval that starts here, cut off where short intervals begin. */
   private long lengthNs(long fromNs) {
     long lengthNs = INTERVAL_NS;
     for (long event : eventsNs) {

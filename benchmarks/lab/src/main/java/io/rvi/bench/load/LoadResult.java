@@ -9,29 +9,27 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/** The results of an open loop. All figures cover the operations due in its measured part. */
+/** The results of an open loop. Figures cover the operations scheduled in its measured part. */
 public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost sender) {
-  /** A load that commits less than this share of its target rate is saturated. */
+  /** A load that commits less than this fraction of its target rate is saturated. */
   public static final double SATURATED_BELOW = 0.95;
 
-  /** A percentile is marked if the sender's lateness accounts for more than this share of it. */
+  /** A percentile is flagged if the sender's lateness accounts for more than this fraction. */
   public static final double LATE_ABOVE = 0.10;
 
-  /** The medians of a load's thirds may rise or fall steadily by at most this factor. */
+  /** The maximum factor by which the medians of a load's thirds may rise or fall as a trend. */
   public static final double STEADY_WITHIN = 1.25;
 
-  /**
-   * Without a trend they may differ by this factor, as warm medians scatter on a shared machine.
-   */
+  /** The maximum factor without a trend. Even warm medians vary on a shared machine. */
   private static final double SCATTER_WITHIN = 2;
 
-  /** The middle third may overshoot by this factor, so that a fall to a plateau is a trend too. */
+  /** The middle third may overshoot by this factor, so that a drop to a plateau is a trend too. */
   private static final double TREND_SLACK = 1.1;
 
-  /** The response time by which a failed operation is ranked. */
+  /** The response time assigned to a failed operation, so that it ranks last. */
   private static final long FAILED = Long.MAX_VALUE;
 
-  /** Operations per outcome. */
+  /** Counts the operations by outcome. */
   public OutcomeCounts counts() {
     Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
     for (int i = first(); i < operations.size(); i++) {
@@ -83,7 +81,7 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
         intended(), committedNs(operations::responseNs), committedNs(operations::serviceNs));
   }
 
-  /** Committed operations per second of the measured part, counted when they end in it. */
+  /** Returns the throughput: operations that committed during the measured part, per second. */
   public double achievedPerSecond() {
     long fromNs = plan.warmUp().toNanos();
     long committed = 0;
@@ -97,14 +95,14 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
     return committed * 1e9 / plan.measured().toNanos();
   }
 
-  /** Whether the load missed its rate: its response times are then those of a growing queue. */
+  /** Whether the load missed its target rate, so that its latencies reflect a growing queue. */
   public boolean saturated() {
     double due = intended() * 1e9 / plan.measured().toNanos();
     return achievedPerSecond() < SATURATED_BELOW * Math.min(due, plan.arrivals().ratePerSecond())
         || counts().of(Outcome.OVERFLOWED) > 0;
   }
 
-  /** Whether the sender's lateness shows in p50, p99 or p99.9: {@link Percentile#senderLate}. */
+  /** Whether {@link Percentile#senderLate} holds for p50, p99 or p99.9. */
   public boolean senderLate() {
     return Stream.of(0.5, 0.99, 0.999).map(this::percentile).anyMatch(Percentile::senderLate);
   }
@@ -126,7 +124,7 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
     return late.length == 0 ? 0 : late[(int) Math.max(1, Math.ceil(quantile * late.length)) - 1];
   }
 
-  /** Whether latency did not drift during the measured part: {@link #isSteady}. */
+  /** Whether latency was free of drift in the measured part, as defined by {@link #isSteady}. */
   public boolean steady() {
     return isSteady(
         IntStream.range(first(), operations.size())
@@ -136,9 +134,10 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   }
 
   /**
-   * Whether response times are free of drift: a monotonic trend in the medians of their thirds that
-   * exceeds {@link #STEADY_WITHIN}. Scatter within a factor of two is not drift. A third whose
-   * median operation failed is not steady.
+   * Whether response times are free of drift. The times are split into thirds, and drift is a
+   * monotonic trend in the three medians that exceeds {@link #STEADY_WITHIN}. Without a trend, the
+   * medians may differ by a factor of two. The result is false if any third's median operation
+   * failed.
    *
    * @param responsesNs in order of intended start, {@link Long#MAX_VALUE} for a failed operation
    */

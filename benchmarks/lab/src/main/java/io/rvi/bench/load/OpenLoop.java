@@ -29,11 +29,11 @@ public final class OpenLoop {
   private final Operation operation;
   private final LoadClock clock;
   private final OperationLog log;
-  // 0 <= inFlight <= plan.inFlightMax().
+  // Invariant: 0 <= inFlight <= plan.inFlightMax().
   private final AtomicInteger inFlight = new AtomicInteger();
-  // The latest send time of a committed operation; only grows.
+  // The latest send time of any committed operation. It never decreases.
   private final AtomicLong latestCommittedSendNs = new AtomicLong(Long.MIN_VALUE);
-  // Of operations that fail at the same time, any one may count as the first.
+  // If several operations fail at the same time, any of them may count as the first.
   private volatile @Nullable Throwable firstError;
   private final CountDownLatch begun = new CountDownLatch(1);
   // Set once, before the latch opens.
@@ -152,10 +152,11 @@ public final class OpenLoop {
   }
 
   /**
-   * The finished load with its operations timed to another end, such as a record's receipt by a
-   * consumer. One that never reached that end keeps its failure, or else has timed out.
+   * Returns the finished load's operations with different end times, such as the times at which a
+   * consumer received each record. An operation that has no such time keeps its failure, or counts
+   * as timed out if it had not failed.
    *
-   * @param endNs the clock's reading at an operation's other end, by index
+   * @param endNs maps an operation's index to its alternative end time on the load's clock
    */
   public OperationLog timedTo(IntFunction<OptionalLong> endNs) {
     OperationLog other =

@@ -15,7 +15,7 @@ import java.time.Duration;
  */
 public record OpenLoopPlan(
     Arrivals arrivals, Duration warmUp, Duration measured, int inFlightMax, Duration deadline) {
-  /** The most operations in one load. At 26 bytes each, their entries take about 200 MB. */
+  /** The maximum number of operations in a load. At 26 bytes each, they take about 200 MB. */
   public static final int OPERATIONS_MAX = 8_000_000;
 
   public OpenLoopPlan {

@@ -24,7 +24,7 @@ public final class OperationsFile {
     write(operations, index -> false, file);
   }
 
-  /** The same, where the client had no room for some operations. */
+  /** Writes the file, and marks as overflowed the operations for which the client had no room. */
   public static void write(OperationLog operations, IntPredicate isOverflowed, Path file)
       throws IOException {
     try (Writer out =

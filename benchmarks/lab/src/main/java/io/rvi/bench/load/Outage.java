@@ -5,12 +5,13 @@ import java.util.Optional;
 
 /**
  * The longest gap between an open loop's acknowledgements, starting from the last one before an
- * event. Its resolution is the interval between operations. The worst latency cannot replace it,
- * because the client's deadline caps that, and an operation may fail quickly.
+ * event. Its resolution is the interval between operations. The maximum latency is no substitute,
+ * because the client's deadline caps it and operations may fail fast.
  *
  * @param eventNs the time of the event, since the start of the load
- * @param fromNs the acknowledgement before the gap
- * @param toNs the acknowledgement after it or, unless {@code ended}, the end of the observation
+ * @param fromNs the time of the acknowledgement before the gap
+ * @param toNs the time of the acknowledgement after the gap, or the end of the observation if
+ *     writes did not resume
  * @param ended whether writes resumed during the observation
  */
 public record Outage(long eventNs, long fromNs, long toNs, boolean ended) {

@@ -6,21 +6,21 @@ import io.rvi.api.UnknownOutcomeException;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** How an intended operation ended. Only {@link #COMMITTED} is a success. */
+/** The outcome of a scheduled operation. Only {@link #COMMITTED} is a success. */
 public enum Outcome {
-  /** It succeeded: an append was committed, a read answered. */
+  /** The operation succeeded: an append was committed, or a read returned a result. */
   COMMITTED,
-  /** The log said that the record will never appear. */
+  /** The log reported that the record will never appear. */
   NOT_COMMITTED,
   /** The log could not tell whether the record was committed. */
   UNKNOWN,
   /** A read or another request failed. */
   FAILED,
-  /** It failed with an error outside the log's contract, which is a bug in the backend. */
+  /** The operation failed with an error outside the log's contract, which is a backend bug. */
   BROKEN,
-  /** It had not ended when the load stopped waiting, after its deadline. */
+  /** The operation was still in flight when the load stopped waiting, after its deadline. */
   TIMED_OUT,
-  /** It was never sent, because the bound on operations in flight was reached. */
+  /** The operation was never sent, because the limit on in-flight operations was reached. */
   OVERFLOWED;
 
   /** The outcome of a future that completed with this error, or with null on success. */

@@ -4,9 +4,9 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Operations per outcome.
+ * The number of operations with each outcome.
  *
- * @param byOutcome counts, 0 or more; every outcome has an entry
+ * @param byOutcome the non-negative counts, with an entry for every outcome
  */
 public record OutcomeCounts(Map<Outcome, Long> byOutcome) {
   /** Copies the map and fills absent outcomes with 0. */
@@ -18,12 +18,12 @@ public record OutcomeCounts(Map<Outcome, Long> byOutcome) {
     byOutcome = Map.copyOf(all);
   }
 
-  /** Operations with an outcome. */
+  /** Returns the number of operations with the given outcome. */
   public long of(Outcome outcome) {
     return byOutcome.getOrDefault(outcome, 0L);
   }
 
-  /** All operations. */
+  /** Returns the total number of operations. */
   public long total() {
     return byOutcome.values().stream().mapToLong(Long::longValue).sum();
   }

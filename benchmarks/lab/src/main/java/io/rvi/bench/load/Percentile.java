@@ -24,19 +24,19 @@ public record Percentile(
     boolean carried,
     long samples,
     @Nullable Long serviceNs) {
-  /** A percentile of the response time only. */
+  /** Creates a percentile without a service time. */
   public Percentile(double quantile, long valueNs, boolean atLeast, boolean carried, long samples) {
     this(quantile, valueNs, atLeast, carried, samples, null);
   }
 
-  /** Such as {@code 1.234 ms}, {@code >= 10000.000 ms}, or {@code n/a} for too small a sample. */
+  /** Formats as {@code 1.234 ms}, {@code >= 10000.000 ms}, or {@code n/a} with too few samples. */
   public String text() {
     return carried
         ? (atLeast ? ">= " : "") + String.format(Locale.ROOT, "%.3f ms", valueNs / 1e6)
         : "n/a";
   }
 
-  /** Whether subtracting the sender's lateness lowers it by more than a tenth. */
+  /** Whether subtracting the sender's lateness lowers this percentile by more than 10%. */
   public boolean senderLate() {
     return carried && serviceNs != null && valueNs - serviceNs > LoadResult.LATE_ABOVE * valueNs;
   }

@@ -5,12 +5,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the calling thread's wake-ups as precise as possible without spinning. Linux wakes a normal
- * thread up to 50 microseconds late (prctl(2), PR_SET_TIMERSLACK), and queues it behind the nodes,
- * which a sender on its own machine would not wait for. This class therefore requests the minimum
- * slack and the lowest real-time priority (sched_setscheduler(2), SCHED_FIFO), which gets a CPU at
- * once and keeps it only while the thread has work. If that is forbidden or unsupported, the thread
- * is unchanged, and each operation's lateness shows the cost.
+ * Makes the calling thread's wake-ups as precise as possible without spinning.
+ *
+ * <p>Linux wakes a normal thread up to 50 microseconds late (prctl(2), PR_SET_TIMERSLACK), and
+ * makes it compete with the nodes for a CPU, which would not happen to a sender on its own machine.
+ * This class therefore requests the minimum timer slack and the lowest real-time priority
+ * (sched_setscheduler(2), SCHED_FIFO). The thread then gets a CPU immediately, and keeps it only
+ * while it has work. If that is forbidden or unsupported, the thread is unchanged, and the cost
+ * shows in each operation's lateness.
  */
 final class PromptThread implements LoadClock.Promptness {
   private static final Logger LOG = LoggerFactory.getLogger(PromptThread.class);

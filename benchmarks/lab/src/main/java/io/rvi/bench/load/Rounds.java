@@ -11,10 +11,13 @@ import java.util.stream.IntStream;
  * @param results in order; at least one
  */
 public record Rounds(List<LoadResult> results) {
-  /** Ignoring rounds for this long forgives no more than the 5% that a 12 s load may miss. */
+  /**
+   * The maximum length of a short round, and the most time that the saturation check may ignore. It
+   * equals the 5% by which a 12 s load may miss its rate.
+   */
   private static final Duration SHORT_ROUND = Duration.ofMillis(600);
 
-  /** Of many short rounds, at most one in so many is ignored. */
+  /** With many short rounds, at most one in this many is ignored. */
   private static final int IGNORED_PART = 5;
 
   public Rounds {
@@ -22,10 +25,11 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * All operations on one time axis: the uncounted parts first, then the counted ones. Each keeps
-   * its lateness, response time and outcome. A single round is returned as it is.
+   * Joins all operations on one time axis, with the unmeasured lead-ins first and the measured
+   * parts after them. Each operation keeps its lateness, response time and outcome. A single round
+   * is returned unchanged.
    *
-   * @param whole the plan that the rounds divide between them
+   * @param whole the plan that was divided into these rounds
    */
   public LoadResult joined(OpenLoopPlan whole) {
     if (results.size() == 1) {
@@ -59,8 +63,8 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * The mean rate of the rounds. The joined log would overstate it, because there the backlog of
-   * one round ends within the next.
+   * Returns the mean throughput of the rounds. The joined log would overstate it, because one
+   * round's backlog would complete within the next round's time.
    */
   public double achievedPerSecond() {
     return results.stream().mapToDouble(LoadResult::achievedPerSecond).average().orElseThrow();
@@ -75,7 +79,7 @@ public record Rounds(List<LoadResult> results) {
     if (results.size() > 1) {
       due *= 1 - results.stream().mapToDouble(Rounds::fillingShare).min().orElseThrow();
     }
-    // One stall at its end empties a short round, whereas an overload shows in every round.
+    // One stall can wipe out a short round's throughput, whereas overload affects every round.
     boolean areShort = results.size() > 3 && plan.measured().compareTo(SHORT_ROUND) <= 0;
     long ignored = Math.min(results.size() / IGNORED_PART, SHORT_ROUND.dividedBy(plan.measured()));
     double achieved =
@@ -90,8 +94,10 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * Over slow links, the operations in flight at a round's two ends differ by chance, which can
-   * look like a missed rate. This allows for one fastest response, which holds no time in a queue.
+   * Returns the fraction of the rate that may be missed through jitter. Over slow links, the number
+   * of operations in flight differs by chance between the start and the end of a round, which can
+   * look like a missed rate. The allowance is the fastest response time, because that includes no
+   * queueing.
    */
   private double jitterShare() {
     if (!keptUp()) {
@@ -105,7 +111,7 @@ public record Rounds(List<LoadResult> results) {
     return Math.min(1, (double) fastestNs / results.get(0).plan().measured().toNanos());
   }
 
-  /** A growing queue makes every round end slower than it began. */
+  /** Whether no queue grew. A growing queue would make every round end slower than it began. */
   private boolean keptUp() {
     return results.size() > 1
         && results.stream()
@@ -113,7 +119,7 @@ public record Rounds(List<LoadResult> results) {
         && 2 * results.stream().filter(Rounds::endedWithoutBacklog).count() > results.size();
   }
 
-  /** Whether the last operation was no slower than one of the lead-in. */
+  /** Whether the last operation was no slower than some operation in the lead-in. */
   private static boolean endedWithoutBacklog(LoadResult round) {
     OperationLog log = round.operations();
     return IntStream.range(0, log.size() - (int) round.intended())
@@ -122,8 +128,9 @@ public record Rounds(List<LoadResult> results) {
   }
 
   /**
-   * A round starts with nothing in flight. If its lead-in is shorter than one response, this share
-   * of its counted part sees no completion although no queue grows.
+   * Returns the fraction of a round's measured part that is spent filling the pipeline. A round
+   * starts with nothing in flight, so if its lead-in is shorter than one response time, nothing
+   * completes at first even though no queue is growing.
    */
   private static double fillingShare(LoadResult round) {
     OperationLog log = round.operations();

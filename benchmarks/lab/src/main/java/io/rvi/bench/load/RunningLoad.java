@@ -3,7 +3,7 @@ package io.rvi.bench.load;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** An open loop in a thread of its own, so that faults can be injected while it runs. */
+/** Runs an open loop on its own thread, so that the caller can inject faults meanwhile. */
 public final class RunningLoad implements AutoCloseable {
   /** How long to wait for a stopped sender's thread to end. */
   private static final long END_MAX_MS = 5_000;
@@ -24,7 +24,7 @@ public final class RunningLoad implements AutoCloseable {
     return start(plan, operation, LoadClock.system());
   }
 
-  /** The same on another clock. */
+  /** Starts a load on the given clock and returns when it has begun. */
   public static RunningLoad start(OpenLoopPlan plan, Operation operation, LoadClock clock)
       throws InterruptedException {
     RunningLoad running = new RunningLoad(new OpenLoop(plan, operation, clock));

@@ -7,14 +7,14 @@ import java.util.OptionalDouble;
  * sent. It includes the client's work within the call that starts an operation.
  *
  * @param processorNs the thread's CPU time; 0 or less if it is unknown
- * @param lengthNs how long it sent, 0 or more
+ * @param lengthNs the wall-clock time spent sending
  * @param realTime whether the thread had real-time priority
  */
 public record SenderCost(long processorNs, long lengthNs, boolean realTime) {
-  /** The share of a core above which the sender disturbs the system that it measures. */
+  /** The fraction of a core above which the sender disturbs the system under test. */
   public static final double CORES_MAX = 0.15;
 
-  /** The average share of a core that it used, from 0 to 1; empty if it is unknown. */
+  /** Returns the average fraction of a core that the sender used, or empty if it is unknown. */
   public OptionalDouble cores() {
     return processorNs <= 0 || lengthNs <= 0
         ? OptionalDouble.empty()

@@ -7,14 +7,14 @@ import java.util.stream.IntStream;
  * The slowest operations of a load, from which a percentile over several loads can be computed.
  * Each list is sorted separately, in descending order.
  *
- * @param operations all that were intended
- * @param failed those that did not commit, which rank above every listed time
+ * @param operations the number of scheduled operations
+ * @param failed the number that did not commit; they rank above every listed time
  * @param responseNs the longest response times of committed operations
  * @param serviceNs the longest service times of committed operations
  */
 public record SlowestTimes(
     long operations, long failed, List<Long> responseNs, List<Long> serviceNs) {
-  /** The slowest 1% of twelve equally long loads fit into an eighth of any one of them. */
+  /** Keeping an eighth of each load covers the slowest 1% of up to twelve equally long loads. */
   private static final int KEPT_PART = 8;
 
   public SlowestTimes {
@@ -22,7 +22,7 @@ public record SlowestTimes(
     serviceNs = List.copyOf(serviceNs);
   }
 
-  /** All times of a load, from those of its committed operations in ascending order. */
+  /** Creates an instance with all of a load's committed times, given in ascending order. */
   public static SlowestTimes of(long operations, long[] responseNs, long[] serviceNs) {
     return new SlowestTimes(
         operations, operations - responseNs.length, reversed(responseNs), reversed(serviceNs));
@@ -32,7 +32,7 @@ public record SlowestTimes(
     return IntStream.range(0, times.length).mapToObj(i -> times[times.length - 1 - i]).toList();
   }
 
-  /** The part that a finding stores. Stored bundles are verified against this rule. */
+  /** Returns the part that is stored in a finding. Bundles are verified against this rule. */
   public SlowestTimes stored() {
     int kept = (int) Math.min(responseNs.size(), operations / KEPT_PART + 2);
     return new SlowestTimes(

@@ -6,7 +6,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** {@link System#nanoTime} in steps of 100 ns, and parking. */
+/** The real clock: {@link System#nanoTime} rounded down to 100 ns, with waits that park. */
 final class SystemClock implements LoadClock {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
@@ -17,8 +17,9 @@ final class SystemClock implements LoadClock {
   private static final long GRAIN_NS = 100;
 
   /**
-   * A thread on an idle virtual CPU wakes about 0.1 ms late, which would count as response time. So
-   * a wait ends with a spin, of at most this length and a small fraction of the wait.
+   * A thread on an idle virtual CPU wakes about 0.1 ms late, which would count as response time.
+   * Each wait therefore ends by spinning, for at most this long and for only a small fraction of
+   * the wait.
    */
   private static final long SPIN_MAX_NS = 200_000;
 

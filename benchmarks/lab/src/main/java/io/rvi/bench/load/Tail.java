@@ -26,7 +26,7 @@ public final class Tail implements AutoCloseable {
   private final ConcurrentSkipListMap<Long, CompletableFuture<Void>> awaited =
       new ConcurrentSkipListMap<>();
   private final Thread thread = new Thread(this::follow, "load-tail");
-  // Only grows.
+  // The next offset to read. It never decreases.
   private volatile long next;
 
   /** Starts a consumer at an offset, which must not exceed the high watermark. */

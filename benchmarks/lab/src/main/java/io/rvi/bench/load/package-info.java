@@ -8,7 +8,7 @@
  *
  * <p>The open loop records one entry per operation in an {@link io.rvi.bench.load.OperationLog}.
  * Percentiles, interval logs and outages are all computed from that log, so they describe the same
- * operations.
+ * operations. Start reading at {@code OpenLoop}.
  */
 @NullMarked
 package io.rvi.bench.load;
