@@ -15,13 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The link proxies and pauses that a cluster has, for the processes of a baseline. */
+/** Injects link delays and process pauses into a baseline, as the lab does for a cluster. */
 public final class BaselineFaults implements AutoCloseable {
   private final long seed;
   private final Map<Host, Relays> relays = new HashMap<>();
   private final List<Relay> links = new ArrayList<>();
 
-  /** The seed decides all random delays. */
+  /** Creates an injector. The seed determines all random delays. */
   public BaselineFaults(long seed) {
     this.seed = seed;
   }
@@ -38,7 +38,7 @@ public final class BaselineFaults implements AutoCloseable {
     }
   }
 
-  /** Sets the delay, each way, of the first {@code count} links. */
+  /** Sets the one-way delay in both directions of the first {@code count} links. */
   public void delay(int count, Delay delay) {
     for (Relay link : links.subList(0, count)) {
       for (Direction direction : Direction.values()) {
@@ -47,7 +47,7 @@ public final class BaselineFaults implements AutoCloseable {
     }
   }
 
-  /** Stops processes for a time; they resume even if this thread is interrupted. */
+  /** Pauses processes for a time. They are resumed even if this thread is interrupted. */
   public static void pause(List<Child> processes, long millis) throws InterruptedException {
     try {
       processes.forEach(process -> process.signal(Child.Signal.STOP));

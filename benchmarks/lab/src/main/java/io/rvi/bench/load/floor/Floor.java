@@ -14,7 +14,7 @@ import org.HdrHistogram.Histogram;
  * loop let caches cool and cores sleep.
  */
 public final class Floor {
-  /** This exceeds any stall of a healthy machine. The baseline's processes are then killed. */
+  /** A stall this long never occurs on a healthy machine, so the baseline is then killed. */
   static final Duration STALL_MAX = Duration.ofSeconds(30);
 
   private Floor() {}

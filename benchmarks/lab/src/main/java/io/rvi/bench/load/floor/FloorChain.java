@@ -18,14 +18,14 @@ import java.util.concurrent.TimeUnit;
 
 /** A running baseline: its processes, and the client's connection to the leader. */
 final class FloorChain implements AutoCloseable {
-  /** Several ticks of the kernel's CPU time accounting. */
+  /** The idle check's polling interval, which spans several ticks of CPU time accounting. */
   private static final long IDLE_MS = 40;
 
   private static final int IDLE_POLLS_MAX = 100;
 
   private static final long PAYLOAD_SEED = 1;
 
-  /** A node allocates next to nothing. Its one loop reaches C2 within 1,500 records. */
+  /** A node allocates almost nothing. These thresholds get C2 to compile it by 1,500 records. */
   private static final List<String> JVM_FLAGS =
       List.of(
           "-XX:+UseSerialGC",
@@ -47,7 +47,7 @@ final class FloorChain implements AutoCloseable {
   private FloorChain(
       FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
       throws IOException {
-    // Like a backend's records, so that a file system that compresses favours neither.
+    // Use the same records as the backends, so that a compressing file system favors neither.
     this.payloads = new Payloads(spec.recordBytes(), PAYLOAD_SEED);
     this.record = ByteBuffer.allocateDirect(spec.recordBytes());
     try {
@@ -61,15 +61,15 @@ final class FloorChain implements AutoCloseable {
   /**
    * Starts the processes of a baseline and connects to its leader.
    *
-   * @param places where its nodes run in turn, the leader first
-   * @throws IOException naming the process at fault; nothing is left running
+   * @param places the locations to which nodes are assigned round-robin, starting with the leader
+   * @throws IOException naming the process that failed; nothing is left running
    */
   static FloorChain start(FloorSpec spec, List<Place> places, RunningFloor.Route route)
       throws IOException {
     return new FloorChain(spec, places, FloorMain.LEADER, route);
   }
 
-  /** The same with the leader for throughput, which blocks when a follower falls behind. */
+  /** Like {@link #start}, but with {@link PipelinedLeader}, which blocks on a slow follower. */
   static FloorChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
     if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
       throw new IllegalArgumentException(
@@ -100,7 +100,7 @@ final class FloorChain implements AutoCloseable {
                 role,
                 Integer.toString(spec.recordBytes()),
                 spec.flush() == Flush.GROUP ? FloorMain.GROUP : Boolean.toString(spec.syncs()),
-                // The node unlinks it as soon as it is open.
+                // The node unlinks this file as soon as it has opened it.
                 place.directory().resolve("floor-" + UUID.randomUUID()).toString(),
                 place.address()));
     arguments.addAll(more);
@@ -135,7 +135,7 @@ final class FloorChain implements AutoCloseable {
     return processes.stream().mapToLong(Child::cpuTimeNs).sum();
   }
 
-  /** Sends one payload through the chain and waits for the answer. */
+  /** Sends one payload through the chain and waits for its acknowledgement. */
   void append() throws IOException {
     send();
     receive();
@@ -146,7 +146,7 @@ final class FloorChain implements AutoCloseable {
     client.write(record.clear().put(0, payloads.stamped(sent++)).put(0, spared));
   }
 
-  /** Waits for the oldest outstanding answer. Only one thread may receive. */
+  /** Waits for the oldest outstanding acknowledgement. Only one thread may receive. */
   void receive() throws IOException {
     client.fill(answer.clear());
     if (answer.getLong(0) != answered) {
@@ -170,7 +170,7 @@ final class FloorChain implements AutoCloseable {
     return watchdog;
   }
 
-  /** Ends the processes; an append in flight fails. */
+  /** Kills the processes, which fails any append in flight. */
   private void kill() {
     processes.forEach(Child::close);
   }
@@ -182,7 +182,7 @@ final class FloorChain implements AutoCloseable {
     }
   }
 
-  /** Closes the socket too, because a lost host can neither be told to kill nor close its end. */
+  /** Also closes the socket, as an unreachable host can neither kill nodes nor close its end. */
   private void abort() {
     try {
       close();
@@ -191,7 +191,7 @@ final class FloorChain implements AutoCloseable {
     }
   }
 
-  /** From now on the leader waits for this many fewer followers than its spec says. */
+  /** Makes the leader wait for this many fewer followers than its spec says, from now on. */
   void spare(int followers) {
     spared = (byte) followers;
   }

@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
  * The file to which a baseline's node writes. It is unlinked once it is open, so that no crash
  * leaves it behind.
  *
- * <p>It is emptied at a fixed size, like a log with retention. Otherwise, a fast baseline would
- * measure the allocation of unused memory, which is slow on a virtual machine.
+ * <p>It is truncated whenever it reaches a fixed size, like a log with retention. Otherwise, a fast
+ * baseline would measure the allocation of unused memory, which is slow on a virtual machine.
  */
 final class FloorFile implements AutoCloseable {
   private static final long BYTES_MAX = 512L << 20;
@@ -34,7 +34,7 @@ final class FloorFile implements AutoCloseable {
     return new FloorFile(channel, sync);
   }
 
-  /** Appends what remains of a buffer. */
+  /** Writes the buffer's remaining bytes, and then calls {@link #sync}. */
   void append(ByteBuffer payload) throws IOException {
     write(payload);
     sync();

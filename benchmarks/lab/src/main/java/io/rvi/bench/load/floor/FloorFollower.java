@@ -4,7 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Takes each payload from the leader, writes it, and answers with its number. */
+/** A baseline follower, which writes each payload and acknowledges it by sequence number. */
 record FloorFollower(int recordBytes, FloorFile file) {
 
   /** Serves one leader until it disconnects. */
@@ -18,7 +18,7 @@ record FloorFollower(int recordBytes, FloorFile file) {
         leader.write(ack.clear().putLong(record.getLong(0)).flip());
       }
     } catch (EOFException e) {
-      return; // The leader has ended, and so does the floor.
+      return; // The leader has exited, so the baseline is over.
     }
   }
 }

@@ -11,8 +11,8 @@ import java.util.List;
  * <p>Arguments: {@code follower RECORD_BYTES SYNC FILE ADDRESS}, or {@code leader RECORD_BYTES SYNC
  * FILE ADDRESS ACKS FOLLOWER...}, or the same with {@code pipelined-leader}, where SYNC is {@code
  * true}, {@code false} or {@code group}. The node listens on a free port of ADDRESS, prints {@code
- * ready PORT} on standard output, serves one connection, and ends with it or with its standard
- * input, whichever ends first. It thus never outlives the process that started it.
+ * ready PORT} on standard output, serves one connection, and exits when that connection or its
+ * standard input closes. It thus never outlives the process that started it.
  */
 public final class FloorMain {
   static final String READY = "ready ";
@@ -25,7 +25,7 @@ public final class FloorMain {
 
   private FloorMain() {}
 
-  /** Runs a node, and fails if a socket or the file does. */
+  /** Runs a node. Any socket or file error is fatal. */
   public static void main(String[] args) throws IOException {
     endWithStandardInput();
     int recordBytes = Integer.parseInt(args[1]);
@@ -34,7 +34,7 @@ public final class FloorMain {
     String address = args[4];
     try (FloorFile file = FloorFile.open(Path.of(args[3]), sync)) {
       if (args[0].equals(FOLLOWER) && group) {
-        // A group commit must know when no more records are waiting, which a blocking read cannot.
+        // Group commit must detect that no more records are waiting, so reads must not block.
         new FloorNode(recordBytes, file, 0, group).run(address, List.of());
       } else if (args[0].equals(FOLLOWER)) {
         new FloorFollower(recordBytes, file).run(address);
@@ -57,7 +57,7 @@ public final class FloorMain {
               try {
                 System.in.transferTo(OutputStream.nullOutputStream());
               } catch (IOException e) {
-                // An input that cannot be read has ended as well.
+                // Treat a read error as the end of the input.
               }
               Runtime.getRuntime().halt(0);
             },

@@ -19,7 +19,7 @@ final class FloorNode {
   /** Bounds a group commit, so that a continuous stream of records is still acknowledged. */
   private static final int GROUP_MAX = 1_024;
 
-  /** A message's first byte is not part of its number. */
+  /** Masks out a message's first byte, which is not part of its sequence number. */
   private static final long NUMBER_MASK = -1L >>> Byte.SIZE;
 
   private final ByteBuffer record;
@@ -52,7 +52,7 @@ final class FloorNode {
         poll(selector, upstream);
       }
     } catch (EOFException e) {
-      return; // The measurement is over, or the client sees its connection close.
+      return; // The run is over, or the client sees its connection close.
     }
   }
 
@@ -101,8 +101,8 @@ final class FloorNode {
   }
 
   /**
-   * A connection that carries numbered messages of a fixed size. Messages differ only in their
-   * number, so a backlog is a count and takes no memory.
+   * A connection that carries fixed-size, numbered messages. Messages differ only in their sequence
+   * number, so a backlog is just a count and takes no memory.
    */
   private static final class Peer {
     private final SelectionKey key;
@@ -114,7 +114,7 @@ final class FloorNode {
     private long sent;
     private long received;
 
-    /** From the latest message: how many fewer acknowledgements the sender asks for. */
+    /** How many fewer acknowledgements the sender requested in its latest message. */
     private int spared;
 
     Peer(SelectionKey key, ByteBuffer in, ByteBuffer body) {
@@ -141,7 +141,7 @@ final class FloorNode {
       return true;
     }
 
-    /** Sends until {@code count} messages are out or the socket buffer is full. */
+    /** Sends until {@code count} messages have been sent in total or the socket buffer is full. */
     void sendUpTo(long count) throws IOException {
       while (sent < count) {
         channel.write(out);

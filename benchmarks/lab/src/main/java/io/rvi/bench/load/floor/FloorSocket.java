@@ -10,7 +10,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
-/** A blocking TCP connection without Nagle's delay. */
+/** A blocking TCP connection with Nagle's algorithm disabled. */
 final class FloorSocket implements AutoCloseable {
   private final SocketChannel channel;
 
@@ -19,7 +19,7 @@ final class FloorSocket implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Says on standard output where it listens, and takes the first connection. */
+  /** Listens on a free port, prints the port on standard output, and accepts one connection. */
   static FloorSocket acceptOne(String address) throws IOException {
     try (ServerSocketChannel server =
         ServerSocketChannel.open().bind(new InetSocketAddress(address, 0))) {
@@ -42,14 +42,14 @@ final class FloorSocket implements AutoCloseable {
     return channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
   }
 
-  /** Writes what remains of a buffer. */
+  /** Writes all remaining bytes of the buffer. */
   void write(ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
       channel.write(bytes);
     }
   }
 
-  /** Fills what remains of a buffer. */
+  /** Reads until the buffer is full. */
   void fill(ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
       if (channel.read(bytes) < 0) {

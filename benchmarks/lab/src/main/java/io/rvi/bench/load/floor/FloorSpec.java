@@ -29,7 +29,7 @@ public record FloorSpec(int replicas, int acks, Flush flush, int recordBytes) {
     return flush != Flush.NONE;
   }
 
-  /** Its name in plan and results, such as {@code floor-n3-a2-none-1024}. */
+  /** Returns the name used in plans and results, such as {@code floor-n3-a2-none-1024}. */
   public String name() {
     return String.format(
         Locale.ROOT,

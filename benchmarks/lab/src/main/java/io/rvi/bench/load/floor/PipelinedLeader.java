@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * The leader for throughput, on blocking sockets: one thread takes payloads in, passes them on and
- * writes them, another waits for all followers and answers.
+ * The baseline leader for throughput measurements, which uses blocking sockets. One thread
+ * receives, forwards and writes payloads. Another waits for all followers and responds to the
+ * client.
  */
 final class PipelinedLeader {
   private final int recordBytes;
   private final FloorFile file;
   private final List<FloorSocket> followers = new ArrayList<>();
 
-  /** Payloads that this node has written and not answered. */
+  /** One permit per payload that this node has written but not yet acknowledged. */
   private final Semaphore written = new Semaphore(0);
 
   PipelinedLeader(int recordBytes, FloorFile file) {
@@ -44,7 +45,7 @@ final class PipelinedLeader {
         written.release();
       }
     } catch (EOFException e) {
-      return; // The client has ended, and so does the floor.
+      return; // The client has disconnected, so the baseline is over.
     }
   }
 
@@ -62,7 +63,7 @@ final class PipelinedLeader {
         client.write(ack.clear().putLong(0, number));
       }
     } catch (IOException e) {
-      // Without answers the client's end is the only one left: it sees the connection go.
+      // No more responses can be sent, so exit and let the client see its connection close.
       Runtime.getRuntime().halt(1);
     }
   }

@@ -19,11 +19,11 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of a baseline: {@link #warmUp} and {@link #backToBack}, {@link #closed} once, then any
- * number of {@link #paced} loads in turn.
+ * Starts a baseline and acts as its client. Call {@link #warmUp} and {@link #backToBack} first,
+ * then {@link #closed} once, and then run any number of {@link #paced} loads one after another.
  */
 public final class RunningFloor implements AutoCloseable {
-  /** No proxies. */
+  /** Connects to each node directly, without a proxy. */
   public static final Route DIRECT = (host, node) -> node;
 
   private static final int DIGITS = 3;
@@ -31,7 +31,7 @@ public final class RunningFloor implements AutoCloseable {
   /** Covers the highest configurable rate over the longest configurable round trip. */
   private static final int IN_FLIGHT_MAX = 1 << 19;
 
-  /** Passes the nodes' C2 threshold, see {@link FloorChain}, even where fsync limits the rate. */
+  /** Exceeds the nodes' C2 threshold (see {@link FloorChain}), even if fsync limits the rate. */
   private static final int WARM_OPERATIONS = 2_000;
 
   private static final Duration WARM_EXTENSION_MAX = Duration.ofSeconds(5);
@@ -48,9 +48,9 @@ public final class RunningFloor implements AutoCloseable {
   /**
    * Starts the processes.
    *
-   * @param places where they run in turn, the leader first; existing directories on the file
-   *     systems that hold the cells' data
-   * @param route called for each follower, then the leader
+   * @param places existing directories on the file systems that hold the cells' data; nodes are
+   *     assigned to them round-robin, starting with the leader
+   * @param route called for each follower, and then for the leader
    */
   public RunningFloor(FloorSpec spec, List<Place> places, Route route) throws IOException {
     chain = FloorChain.start(spec, places, route);
@@ -58,7 +58,7 @@ public final class RunningFloor implements AutoCloseable {
     receiver.setDaemon(true);
   }
 
-  /** Decides where a node is dialed. */
+  /** Chooses the address at which a node is dialed. */
   public interface Route {
     /** The node's own endpoint, or that of a proxy in front of it. */
     Endpoint to(Host host, Endpoint node);
@@ -75,7 +75,7 @@ public final class RunningFloor implements AutoCloseable {
     return chain.followers();
   }
 
-  /** Changes the acknowledgement rule of the same processes. No append may be in flight. */
+  /** Sets how many followers the running leader waits for. No append may be in flight. */
   public void waitFor(int followers) {
     if (followers < 0 || followers > acksMax) {
       throw new IllegalArgumentException(
@@ -130,7 +130,7 @@ public final class RunningFloor implements AutoCloseable {
     return paced(arrivals, Duration.ZERO, length, meanwhile);
   }
 
-  /** The same after a lead-in that is not counted. */
+  /** Runs an open loop that starts with an unmeasured lead-in. */
   public LoadResult paced(Arrivals arrivals, Duration leadIn, Duration length, Meanwhile meanwhile)
       throws IOException, InterruptedException {
     OpenLoopPlan plan = new OpenLoopPlan(arrivals, leadIn, length, IN_FLIGHT_MAX, Floor.STALL_MAX);

@@ -61,7 +61,7 @@ public final class SaturatedFloor {
         chain.send();
       }
     } catch (InterruptedException | IOException e) {
-      // The measurement is over, or its other thread learns of the broken chain by itself.
+      // The measurement is over, or the receiving thread detects the failure itself.
     }
   }
 }

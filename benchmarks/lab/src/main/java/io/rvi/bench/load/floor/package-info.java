@@ -4,6 +4,8 @@
  * processes pass a payload over TCP from the client to the leader to the followers. Each node
  * writes the payload to a file and acknowledges it, using the same flush class (fsync policy) as
  * the log. The difference between a log's latency and the baseline's is the log's overhead.
+ *
+ * <p>Start with {@code RunningFloor}, the client, and then read {@code FloorNode}.
  */
 @NullMarked
 package io.rvi.bench.load.floor;
