@@ -10,18 +10,18 @@ import java.util.function.ToDoubleFunction;
  */
 public final class SteadyState {
   /**
-   * Of the median window. Compilation never stops entirely: rarely used methods keep reaching their
-   * thresholds, in isolated bursts.
+   * The limit on compilation time, as a fraction of the median window. It is not zero because
+   * rarely used methods keep reaching their thresholds, which causes isolated bursts.
    */
   private static final double COMPILATION_SHARE_MAX = 0.10;
 
-  /** Latency still falls if the latest span's median is below this share of the previous one's. */
+  /** Latency is still falling if a span's median is below this fraction of the previous one's. */
   private static final double FALLING_BELOW = 0.9;
 
-  /** The fewest windows in a span, so that one disturbed window does not move its median. */
+  /** The minimum windows per span, so that one disturbed window does not move the median. */
   private static final int SPAN_MIN = 4;
 
-  /** A span is this fraction of the curve so far: slower warm-ups have longer plateaus. */
+  /** The curve is divided into this many spans, because slower warm-ups have longer plateaus. */
   private static final int SPANS = 12;
 
   private SteadyState() {}
@@ -43,7 +43,7 @@ public final class SteadyState {
     return latest >= FALLING_BELOW * previous && isCompilationQuiet(windows);
   }
 
-  /** Whether JIT compilation has died down in every JVM over the latest span of the windows. */
+  /** Whether JIT compilation has subsided in every JVM during the latest span of windows. */
   public static boolean isCompilationQuiet(List<Window> windows) {
     List<Window> latest =
         windows.subList(Math.max(0, windows.size() - span(windows)), windows.size());

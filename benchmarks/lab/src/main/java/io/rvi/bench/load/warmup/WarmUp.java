@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** One warm-up: applies load shapes in turn, each until it is steady, within common limits. */
+/** Runs one warm-up: it applies each load shape until it is steady, within shared time limits. */
 public final class WarmUp {
   private static final long WINDOW_MS = 1_000;
 
-  /** After so many windows in a row without a success, the log is down and will not warm up. */
+  /** After this many consecutive windows without a success, the log is assumed to be down. */
   private static final int EMPTY_WINDOWS_MAX = 5;
 
   /**
@@ -22,13 +22,13 @@ public final class WarmUp {
    */
   private static final long FIRST_LOAD_OPERATIONS = 60_000;
 
-  /** Code that only new settings reach must pass C2's largest threshold. */
+  /** Code paths that only the new settings reach must still pass C2's highest threshold. */
   private static final long RENEWED_NODES_OPERATIONS = 15_000;
 
-  /** A new load shape deoptimizes some code, which takes this long to be compiled again. */
+  /** A new load shape deoptimizes some code, which takes this many windows to be recompiled. */
   private static final int COUNTED_WINDOWS_MIN = 3;
 
-  /** The share of a fixed warm-up that goes to priming. */
+  /** The fraction of a fixed-length warm-up that is spent on priming. */
   private static final double PRIMING_SHARE = 0.75;
 
   private final WarmUpLimits limits;
@@ -41,13 +41,14 @@ public final class WarmUp {
   private int emptyWindows;
   private boolean countsOnly;
 
-  // Set when priming ended unsteady. Later loads may then look steady on JVMs that are still cold.
+  // Set if priming did not reach a steady state. Later loads may then look steady while cold.
   private boolean cold;
 
   /**
    * Prepares a warm-up.
    *
-   * @param compilationMs JIT compilation time since the previous call, of the JVM with the most
+   * @param compilationMs returns the most time that any one JVM has spent compiling since the
+   *     previous call
    */
   public WarmUp(WarmUpLimits limits, LongSupplier compilationMs, LoadClock clock) {
     this.limits = limits;
@@ -66,8 +67,8 @@ public final class WarmUp {
   }
 
   /**
-   * Applies another rate of a load that is already steady, for as long as it makes a JVM compile.
-   * That is one window if the rate reaches no new code.
+   * Applies an already steady load at another rate, until JIT compilation is quiet. That takes one
+   * window if the rate reaches no new code.
    */
   public WarmUpCurve applyWhileCompiling(WarmUpLoad load) throws InterruptedException {
     boolean quiet =
@@ -81,19 +82,19 @@ public final class WarmUp {
     cold = !run(load.primedBy(closedLoop), Math.round(share * limits.max().toMillis()));
   }
 
-  /** Whether the JVMs have run the operations that get their code compiled. */
+  /** Whether the JVMs have run enough operations to get their code compiled. */
   public boolean hasRunEnough() {
     return operationsNeeded <= 0;
   }
 
-  /** {@link #prime}, then {@link #apply}. */
+  /** Calls {@link #prime} and then {@link #apply}. */
   public WarmUpCurve primeAndApply(WarmUpLoad load, WarmUpLoad closedLoop)
       throws InterruptedException {
     prime(load, closedLoop);
     return apply(load);
   }
 
-  /** A short warm-up with a curve of its own, for another load on the same JVMs. */
+  /** Returns a short warm-up with its own curve, for another load shape on the same JVMs. */
   public WarmUp forFurtherShape() {
     WarmUp further = new WarmUp(limits.forFurtherShape(), compilationMs, clock);
     further.cold = cold;
@@ -103,8 +104,8 @@ public final class WarmUp {
   }
 
   /**
-   * Needs fewer operations, because every cold JVM has its compilation thresholds multiplied by
-   * this factor. Call it before {@link #continueFrom} and before any load.
+   * Scales the required number of operations by the factor that was applied to the compilation
+   * thresholds of every cold JVM. Call it before {@link #continueFrom} and before any load.
    */
   public void scaleThresholds(double factor) {
     thresholdScaling = factor;
@@ -112,16 +113,17 @@ public final class WarmUp {
   }
 
   /**
-   * Ends once the JVMs have run enough operations, without waiting for the compilers to fall quiet.
-   * Their last bursts disturb a tail percentile, but hardly a median.
+   * Makes the warm-up end once the JVMs have run enough operations, without waiting for compilation
+   * to subside. The last bursts of compilation disturb tail percentiles, but hardly affect a
+   * median.
    */
   public void endByCount() {
     countsOnly = true;
   }
 
   /**
-   * Counts the operations of an earlier warm-up, which ran in the same JVMs and roles but on other
-   * nodes. All stages and conditions still apply. Call it before any load.
+   * Credits the operations of an earlier warm-up that ran in the same JVMs and roles, but on nodes
+   * that have since been replaced. All stages and conditions still apply. Call it before any load.
    */
   public void continueFrom(WarmUp earlier) {
     operationsNeeded =

@@ -20,7 +20,7 @@ public record WarmUpCurve(List<Window> windows, boolean steady) {
     return windows.stream().mapToLong(Window::lengthMs).sum() / 1e3;
   }
 
-  /** One window for each stage, with the stage's totals and its last median. */
+  /** Merges the windows of each stage into one, with the stage's totals and its last median. */
   public WarmUpCurve byStage() {
     Map<String, Window> stages = new LinkedHashMap<>();
     windows.forEach(window -> stages.merge(window.load(), window, Window::followedBy));
@@ -28,12 +28,12 @@ public record WarmUpCurve(List<Window> windows, boolean steady) {
   }
 
   /**
-   * One stretch of warm-up load.
+   * One time window of warm-up load.
    *
-   * @param load names the load shape; only latencies of one shape are comparable
-   * @param operations those that succeeded
-   * @param p50Ns their median latency; 0 if none succeeded
-   * @param compilationMs JIT compilation time of the JVM that compiled most in this window
+   * @param load the name of the load shape; latencies are comparable only within one shape
+   * @param operations the number of successful operations
+   * @param p50Ns their median latency, or 0 if there were none
+   * @param compilationMs the most time that any one JVM spent compiling in this window
    */
   public record Window(
       String load, long lengthMs, long operations, long p50Ns, long compilationMs) {

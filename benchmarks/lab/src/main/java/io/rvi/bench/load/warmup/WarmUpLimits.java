@@ -3,15 +3,15 @@ package io.rvi.bench.load.warmup;
 import java.time.Duration;
 
 /**
- * How long a warm-up may last. Equal limits fix its length.
+ * The limits on a warm-up's duration. Equal limits give it a fixed length.
  *
- * @param min it continues at least this long, steady or not
- * @param max it ends after this long, steady or not
+ * @param min the minimum duration, even if the load is steady earlier
+ * @param max the maximum duration, even if the load is not yet steady
  */
 public record WarmUpLimits(Duration min, Duration max) {
   /**
-   * A new load shape on warm JVMs needs little compilation, and a fast one fills the disk. It gets
-   * at most this long.
+   * The maximum warm-up for another load shape on warm JVMs. Such a shape needs little compilation,
+   * and a fast one would fill the disk.
    */
   private static final Duration FURTHER_SHAPE_MAX = Duration.ofSeconds(75);
 
@@ -27,7 +27,7 @@ public record WarmUpLimits(Duration min, Duration max) {
     return new WarmUpLimits(length, length);
   }
 
-  /** The limits for another load shape on a cluster that was warmed within these. */
+  /** Returns the limits for another load shape on a cluster that has already been warmed up. */
   public WarmUpLimits forFurtherShape() {
     return new WarmUpLimits(capped(min), capped(max));
   }

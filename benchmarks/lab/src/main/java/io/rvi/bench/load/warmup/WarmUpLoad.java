@@ -18,10 +18,10 @@ import org.HdrHistogram.Histogram;
  * @param name labels its windows in the curve
  */
 public record WarmUpLoad(String name, Driver driver) {
-  /** The measured shape runs for this fraction of a priming window. */
+  /** The measured shape runs for one part in this many of each priming window. */
   private static final int MEASURED_SHAPE_PART = 10;
 
-  /** A burst at full speed fills this fraction of its window. */
+  /** A full-speed burst lasts for one part in this many of its window. */
   private static final int BURST_PART = 2;
 
   /** Runs one window of a load. */
@@ -38,7 +38,7 @@ public record WarmUpLoad(String name, Driver driver) {
     }
   }
 
-  /** One operation at a time, back to back. */
+  /** Returns a load that runs one operation at a time, back to back. */
   public static WarmUpLoad closedLoop(Operation operation, Duration deadline) {
     return new WarmUpLoad(
         "closed loop",
@@ -48,7 +48,7 @@ public record WarmUpLoad(String name, Driver driver) {
         });
   }
 
-  /** Operations on a schedule. */
+  /** Returns a load that starts operations on a schedule. */
   public static WarmUpLoad openLoop(Operation operation, Arrivals arrivals, Duration deadline) {
     // At a low rate the window stretches to hold at least one operation.
     long shortestNs = 1 + arrivals.schedule().nextNs();
@@ -66,10 +66,11 @@ public record WarmUpLoad(String name, Driver driver) {
   }
 
   /**
-   * Bursts at full speed. The pauses leave the CPUs to the compilers and let the disk keep up;
-   * without them the measurement would start with a page cache full of dirty pages.
+   * Returns a load of full-speed bursts. The pauses between them leave the CPUs to the JIT
+   * compilers and let the disk catch up. Without pauses, the measurement would start with a page
+   * cache full of dirty pages.
    *
-   * @param depth operations in flight
+   * @param depth the number of operations in flight
    */
   public static WarmUpLoad saturation(Operation operation, int depth, Duration deadline) {
     return new WarmUpLoad(
@@ -90,7 +91,7 @@ public record WarmUpLoad(String name, Driver driver) {
     return new WarmUpLoad(name, length -> driver.run(length.compareTo(min) < 0 ? min : length));
   }
 
-  /** Loads of one shape that share each window; its latency is the mean of their medians. */
+  /** Splits each window among loads of one shape, and reports the mean of their medians. */
   public static WarmUpLoad inTurn(List<WarmUpLoad> loads) {
     return new WarmUpLoad(
         loads.get(0).name(),
