@@ -3,26 +3,28 @@ package io.rvi.bench.model;
 import org.apache.commons.math3.special.Beta;
 
 /**
- * Which acknowledgements a leader waits for, as a function of probabilities: given the probability
- * {@code f} that one node has answered by a time, the probability that the leader has enough.
+ * Models which acknowledgements a leader waits for. It maps the probability {@code f} that one node
+ * has responded by some time to the probability that the leader has enough acknowledgements by
+ * then.
  *
- * <p>Nodes are independent and alike. For followers that differ see {@link Followers}.
+ * <p>Response times are independent and identically distributed. For followers that differ, see
+ * {@link Followers}.
  */
 @FunctionalInterface
 public interface AckWait {
-  /** Halvings that exhaust the digits of a double between 0 and 1. */
+  /** Enough bisection steps to reach full double precision between 0 and 1. */
   int BISECTIONS = 60;
 
   /**
-   * The probability that the wait is over.
+   * Returns the probability that the wait is over.
    *
-   * @param f the probability that one node has answered, 0 to 1
+   * @param f the probability that one node has responded, 0 to 1
    */
   double cdf(double f);
 
   /**
-   * The quantile of one node's answer at which the wait has a probability: the wait's own quantile
-   * is the node's at this one.
+   * Inverts {@link #cdf}: the wait's p-quantile equals a single node's quantile at the returned
+   * level.
    *
    * @param p 0 to 1
    */
@@ -41,9 +43,9 @@ public interface AckWait {
   }
 
   /**
-   * For the k fastest of a number of nodes: the k-th order statistic.
+   * Waits for the k fastest nodes, which is the k-th order statistic.
    *
-   * @param k 0 to {@code nodes}; 0 waits for nobody
+   * @param k 0 to {@code nodes}; 0 means no wait
    * @param nodes 0 or more
    */
   static AckWait fastest(int k, int nodes) {
@@ -54,7 +56,7 @@ public interface AckWait {
   }
 
   /**
-   * ISR: all followers; the leader's own write is taken to be quicker.
+   * ISR: waits for all followers, and assumes that the leader's own write is faster.
    *
    * @param replicas n, 1 or more
    */
@@ -63,7 +65,7 @@ public interface AckWait {
   }
 
   /**
-   * Majority: so many followers that with the leader they are one.
+   * Majority: waits for enough followers to form a majority together with the leader.
    *
    * @param replicas n, 1 or more
    */
@@ -72,7 +74,7 @@ public interface AckWait {
   }
 
   /**
-   * ISR where the leader's own write counts as well: all n nodes.
+   * ISR, including the leader's own write: waits for all n nodes.
    *
    * @param replicas n, 1 or more
    */
@@ -81,7 +83,7 @@ public interface AckWait {
   }
 
   /**
-   * Majority that must contain the leader's own write, as in Apache Ratis.
+   * Waits for a majority that includes the leader's own write, as in Apache Ratis.
    *
    * @param replicas n, 1 or more
    */
@@ -91,7 +93,7 @@ public interface AckWait {
   }
 
   /**
-   * Any majority, with or without the leader, as in the Raft dissertation (10.2.1).
+   * Waits for any majority, with or without the leader, as in the Raft dissertation (10.2.1).
    *
    * @param replicas n, 1 or more
    */

@@ -5,28 +5,24 @@ import java.util.Arrays;
 import org.apache.commons.math3.util.CombinatoricsUtils;
 
 /**
- * The share of time in which writes are impossible, from the rates at which nodes fail and are
- * repaired. Failures are independent unless {@link #withCommonCause} says otherwise: correlated
- * failure brings all designs to about the same figure, and no figure without it should be printed
- * alone.
+ * Computes write unavailability, the fraction of time in which writes are impossible, from node
+ * failure and repair rates. Failures are independent unless {@link #withCommonCause} is applied.
+ * Correlated failures bring all designs to about the same figure, so a figure that ignores them
+ * should never be shown alone.
  *
- * @param failureRate of one node, 1/MTTF, above 0
- * @param repairRate of one node, 1/MTTR in the same unit; for ISR the repair includes catching up
+ * @param failureRate the failure rate of one node, 1/MTTF, above 0
+ * @param repairRate the repair rate of one node, 1/MTTR in the same unit; for ISR, repair includes
+ *     catching up
  */
 public record Availability(double failureRate, double repairRate) {
   private static final double MINUTES_PER_YEAR = 525_960;
 
-  /** The share of time in which one node is down. */
+  /** Returns the fraction of time in which a given node is down. */
   public double nodeDown() {
     return failureRate / (failureRate + repairRate);
   }
 
-  /**
-   * Down when fewer than k of n nodes are up, each repaired on its own.
-   *
-   * @param k nodes needed
-   * @param n nodes
-   */
+  /** Returns the unavailability if k of n nodes must be up, and nodes are repaired in parallel. */
   public double belowOf(int k, int n) {
     double up = 1 - nodeDown();
     double sum = 0;
@@ -39,21 +35,12 @@ public record Availability(double failureRate, double repairRate) {
     return sum;
   }
 
-  /**
-   * Down without a majority.
-   *
-   * @param n nodes
-   */
+  /** Returns the unavailability if a majority of n nodes must be up. */
   public double majority(int n) {
     return belowOf(n / 2 + 1, n);
   }
 
-  /**
-   * The same as {@link #belowOf} with one repair at a time.
-   *
-   * @param k nodes needed
-   * @param n nodes
-   */
+  /** Like {@link #belowOf}, but only one node is repaired at a time. */
   public double belowOfWithSingleCrew(int k, int n) {
     double weight = 1;
     double all = 0;
@@ -67,8 +54,8 @@ public record Availability(double failureRate, double repairRate) {
   }
 
   /**
-   * ISR with {@code min.insync.replicas} 1 and clean elections: once all are down, only the last
-   * member of the set may bring the log back.
+   * Returns the unavailability of ISR with {@code min.insync.replicas} 1 and clean elections. Once
+   * all replicas are down, only the last ISR member can bring the log back.
    *
    * @param n replicas, 1 or more
    */
@@ -77,9 +64,11 @@ public record Availability(double failureRate, double repairRate) {
   }
 
   /**
-   * ISR with clean elections: writes are refused while fewer than m replicas are up, and once all
-   * are down only the last member of the set may bring the log back. Exact, as the stationary state
-   * of a Markov chain with states (up, i failed) and (down, j of the others repaired in vain).
+   * Returns the unavailability of ISR with clean elections. Writes are refused while fewer than m
+   * replicas are up, and once all are down, only the last ISR member can bring the log back.
+   *
+   * <p>The result is exact. It comes from the stationary distribution of a Markov chain with the
+   * states (log up, i replicas failed) and (last ISR member down, j other replicas repaired).
    *
    * @param n replicas, 1 or more
    * @param m {@code min.insync.replicas}, 1 to n
@@ -107,30 +96,26 @@ public record Availability(double failureRate, double repairRate) {
     return Arrays.stream(stationary).skip(n - m + 1L).sum();
   }
 
-  /**
-   * Two things that are both needed.
-   *
-   * @param one share of time in which the one is down
-   */
+  /** Combines the unavailabilities of two independent components that are both required. */
   public static double inSeries(double one, double other) {
     return 1 - (1 - one) * (1 - other);
   }
 
   /**
-   * These rates with a share of failures that hit all nodes at once taken out.
+   * Returns these rates without the common-cause failures, which hit all nodes at once.
    *
-   * @param beta the share, 0 to 1
+   * @param beta the fraction of failures that have a common cause, 0 to 1
    */
   public Availability independentPart(double beta) {
     return new Availability((1 - beta) * failureRate, repairRate);
   }
 
   /**
-   * A share of down time with common-cause failures added.
+   * Adds common-cause failures to an unavailability.
    *
-   * @param independent computed from {@link #independentPart}
-   * @param beta the share of failures that hit all nodes at once, 0 to 1
-   * @param commonRepairRate at which such a failure is repaired
+   * @param independent the unavailability computed from {@link #independentPart}
+   * @param beta the fraction of failures that hit all nodes at once, 0 to 1
+   * @param commonRepairRate the repair rate for such a failure
    */
   public double withCommonCause(double independent, double beta, double commonRepairRate) {
     double rate = beta * failureRate;
@@ -138,13 +123,13 @@ public record Availability(double failureRate, double repairRate) {
   }
 
   /**
-   * What failovers add, for ISR: a leader's crash stops writes for a while, and so does each
-   * follower's, until it has left the in-sync set.
+   * Returns the unavailability that failovers add under ISR. A leader crash interrupts writes, and
+   * so does a follower crash until the follower is removed from the ISR.
    *
-   * @param n replicas
-   * @param crashRate of each node
-   * @param leaderOutage after the crash of the leader, in the unit of the rate
-   * @param followerOutage after the crash of a follower
+   * @param n the number of replicas
+   * @param crashRate the crash rate of each node
+   * @param leaderOutage the outage after a leader crash, in the time unit of the rate
+   * @param followerOutage the outage after a follower crash
    */
   public static double inSyncFailovers(
       int n, double crashRate, double leaderOutage, double followerOutage) {
@@ -152,29 +137,22 @@ public record Availability(double failureRate, double repairRate) {
   }
 
   /**
-   * What failovers add, for a majority: only the leader's crashes stop writes.
+   * Returns the unavailability that failovers add under a majority quorum, where only a leader
+   * crash interrupts writes.
    *
-   * @param crashRate of each node
-   * @param leaderOutage after the crash of the leader, in the unit of the rate
+   * @param crashRate the crash rate of each node
+   * @param leaderOutage the outage after a leader crash, in the time unit of the rate
    */
   public static double majorityFailovers(double crashRate, double leaderOutage) {
     return crashRate * leaderOutage;
   }
 
-  /**
-   * The nines of availability.
-   *
-   * @param down share of time
-   */
+  /** Converts an unavailability to the number of nines of availability. */
   public static double nines(double down) {
     return -Math.log10(down);
   }
 
-  /**
-   * Minutes a year.
-   *
-   * @param down share of time
-   */
+  /** Converts an unavailability to minutes of downtime per year. */
   public static double minutesPerYear(double down) {
     return MINUTES_PER_YEAR * down;
   }

@@ -1,16 +1,16 @@
 package io.rvi.bench.model;
 
 /**
- * What tolerating a number of crashes costs when each protocol has as many replicas as it needs. To
- * be printed with the caveat that f + 1 replicas mean {@code min.insync.replicas} 1: after one
- * crash a single copy may be acknowledged.
+ * The cost of tolerating f crashes when each protocol uses the fewest replicas that it needs.
+ * Always show it with this caveat: f + 1 replicas require {@code min.insync.replicas} 1, so after a
+ * crash a record may be acknowledged with only one copy.
  *
- * @param replicas that hold every record
- * @param egressCopies copies of a record that the leader sends
+ * @param replicas the number of replicas that store each record
+ * @param egressCopies the number of copies of each record that the leader sends
  */
 public record Cost(int replicas, int egressCopies) {
   /**
-   * Of an in-sync set: f + 1.
+   * Returns the cost for ISR, which needs f + 1 replicas.
    *
    * @param crashes f, 0 or more
    */
@@ -19,7 +19,7 @@ public record Cost(int replicas, int egressCopies) {
   }
 
   /**
-   * Of a majority: 2 f + 1.
+   * Returns the cost for a majority quorum, which needs 2f + 1 replicas.
    *
    * @param crashes f, 0 or more
    */
@@ -27,16 +27,12 @@ public record Cost(int replicas, int egressCopies) {
     return new Cost(2 * crashes + 1, 2 * crashes);
   }
 
-  /** How much more is stored than under another. */
+  /** Returns the ratio of this storage cost to another's. */
   public double storageRatio(Cost other) {
     return (double) replicas / other.replicas;
   }
 
-  /**
-   * How much more the leader sends than under another.
-   *
-   * @param other the other, which sends something
-   */
+  /** Returns the ratio of this leader's egress to another's, which must not be zero. */
   public double egressRatio(Cost other) {
     return (double) egressCopies / other.egressCopies;
   }

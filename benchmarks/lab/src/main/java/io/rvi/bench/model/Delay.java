@@ -7,36 +7,31 @@ import org.apache.commons.math3.distribution.ExponentialDistribution;
 import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.RealDistribution;
 
-/** How long one node takes to answer, by quantile. Times have the unit of the inputs. */
+/** A distribution of one node's response time, by quantile. Times use the unit of the inputs. */
 public interface Delay {
   /**
-   * The time within which a share of answers comes.
+   * Returns the quantile of one node's response time.
    *
    * @param u 0 to 1
    */
   double quantile(double u);
 
   /**
-   * The time within which a share of waits ends.
+   * Returns the quantile of the time until the required acknowledgements have arrived.
    *
-   * @param wait for whom is waited
    * @param p above 0, below 1
    */
   default double quantile(AckWait wait, double p) {
     return quantile(wait.nodeQuantile(p));
   }
 
-  /**
-   * The mean wait.
-   *
-   * @param wait for whom is waited
-   */
+  /** Returns the mean time until the required acknowledgements have arrived. */
   default double mean(AckWait wait) {
     return MeanWait.of(this, wait);
   }
 
   /**
-   * Exponential.
+   * Returns an exponential distribution.
    *
    * @param mean above 0
    */
@@ -45,7 +40,7 @@ public interface Delay {
   }
 
   /**
-   * Lognormal.
+   * Returns a lognormal distribution.
    *
    * @param median above 0
    * @param sigma standard deviation of the logarithm, above 0
@@ -61,10 +56,10 @@ public interface Delay {
   }
 
   /**
-   * From measured quantiles, linear between them; beyond the last one the last value.
+   * Interpolates linearly between measured quantiles, and uses the last value beyond them.
    *
-   * @param shares ascending from 0, at most 1
-   * @param times the quantiles at these shares
+   * @param shares the quantile levels, ascending from 0 to at most 1
+   * @param times the time at each level
    */
   static Delay ofQuantiles(double[] shares, double[] times) {
     UnivariateFunction line = new LinearInterpolator().interpolate(shares, times);
@@ -72,11 +67,7 @@ public interface Delay {
     return u -> line.value(Math.min(Math.max(u, shares[0]), last));
   }
 
-  /**
-   * From samples, each as likely as the others.
-   *
-   * @param samples one or more
-   */
+  /** Returns the empirical distribution of one or more samples. */
   static Delay ofSamples(double[] samples) {
     double[] sorted = samples.clone();
     Arrays.sort(sorted);
@@ -86,11 +77,7 @@ public interface Delay {
     };
   }
 
-  /**
-   * This, and a constant on top.
-   *
-   * @param floor the constant
-   */
+  /** Returns this delay plus a constant. */
   default Delay plus(double floor) {
     return u -> floor + quantile(u);
   }

@@ -3,24 +3,18 @@ package io.rvi.bench.model;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/**
- * How long a crash stays unnoticed, in milliseconds.
- *
- * @param minMs the least
- * @param meanMs the mean
- * @param maxMs the most
- */
+/** The minimum, mean and maximum time to detect a crash, in milliseconds. */
 public record Detection(double minMs, double meanMs, double maxMs) {
   private static final int SESSION_TICKS_MIN = 2;
   private static final int SESSION_TICKS_MAX = 20;
   private static final double P99 = 0.99;
 
   /**
-   * Expiry of a ZooKeeper session: a client pings each third of its timeout, and the server rounds
-   * expiry up to its tick (ExpiryQueue of 3.9).
+   * Models the expiry of a ZooKeeper session. A client pings after every third of its timeout, and
+   * the server rounds the expiry time up to a whole tick (ExpiryQueue in ZooKeeper 3.9).
    *
-   * @param timeoutMs asked for; granted between 2 and 20 ticks
-   * @param tickMs the server's tick
+   * @param timeoutMs the requested session timeout, which is clamped to between 2 and 20 ticks
+   * @param tickMs the server's {@code tickTime}
    */
   public static Detection ofSession(double timeoutMs, double tickMs) {
     double granted =
@@ -29,13 +23,13 @@ public record Detection(double minMs, double meanMs, double maxMs) {
   }
 
   /**
-   * The mean until the first follower of a textbook Raft times out: the least of n - 1 uniform
-   * timeouts, counted from the last heartbeat.
+   * Returns the mean time from a leader crash to the first election timeout in textbook Raft. That
+   * is the minimum of n - 1 uniform timeouts, each counted from the last heartbeat.
    *
-   * @param minMs least election timeout
-   * @param maxMs greatest
+   * @param minMs the minimum election timeout
+   * @param maxMs the maximum election timeout
    * @param replicas n, 2 or more
-   * @param heartbeatMs interval of heartbeats
+   * @param heartbeatMs the heartbeat interval
    */
   public static double textbookRaftMs(
       double minMs, double maxMs, int replicas, double heartbeatMs) {
@@ -43,10 +37,11 @@ public record Detection(double minMs, double meanMs, double maxMs) {
   }
 
   /**
-   * An upper bound on the probability of a split vote: the two first timeouts are close.
+   * Returns an upper bound on the probability of a split vote, which needs the first two election
+   * timeouts to be close together.
    *
-   * @param windowMs maxMs - minMs of the timeouts
-   * @param closeMs how close: about a round trip
+   * @param windowMs the difference between the maximum and the minimum election timeout
+   * @param closeMs the gap below which votes can split, which is about one round trip
    * @param replicas n, 2 or more
    */
   public static double splitVoteBound(double windowMs, double closeMs, int replicas) {
@@ -54,11 +49,11 @@ public record Detection(double minMs, double meanMs, double maxMs) {
   }
 
   /**
-   * The loop of Ratis 3.3.0, simulated: each follower sleeps a random timeout and then looks
-   * whether the last message is at least that old.
+   * Simulates the follower loop of Ratis 3.3.0. Each follower sleeps for a random timeout, and then
+   * checks whether the leader's last message is at least that old.
    *
-   * @param runs simulated crashes
-   * @param seed fixes the result
+   * @param runs the number of crashes to simulate
+   * @param seed makes the result reproducible
    */
   public static Simulated ofRatisLoop(RatisLoop loop, int runs, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -69,25 +64,20 @@ public record Detection(double minMs, double meanMs, double maxMs) {
         Arrays.stream(detected).average().orElseThrow(), detected[(int) (P99 * runs)]);
   }
 
-  /**
-   * A detection that was simulated.
-   *
-   * @param meanMs the mean
-   * @param p99Ms the 99th percentile
-   */
+  /** The mean and the 99th percentile of a simulated detection time. */
   public record Simulated(double meanMs, double p99Ms) {}
 
   /**
-   * Followers of a Ratis leader.
+   * The election timing of the followers of a Ratis leader.
    *
-   * @param minMs least timeout
-   * @param maxMs greatest timeout
+   * @param minMs the minimum election timeout
+   * @param maxMs the maximum election timeout
    * @param replicas n, 2 or more
-   * @param heartbeatMs between messages of the leader; 0 under load, when the last one came right
-   *     before the crash
+   * @param heartbeatMs the interval between the leader's messages; 0 under load, where the last
+   *     message arrives just before the crash
    */
   public record RatisLoop(double minMs, double maxMs, int replicas, double heartbeatMs) {
-    /** Sleeps before the crash after which the phase of a follower is as good as random. */
+    /** Simulating this many sleeps before the crash effectively randomizes a follower's phase. */
     private static final int SLEEPS_BEFORE = 10;
 
     private double crash(SplittableRandom random) {
@@ -104,7 +94,7 @@ public record Detection(double minMs, double meanMs, double maxMs) {
       while (true) {
         double sleepMs = minMs + random.nextDouble() * (maxMs - minMs);
         nowMs += sleepMs;
-        // Before the crash messages come often enough for the look to find a fresh one.
+        // Before the crash, messages are frequent enough that the check always finds a recent one.
         if (nowMs >= 0 && nowMs - lastMs >= sleepMs) {
           return nowMs;
         }

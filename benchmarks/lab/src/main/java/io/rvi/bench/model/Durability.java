@@ -2,24 +2,25 @@ package io.rvi.bench.model;
 
 import org.apache.commons.math3.util.CombinatoricsUtils;
 
-/** How records are lost for good. */
+/** Models the permanent loss of records. */
 public final class Durability {
   private Durability() {}
 
   /**
-   * The mean time to the loss of all copies, each repaired on its own; exact. With independent
-   * failures the result may be centuries and then means nothing (Greenan and others, "Mean time to
-   * meaningless"): print a yearly probability with correlated failures beside it.
+   * Returns the exact mean time until all copies are lost, when copies are repaired in parallel.
+   * With independent failures the result may be centuries, which is meaningless (Greenan et al.,
+   * "Mean time to meaningless"). Always show it next to a yearly loss probability that includes
+   * correlated failures.
    *
    * @param copies r, 1 or more
-   * @param lossRate of one copy
-   * @param repairRate of one copy
+   * @param lossRate the loss rate of one copy
+   * @param repairRate the repair rate of one copy
    */
   public static double meanTimeToLoss(int copies, double lossRate, double repairRate) {
     double sum = 0;
     double toNext = 0;
     for (int lost = 0; lost < copies; lost++) {
-      // From so many lost to one more: a loss comes first, or a repair leads back.
+      // The mean time until one more copy is lost, allowing for repairs that happen first.
       double further = (copies - lost) * lossRate;
       double repaired = lost * repairRate;
       toNext = (1 + repaired * toNext) / further;
@@ -29,23 +30,23 @@ public final class Durability {
   }
 
   /**
-   * Records that a power loss of all nodes takes, on average, when a flush runs at an interval.
+   * Returns the mean number of records lost when all nodes lose power between periodic flushes.
    *
-   * @param ratePerSecond of records
-   * @param flushIntervalS between flushes
+   * @param ratePerSecond the append rate in records
+   * @param flushIntervalS the flush interval in seconds
    */
   public static double unflushed(double ratePerSecond, double flushIntervalS) {
     return ratePerSecond * flushIntervalS / 2;
   }
 
   /**
-   * The probability that the loss of some nodes at once takes all copies of something (Cidon and
-   * others, "Copysets", USENIX ATC 2013).
+   * Returns the probability that a simultaneous loss of nodes destroys all copies of some data
+   * (Cidon et al., "Copysets", USENIX ATC 2013).
    *
-   * @param nodes of the system
-   * @param lost nodes lost at once
-   * @param copies of each thing
-   * @param copysets distinct sets of nodes that hold one
+   * @param nodes the number of nodes in the system
+   * @param lost the number of nodes that are lost at once
+   * @param copies the replication factor
+   * @param copysets the number of distinct replica sets
    */
   public static double copysetLoss(int nodes, int lost, int copies, double copysets) {
     double one =

@@ -2,15 +2,15 @@ package io.rvi.bench.model;
 
 import java.util.Arrays;
 
-/** Followers that differ: how likely enough of them have answered (Poisson binomial). */
+/** Models waits for followers with different response times (a Poisson binomial distribution). */
 public final class Followers {
   private Followers() {}
 
   /**
-   * The probability that at least k have answered by a time.
+   * Returns the probability that at least k followers have responded by some time.
    *
-   * @param answered each follower's own probability of having answered by then, 0 to 1
-   * @param k 0 to their number
+   * @param answered each follower's probability of having responded by then, 0 to 1
+   * @param k 0 to the number of followers
    */
   public static double atLeast(double[] answered, int k) {
     double[] exactly = new double[answered.length + 1];
@@ -25,10 +25,9 @@ public final class Followers {
   }
 
   /**
-   * What polling adds to the mean wait for the k fastest of a number of followers, each of which
-   * polls at an interval, at times of its own.
+   * Returns the time that polling adds to the mean wait for the k fastest followers, when each
+   * follower polls at the same interval with an independent phase.
    *
-   * @param interval of the polls
    * @param k 1 to {@code followers}
    * @param followers 1 or more
    */

@@ -1,44 +1,40 @@
 package io.rvi.bench.model;
 
 /**
- * The leader as a queue (after Paxi, Ailijiang and others, SIGMOD 2019): the busiest node's time
- * for a record bounds the rate and, near it, makes the latency. Messages are the same for ISR and
- * Raft at the same n; the protocols differ in whom they wait for. Times in seconds, rates per
- * second.
+ * Models the leader as a queue, following Paxi (Ailijiang et al., SIGMOD 2019). The busiest node's
+ * service time per record limits the throughput, and dominates latency near that limit. ISR and
+ * Raft exchange the same messages for the same n, and differ only in which acknowledgements they
+ * wait for. Times are in seconds, and rates are per second.
  *
- * @param serviceS the leader's time for one record, above 0
+ * @param serviceS the leader's service time per record, above 0
  */
 public record LeaderQueue(double serviceS) {
   /**
-   * A leader that serialises a record once for all followers: two messages out (one record, one
-   * reply), n in (one request, n - 1 acks).
+   * Models a leader that serializes a record once for all followers. It handles two outgoing
+   * messages (the record and the response) and n incoming ones (the request and n - 1 acks).
    *
    * @param replicas n, 1 or more
-   * @param outS time for a message out
-   * @param inS time for a message in
+   * @param outS the time to send a message
+   * @param inS the time to receive a message
    */
   public static LeaderQueue ofMessages(int replicas, double outS, double inS) {
     return new LeaderQueue(2 * outS + replicas * inS);
   }
 
-  /** The rate at which it is always busy. */
+  /** Returns the rate at which the leader is saturated. */
   public double rateMax() {
     return 1 / serviceS;
   }
 
-  /**
-   * The share of time in which it is busy.
-   *
-   * @param rate of records
-   */
+  /** Returns the fraction of time in which the leader is busy at a given record rate. */
   public double utilisation(double rate) {
     return rate * serviceS;
   }
 
   /**
-   * The mean wait when service times are exponential.
+   * Returns the mean queueing time with exponential service times (M/M/1).
    *
-   * @param rate of records, Poisson, below {@link #rateMax}
+   * @param rate the Poisson arrival rate of records, below {@link #rateMax}
    */
   public double waitExponentialS(double rate) {
     double busy = requireStable(rate);
@@ -46,19 +42,18 @@ public record LeaderQueue(double serviceS) {
   }
 
   /**
-   * The mean wait when every record takes the same time.
+   * Returns the mean queueing time with constant service times (M/D/1).
    *
-   * @param rate of records, Poisson, below {@link #rateMax}
+   * @param rate the Poisson arrival rate of records, below {@link #rateMax}
    */
   public double waitConstantS(double rate) {
     return waitExponentialS(rate) / 2;
   }
 
   /**
-   * The rate at which the leader's outgoing link is full.
+   * Returns the record rate that saturates the leader's outgoing link.
    *
-   * @param bytesPerSecond of the link
-   * @param recordBytes of a record
+   * @param bytesPerSecond the link's bandwidth
    * @param followers N, 1 or more
    */
   public static double linkRateMax(double bytesPerSecond, double recordBytes, int followers) {

@@ -1,20 +1,19 @@
 package io.rvi.bench.model;
 
 /**
- * The mean of a wait: the node's quantiles, weighted by how the wait's probability grows over them.
- * The steps get finer towards 1, where the quantile function of a distribution without an upper end
- * grows without bound.
+ * Computes the mean of a wait by integrating a node's quantile function against the wait's CDF. The
+ * steps get finer towards 1, where the quantile function of an unbounded distribution diverges.
  */
 final class MeanWait {
-  /** Steps in which the tail's exponent is walked; errors below 1e-6 of the mean. */
+  /** The number of integration steps, which keeps the error below 1e-6 of the mean. */
   private static final int STEPS = 40_000;
 
-  /** The tail beyond exp(-this) is left out: 1e-13 of the probability. */
+  /** The tail beyond exp(-DEPTH) is ignored, which omits 1e-13 of the probability. */
   private static final double DEPTH = 30;
 
   private MeanWait() {}
 
-  /** With u = 1 - exp(-x): the integral of Q(u) dG(u), by the midpoint rule in x. */
+  /** Integrates Q(u) dG(u) by the midpoint rule in x, where u = 1 - exp(-x). */
   static double of(Delay delay, AckWait wait) {
     double step = DEPTH / STEPS;
     double sum = 0;

@@ -9,22 +9,20 @@ import io.rvi.bench.model.internal.Forecast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What theory expects of one protocol with one number of replicas under a {@link Scenario}. Plain
- * data; serialises to JSON as it stands. Nodes are alike and independent but for the common share
- * of failures; nothing here knows what an implementation adds.
+ * The theoretical prediction for one protocol and replica count under a {@link Scenario}. It is
+ * plain data that serializes directly to JSON. Nodes are identical, and fail independently except
+ * for common-cause failures. The model ignores any overhead that an implementation adds.
  *
- * <p>Two figures are pessimistic bounds, not forecasts: ISR's {@link #availability} assumes that
- * writes always need ZooKeeper, and {@link Records#yearlyLossAtAck} that every record stays on the
- * fewest replicas allowed. {@code rvi predict} prints them next to its forecasts.
+ * <p>Two figures are pessimistic bounds, not forecasts. ISR's {@link #availability} assumes that
+ * writes always need ZooKeeper, and {@link Records#yearlyLossAtAck} assumes that every record stays
+ * on the fewest replicas allowed. {@code rvi predict} prints them next to its forecasts.
  *
- * @param protocol how the log is replicated
  * @param replicas n
- * @param minInSync m; null for a majority
- * @param latency of appends
+ * @param minInSync m, or null for a majority quorum
+ * @param latency the append latency
  * @param tolerance W, L and L_full
- * @param availability of writes
- * @param durability of acked records
- * @param cost of it all
+ * @param availability the write availability
+ * @param durability the durability of acknowledged records
  */
 public record Outlook(
     Protocol protocol,
@@ -38,25 +36,25 @@ public record Outlook(
   private static final double SECONDS_PER_YEAR = 365.25 * 86_400;
 
   /**
-   * Latency of appends at the scenario's rate, from the client's side.
+   * The append latency that a client sees at the scenario's rate.
    *
-   * @param p50Ms median in milliseconds; null where the rate cannot be borne
-   * @param p99Ms 99th percentile; null where the rate cannot be borne
-   * @param rateMax the rate per second that the tightest of leader, link and disk bears
-   * @param tightest which of them: leader, link or disk
+   * @param p50Ms the median, or null if the rate is not sustainable
+   * @param p99Ms the 99th percentile, or null if the rate is not sustainable
+   * @param rateMax the maximum sustainable rate per second
+   * @param tightest the bottleneck that sets this rate: leader, link or disk
    */
   public record Latency(
       @Nullable Double p50Ms, @Nullable Double p99Ms, double rateMax, String tightest) {}
 
   /**
-   * Shares of time in which writes are impossible.
+   * Write unavailability, as fractions of time.
    *
-   * @param independent from failures of single nodes that outlast failover
-   * @param common with failures that hit all nodes at once
-   * @param failovers what failovers add
-   * @param total of both
-   * @param nines of the total
-   * @param minutesPerYear of the total
+   * @param independent the unavailability from independent node failures that outlast a failover
+   * @param common the same, including failures that hit all nodes at once
+   * @param failovers the unavailability that failovers add
+   * @param total {@code common} and {@code failovers} combined
+   * @param nines the total, as nines of availability
+   * @param minutesPerYear the total, as downtime per year
    */
   public record Writes(
       double independent,
@@ -67,33 +65,32 @@ public record Outlook(
       double minutesPerYear) {}
 
   /**
-   * How acked records are lost.
+   * The risk of losing acknowledged records.
    *
-   * @param copiesAtAck copies that the smallest legal set of acknowledgements makes
-   * @param yearlyLossAtAck probability within a year that these copies are all lost, while no
-   *     further replica catches up
-   * @param yearlyLossFull the same once every replica has the record
-   * @param lostInPowerLoss records that a power loss of all nodes takes on average
+   * @param copiesAtAck the fewest copies with which a record can be acknowledged
+   * @param yearlyLossAtAck the probability of losing all those copies within a year, if no other
+   *     replica catches up
+   * @param yearlyLossFull the same probability once every replica has the record
+   * @param lostInPowerLoss the mean number of records lost when all nodes lose power
    */
   public record Records(
       int copiesAtAck, double yearlyLossAtAck, double yearlyLossFull, double lostInPowerLoss) {}
 
   /**
-   * What it costs.
+   * The resource cost.
    *
    * @param stored bytes stored per byte appended
    * @param sent bytes that the leader sends per byte appended
-   * @param furtherNodes nodes beside the replicas: ZooKeeper's, which serve all logs
+   * @param furtherNodes nodes in addition to the replicas, that is, ZooKeeper servers, which all
+   *     logs share
    */
   public record Bill(int stored, int sent, int furtherNodes) {}
 
   /**
-   * The expectation.
+   * Computes the prediction.
    *
-   * @param scenario the conditions
-   * @param protocol how the log is replicated
    * @param replicas n, 1 or more
-   * @throws IllegalArgumentException when {@code min.insync.replicas} exceeds the replicas
+   * @throws IllegalArgumentException if {@code min.insync.replicas} exceeds the replica count
    */
   public static Outlook of(Scenario scenario, Protocol protocol, int replicas) {
     int min = scenario.minInSync().orElse(replicas / 2 + 1);
@@ -111,11 +108,8 @@ public record Outlook(
   }
 
   /**
-   * The latency alone.
+   * Computes only the latency.
    *
-   * @param load what is appended
-   * @param delays how long each step takes
-   * @param protocol how the log is replicated
    * @param replicas n, 1 or more
    */
   public static Latency latency(Load load, Delays delays, Protocol protocol, int replicas) {
@@ -139,7 +133,7 @@ public record Outlook(
     return Forecast.writes(failures, independent, failovers);
   }
 
-  /** ZooKeeper counts as needed at all times: the upper bound. */
+  /** Returns an upper bound on unavailability, by assuming that ISR always needs ZooKeeper. */
   private static double down(
       Availability nodes, Failures failures, Protocol protocol, int replicas, int min) {
     return protocol == Protocol.IN_SYNC_SET
@@ -158,7 +152,7 @@ public record Outlook(
     return new Records(copies, yearlyLoss(failures, copies), yearlyLoss(failures, replicas), lost);
   }
 
-  /** Independent losses of all copies, or one loss of all at once. */
+  /** Combines independent losses of all copies with a single common-cause loss. */
   private static double yearlyLoss(Failures failures, int copies) {
     double lossRate = 1 / failures.diskMttf();
     double alone = (1 - failures.commonShare()) * lossRate;

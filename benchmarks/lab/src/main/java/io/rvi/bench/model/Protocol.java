@@ -2,13 +2,13 @@ package io.rvi.bench.model;
 
 /** How a log is replicated. */
 public enum Protocol {
-  /** Every replica of an in-sync set acknowledges; leaders are chosen with ZooKeeper's help. */
+  /** Every ISR member must acknowledge a record. Leader election uses ZooKeeper. */
   IN_SYNC_SET,
-  /** A majority acknowledges, the leader's own copy among them. */
+  /** A majority that includes the leader must acknowledge a record. */
   MAJORITY;
 
   /**
-   * The wait for followers.
+   * Returns the follower acknowledgements that a commit waits for.
    *
    * @param replicas n, 1 or more
    */
@@ -17,10 +17,10 @@ public enum Protocol {
   }
 
   /**
-   * What it survives.
+   * Returns the number of failures that the protocol tolerates.
    *
    * @param replicas n, 1 or more
-   * @param minInSync m, 1 to n; means nothing to a majority
+   * @param minInSync m, 1 to n; ignored for a majority quorum
    */
   Tolerance tolerance(int replicas, int minInSync) {
     return this == IN_SYNC_SET

@@ -3,44 +3,39 @@ package io.rvi.bench.model;
 import java.util.Optional;
 
 /**
- * Conditions under which a replicated log is imagined. Times in seconds, rates per second, sizes in
- * bytes.
+ * The conditions under which a replicated log is modeled. Times are in seconds, rates are per
+ * second, and sizes are in bytes.
  *
- * @param minInSync {@code min.insync.replicas}, 1 or more; empty for a majority of the replicas
- * @param load what is appended
- * @param delays how long each step takes
- * @param failures how often what fails, and for how long
+ * @param minInSync {@code min.insync.replicas}, 1 or more; if empty, a majority of the replicas
  */
 public record Scenario(Optional<Integer> minInSync, Load load, Delays delays, Failures failures) {
-  /** When a replica's copy counts. */
+  /** When a replica's copy counts towards a commit. */
   public enum Persistence {
-    /** In memory. */
+    /** As soon as it is in memory. */
     NONE,
-    /** After an fsync that takes all that came meanwhile. */
+    /** After a group commit, whose fsync covers all records that arrived since the last one. */
     GROUP,
-    /** After an fsync of its own. */
+    /** After a separate fsync for each record. */
     EACH
   }
 
   /**
-   * What is appended.
+   * The append workload.
    *
-   * @param ratePerSecond of records, Poisson
-   * @param recordBytes of each
-   * @param persistence when a copy counts
+   * @param ratePerSecond the Poisson arrival rate of records
    */
   public record Load(double ratePerSecond, double recordBytes, Persistence persistence) {}
 
   /**
-   * How long each step takes.
+   * The duration of each step of an append.
    *
-   * @param clientRtt round trip between client and leader, a constant
-   * @param serviceS the leader's own time for a record
-   * @param linkRtt round trip between leader and each follower
-   * @param linkBytesPerSecond the leader's outgoing link
-   * @param fsync of each node's disk
-   * @param isFetchPipelined whether a follower asks for more before it has an answer; else a record
-   *     that comes while its one fetch is under way waits for the next one
+   * @param clientRtt the constant round-trip time between client and leader
+   * @param serviceS the leader's service time per record
+   * @param linkRtt the round-trip time between the leader and each follower
+   * @param linkBytesPerSecond the bandwidth of the leader's outgoing link
+   * @param fsync the fsync time of each node's disk
+   * @param isFetchPipelined whether a follower sends another fetch before the previous one returns;
+   *     otherwise a record that arrives while the fetch is in flight waits for the next one
    */
   public record Delays(
       double clientRtt,
@@ -51,19 +46,19 @@ public record Scenario(Optional<Integer> minInSync, Load load, Delays delays, Fa
       boolean isFetchPipelined) {}
 
   /**
-   * How often what fails.
+   * The failure and repair times.
    *
-   * @param mttf mean time to failure of a node
-   * @param mttr mean time to its repair, catching up included
-   * @param commonShare share of failures that hit all nodes at once, 0 to 1
-   * @param commonMttr mean time to repair such a failure
-   * @param crashInterval mean time between crashes of one node, short ones included
-   * @param detection mean time from a crash to its detection
-   * @param election from detection to the first acknowledgement
+   * @param mttf the mean time to failure of a node
+   * @param mttr the mean time to repair a node, including catching up
+   * @param commonShare the fraction of failures that hit all nodes at once, 0 to 1
+   * @param commonMttr the mean time to repair such a failure
+   * @param crashInterval the mean time between crashes of one node, including brief ones
+   * @param detection the mean time from a crash to its detection
+   * @param election the time from detection to the first acknowledgement
    * @param zooKeeperServers z, 1 or more
-   * @param diskMttf mean time to the permanent loss of one copy
-   * @param diskRepair mean time to its replacement by a full copy
-   * @param pageCacheAge how long unflushed bytes stay in memory at the most
+   * @param diskMttf the mean time to the permanent loss of one copy
+   * @param diskRepair the mean time to replace it with a full copy
+   * @param pageCacheAge the maximum time for which unflushed bytes stay in memory
    */
   public record Failures(
       double mttf,

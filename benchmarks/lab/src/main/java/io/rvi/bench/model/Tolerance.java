@@ -1,16 +1,17 @@
 package io.rvi.bench.model;
 
 /**
- * How many failures a replicated log survives. Three numbers that are often taken for one:
+ * How many failures a replicated log tolerates. These three numbers are often conflated.
  *
- * @param writesResume W: crashes after which appends commit again by themselves
- * @param permanentLoss L: permanent losses survived by a record that the smallest legal set acked
+ * @param writesResume W: the number of crashes after which appends resume without intervention
+ * @param permanentLoss L: the number of permanent node losses that a record survives if it was
+ *     acknowledged with the fewest copies allowed
  * @param permanentLossFull L_full: the same, once every replica has the record
  */
 public record Tolerance(int writesResume, int permanentLoss, int permanentLossFull) {
   /**
-   * Of a majority quorum. On an even number of replicas L is above W: the data then exists, but a
-   * human is needed to bring it back into service.
+   * Returns the tolerance of a majority quorum. With an even number of replicas, L exceeds W: the
+   * data survives the extra failure, but an operator must bring it back into service.
    *
    * @param replicas n, 1 or more
    */
@@ -21,10 +22,10 @@ public record Tolerance(int writesResume, int permanentLoss, int permanentLossFu
   }
 
   /**
-   * Of an in-sync set.
+   * Returns the tolerance of ISR.
    *
    * @param replicas n, 1 or more
-   * @param minInSync m, 1 to n: below it writes are refused
+   * @param minInSync m, 1 to n; writes are refused while the ISR is smaller
    */
   public static Tolerance ofInSyncSet(int replicas, int minInSync) {
     requireReplicas(replicas);
