@@ -41,7 +41,7 @@ public final class AppendLatency {
     if (load.persistence() == Persistence.GROUP) {
       persisted = fsync.behindOneUnderWay(load.ratePerSecond());
     } else if (load.persistence() == Persistence.EACH) {
-      // The mean wait of a queue with any service time (Pollaczek and Khinchine).
+      // The mean wait in an M/G/1 queue (the Pollaczek-Khinchine formula).
       double busy = load.ratePerSecond() * fsync.mean();
       queued += load.ratePerSecond() * fsync.meanSquare() / (2 * (1 - busy));
     }
@@ -56,7 +56,7 @@ public final class AppendLatency {
     return new Latency(p50 * 1e3, p99 * 1e3, rateMax, tightest);
   }
 
-  /** The leader's own copy and enough followers'. */
+  /** Returns a quantile of the wait for the leader's own write and for enough followers. */
   private static double wait(
       DiscreteDistribution leader, DiscreteDistribution follower, AckWait followers, double p) {
     return DiscreteDistribution.quantile(

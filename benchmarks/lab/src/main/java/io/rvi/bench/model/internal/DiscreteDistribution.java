@@ -5,21 +5,21 @@ import java.util.Arrays;
 import java.util.function.DoubleBinaryOperator;
 
 /**
- * A distribution as a table of values with their shares, fine towards the upper end: what sums of
- * independent delays are computed with. Its quantiles are within a percent of the exact ones up to
- * p99.9.
+ * A distribution as a table of values and their probabilities, used to compute sums of independent
+ * delays. The table is finer towards the upper tail. Up to p99.9, its quantiles are within 1% of
+ * the exact ones.
  */
 final class DiscreteDistribution {
-  /** Steps in the exponent of the tail: 125 to each factor of e. */
+  /** The table size: 125 steps for each factor of e in the tail probability. */
   private static final int STEPS = 1_500;
 
-  /** Steps of each summand: their pairs are sorted. */
+  /** The table size for each operand of a sum. It is smaller because all pairs are sorted. */
   private static final int SUMMAND_STEPS = 400;
 
-  /** The last step stands for this exponent's share and all beyond. */
+  /** The table reaches a tail probability of exp(-DEPTH), and its last step covers the rest. */
   private static final double DEPTH = 12;
 
-  /** Points of a uniform residual. */
+  /** The number of points that approximate a uniformly distributed residual time. */
   private static final int RESIDUALS = 8;
 
   private static final int HALVINGS = 60;
@@ -27,7 +27,7 @@ final class DiscreteDistribution {
   private final double[] values;
   private final double[] cumulated;
 
-  /** From values in any order and their shares. It overwrites both; equal values become one. */
+  /** Takes unsorted values and their probabilities, overwrites both, and merges equal values. */
   private DiscreteDistribution(double[] points, double[] shares) {
     sort(points, shares, 0, points.length);
     int count = 0;
@@ -44,7 +44,7 @@ final class DiscreteDistribution {
     this.cumulated = Arrays.copyOf(shares, count);
   }
 
-  /** A stable merge sort of both arrays by the first. A sum has too many points to box them. */
+  /** Stably merge-sorts both arrays by the first. A sum has too many points to box them. */
   private static void sort(double[] points, double[] shares, int from, int to) {
     int ascending = from + 1;
     while (ascending < to && points[ascending - 1] <= points[ascending]) {
@@ -66,12 +66,12 @@ final class DiscreteDistribution {
     }
   }
 
-  /** No delay at all. */
+  /** Returns a constant delay of zero. */
   static DiscreteDistribution none() {
     return new DiscreteDistribution(new double[] {0}, new double[] {1});
   }
 
-  /** Of a delay. */
+  /** Discretizes a delay. */
   static DiscreteDistribution of(Delay delay) {
     return of(delay, STEPS);
   }
@@ -90,10 +90,12 @@ final class DiscreteDistribution {
   }
 
   /**
-   * This, where whoever serves takes one thing at a time for so long, and takes up at once all that
-   * came meanwhile: who comes while it is busy waits for the rest of that, evenly spread, too.
+   * Adds the wait for an operation that is already in flight. This models a server that runs one
+   * operation at a time with this duration, and batches all requests that arrive meanwhile into the
+   * next one. A request that finds the server busy first waits for the remaining time, which is
+   * uniformly distributed.
    *
-   * @param rate at which things come
+   * @param rate the arrival rate of requests
    */
   DiscreteDistribution behindOneUnderWay(double rate) {
     double[] points = new double[values.length * (RESIDUALS + 1)];
@@ -116,7 +118,7 @@ final class DiscreteDistribution {
     DiscreteDistribution one = thinned(SUMMAND_STEPS, this);
     DiscreteDistribution two = thinned(SUMMAND_STEPS, other);
     if (values.length == 1 || other.values.length == 1) {
-      one = this; // A constant shifts the other as it is.
+      one = this; // A constant only shifts the other operand, so no thinning is needed.
       two = other;
     }
     double[] points = new double[one.values.length * two.values.length];
@@ -131,7 +133,7 @@ final class DiscreteDistribution {
     return thinned(STEPS, new DiscreteDistribution(points, shares));
   }
 
-  /** With no more points than so many steps, so that sums of sums stay small. */
+  /** Reduces a table to at most the given number of points, so that repeated sums stay small. */
   private static DiscreteDistribution thinned(int steps, DiscreteDistribution spread) {
     return spread.values.length <= steps ? spread : of(spread::quantile, steps);
   }
@@ -140,7 +142,7 @@ final class DiscreteDistribution {
     return cumulated[i] - (i == 0 ? 0 : cumulated[i - 1]);
   }
 
-  /** The probability of at most a time: linear between the points of the table. */
+  /** Returns the cumulative probability at a time, interpolated linearly between table points. */
   double cdf(double time) {
     if (time < values[0]) {
       return 0;
@@ -155,7 +157,7 @@ final class DiscreteDistribution {
     return low + (middle(above) - low) * (time - values[above - 1]) / gap;
   }
 
-  /** A point stands for the shares around it, half of them below. */
+  /** Returns the CDF at a point, counting half of the point's probability as lying below it. */
   private double middle(int i) {
     return cumulated[i] - share(i) / 2;
   }
@@ -196,9 +198,9 @@ final class DiscreteDistribution {
   }
 
   /**
-   * The quantile of a wait for two things whose probabilities combine.
+   * Returns a quantile of a wait that depends on two delays.
    *
-   * @param combine the probability that the wait is over, of those of the two
+   * @param combine maps the CDF values of the two delays to the probability that the wait is over
    */
   static double quantile(
       DiscreteDistribution one,

@@ -13,12 +13,14 @@ import java.util.stream.IntStream;
 
 /**
  * A continuously written log whose machines fail and are repaired independently, as a Markov chain.
- * Elections and ISR changes take no time here; {@link Forecast} adds failovers and common failures.
+ * Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause
+ * failures.
  *
- * <p>It is enough to track who has the newest acknowledged record: replicas hold prefixes of the
- * log, so that record is the first to be lost. Under ISR, its holders are the electable replicas.
+ * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold
+ * prefixes of the log, so that record is the first to be lost. Under ISR, its holders are the
+ * electable replicas.
  *
- * @param machines all of them, healthy
+ * @param machines all machines, in their healthy state
  * @param write running replicas that writes need: the write quorum, or {@code min.insync.replicas}
  * @param election running replicas that an election needs; 1 under ISR
  */
@@ -47,7 +49,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
 
   private record Transition(State to, double rate) {}
 
-  /** Per machine. A restart is a crash that is over at once. */
+  /** The event rates per machine. A restart is a crash with immediate recovery. */
   private record Rates(
       double failure, double repair, double restart, double diskLoss, double rebuild) {}
 
@@ -62,8 +64,8 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * ISR with replicas on the first machines and ZooKeeper on the last, so that they share machines
-   * if there are too few to keep them apart. Zero servers stand for a ZooKeeper that never fails.
+   * Models ISR with replicas on the first machines and ZooKeeper on the last, so that they share
+   * machines only if there are too few. Zero servers model a ZooKeeper that never fails.
    */
   static FailureChain ofIsr(int machines, int replicas, int minInSync, int servers) {
     return new FailureChain(
@@ -75,12 +77,12 @@ record FailureChain(List<Machine> machines, int write, int election) {
         1);
   }
 
-  /** The share of time without writes. Disks are not lost here, since {@code mttf} covers that. */
+  /** Returns the write unavailability. Disk losses are omitted, since {@code mttf} covers them. */
   double unavailability(Failures failures) {
     return mean(rates(failures, 0), state -> isWritable(state) ? 0 : 1);
   }
 
-  /** One over the mean time from a healthy cluster to the loss of an acknowledged record. */
+  /** Returns the reciprocal of the mean time from health to the loss of an acknowledged record. */
   double lossRate(Failures failures) {
     Rates rates = rates(failures, (1 - failures.commonShare()) / failures.diskMttf());
     return mean(
@@ -101,7 +103,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
         1 / failures.diskRepair());
   }
 
-  /** The long-run mean of a value, where a cluster that loses records starts over healthy. */
+  /** Returns a value's long-run mean. A cluster that loses records restarts as healthy. */
   private double mean(Rates rates, ToDoubleFunction<State> value) {
     List<State> states = new ArrayList<>(List.of(new State(machines, true)));
     Map<State, Integer> indexes = new HashMap<>(Map.of(states.get(0), 0));
@@ -129,7 +131,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
         .sum();
   }
 
-  /** What can happen next, before the protocol reacts to it. */
+  /** Lists the possible next events, before the protocol reacts to them. */
   private static List<Transition> transitions(State state, Rates rates) {
     List<Transition> out = new ArrayList<>();
     // A new disk is filled from a running full replica.
@@ -172,13 +174,13 @@ record FailureChain(List<Machine> machines, int write, int election) {
     out.add(new Transition(new State(machines, false), rate * stopsLeader));
   }
 
-  /** The protocol's reaction: elect, catch up, and write past the replicas that are down. */
+  /** Applies the protocol's reaction: elect a leader, catch up, and write without dead replicas. */
   private State settle(State state) {
     if (state.lacksZooKeeper() || state.count(Machine::isInSync) == 0) {
       return state;
     }
     int voters = state.count(Machine::isVoting);
-    // A sitting leader matters only if it can write with fewer voters than would elect another.
+    // An existing leader matters only if the write quorum is smaller than the election quorum.
     boolean hasLeader =
         (state.hasLeader() && write < election)
             || (voters >= election && state.count(Machine::canLead) > 0);

@@ -11,15 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the model expects of one deployment. {@code predict --json} prints it as it stands, so the
- * names of its components are API.
+ * The model's forecast for one deployment. {@code predict --json} prints it directly, so its
+ * component names are part of the API.
  *
  * @param modelOnly whether no backend implements the design, so that no run can check the figures
  * @param minInSync null unless the design is ISR
  * @param quorums null if the design is ISR
- * @param machines ZooKeeper's included
- * @param machineFailuresTolerated how many machines, whichever they are, may fail before writes
- *     stop
+ * @param machines the number of machines, including those for ZooKeeper
+ * @param machineFailuresTolerated how many arbitrary machines may fail without stopping writes
  * @param powerLossesTolerated how many replicas may lose power, at the worst moment, without the
  *     loss of an acknowledged record
  * @param bounds null for a model-only design
@@ -41,7 +40,7 @@ public record Forecast(
     @Nullable Bounds bounds) {
   private static final double SECONDS_PER_YEAR = 365.25 * 86_400;
 
-  /** With more, disk losses and co-located servers make up to 5,000 states and take seconds. */
+  /** Above this, disk losses with co-located servers need up to 5,000 states and take seconds. */
   private static final int EXACT_REPLICAS_MAX = 7;
 
   /** The protocol and, for ISR, where ZooKeeper runs. */
@@ -55,15 +54,17 @@ public record Forecast(
   /**
    * The probability that disk failures destroy an acknowledged record within a year.
    *
-   * @param yearlyLossIndependent leaving out the failures that hit all machines at once
+   * @param yearlyLossIndependent the same probability without the failures that hit all machines at
+   *     once
    */
   public record Loss(double yearlyLoss, double yearlyLossIndependent) {}
 
   /**
-   * The pessimistic figures of {@link Outlook}.
+   * The pessimistic bounds from {@link Outlook}.
    *
-   * @param minutesPerYear if writes always needed ZooKeeper; null for a design without it
-   * @param yearlyLoss if every record stayed on the fewest replicas allowed
+   * @param minutesPerYear the downtime if writes always needed ZooKeeper; null for a design without
+   *     it
+   * @param yearlyLoss the loss probability if every record stayed on the fewest replicas allowed
    */
   public record Bounds(@Nullable Double minutesPerYear, double yearlyLoss) {}
 
@@ -83,7 +84,7 @@ public record Forecast(
             new Bounds(null, outlook.durability().yearlyLossAtAck())));
   }
 
-  /** A model-only design. Its leader pushes records, like Raft's, and to witnesses too. */
+  /** Forecasts a model-only design. As in Raft, its leader pushes records, also to witnesses. */
   public static Forecast of(Scenario scenario, Quorums quorums) {
     Outlook.Latency latency = pushed(scenario.load(), scenario.delays(), quorums);
     return quorums(Design.CUSTOM_QUORUMS, scenario, quorums, latency, null);
@@ -142,7 +143,8 @@ public record Forecast(
     boolean isColocated = design == Design.ISR_COLOCATED;
     Sizing shared = new Sizing(Protocol.IN_SYNC_SET, replicas, minInSync, syncs(scenario), servers);
     int machines = isColocated ? shared.machines() : replicas + servers;
-    // Writes stop once ZooKeeper's quorum and a replica are gone. One co-located machine is both.
+    // Writes stop once ZooKeeper's quorum and a replica are both lost. One co-located machine can
+    // count towards both.
     int tolerated =
         isColocated ? shared.machineFailures() : Math.min(replicas - minInSync, spareServers + 1);
     FailureChain exact = FailureChain.ofIsr(machines, replicas, minInSync, servers);
@@ -151,7 +153,7 @@ public record Forecast(
       // Dedicated servers rarely fail together with disks, and would multiply the states.
       forLoss = FailureChain.ofIsr(replicas, replicas, minInSync, 0);
     } else if (replicas > Math.max(servers, EXACT_REPLICAS_MAX)) {
-      // Keeps the main effect: the ISR shrinks only while ZooKeeper has its quorum.
+      // Approximate by the main effect: the ISR shrinks only while ZooKeeper has a quorum.
       int floor = Math.max(minInSync, servers - spareServers);
       forLoss = FailureChain.ofIsr(replicas, replicas, floor, 0);
     }

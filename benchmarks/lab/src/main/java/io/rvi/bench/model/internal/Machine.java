@@ -10,14 +10,14 @@ record Machine(Role role, boolean runsZooKeeper, Condition condition, boolean ha
           .thenComparing(Machine::condition)
           .thenComparing(Machine::hasNewestRecord);
 
-  /** Its part in the log. */
+  /** The machine's role in the log. */
   enum Role {
     FULL,
     WITNESS,
     NONE
   }
 
-  /** {@code REBUILDING} is a full replica that has lost its disk. */
+  /** The machine's health. {@code REBUILDING} is a full replica that has lost its disk. */
   enum Condition {
     UP,
     DOWN,
@@ -48,7 +48,7 @@ record Machine(Role role, boolean runsZooKeeper, Condition condition, boolean ha
     return new Machine(role, runsZooKeeper, next, hasNewestRecord);
   }
 
-  /** Only a full replica has much to copy; any other machine is back after an ordinary repair. */
+  /** Applies a disk loss. Only a full replica must rebuild; others need an ordinary repair. */
   Machine withoutDisk() {
     return with(role == Role.FULL ? Condition.REBUILDING : Condition.DOWN).withNewestRecord(false);
   }

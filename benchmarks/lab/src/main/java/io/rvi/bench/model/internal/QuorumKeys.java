@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The keys of a scenario file that ask for flexible quorums or witnesses. */
+/** The scenario file keys that configure flexible quorums and witnesses. */
 public final class QuorumKeys {
   private static final String AUTO = "auto";
   private static final String MAJORITY = "majority";

@@ -21,9 +21,9 @@ public record Quorums(int replicas, int witnesses, int write, int election) {
   }
 
   /**
-   * The power losses that cannot destroy an acknowledged record if replicas do not fsync. Unlike a
-   * replica that lost its disk, such a replica still votes, so every election must include a holder
-   * of the record that kept its power.
+   * Returns how many power losses cannot destroy an acknowledged record if replicas do not fsync.
+   * Unlike a replica that lost its disk, a replica that lost power still votes. Every election
+   * quorum must therefore include a replica that has the record and did not lose power.
    */
   int unsyncedPowerLosses() {
     return Math.min(write + election - replicas, fullReplicas()) - 1;

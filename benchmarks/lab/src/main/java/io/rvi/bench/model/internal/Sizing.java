@@ -8,16 +8,17 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The size of a cluster whose coordinators share the replicas' machines. Writes are judged from a
- * healthy cluster, and records in the worst case, on the fewest replicas that may acknowledge.
+ * The size of a cluster whose coordinators share the replicas' machines. Write availability is
+ * assessed from a healthy cluster. Durability is assessed for the worst case, in which a record is
+ * on the fewest replicas that may acknowledge it.
  *
  * @param copies the fewest copies of an acknowledged record: min ISR, or a majority
  * @param coordinators ZooKeeper servers or Kafka controllers; 0 for a majority protocol
  */
 public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync, int coordinators) {
   /**
-   * The smallest cluster that survives some failures. There is none if one of fewer than three
-   * zones may be lost, because the fuller zone holds at least half of any set of voters.
+   * Returns the smallest cluster that survives the given failures. There is none if a zone may be
+   * lost and there are fewer than three, because the larger zone holds at least half of the voters.
    */
   public static Optional<Sizing> smallest(Protocol protocol, Survival wanted) {
     if (wanted.losesZone() && wanted.zones() < 3) {
@@ -33,14 +34,14 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
       return Optional.of(new Sizing(protocol, replicas, replicas / 2 + 1, true, 0));
     }
     int replicas = least(n -> n - wanted.down(n) > wanted.destroyed(n));
-    // Kafka can elect a replica that lost power if all others were down, so one is enough.
+    // One power loss requires fsync, as Kafka can elect that replica if all others were down.
     boolean fsync = wanted.powerLoss() != Survival.PowerLoss.NONE;
     return Optional.of(
         new Sizing(
             protocol, replicas, wanted.destroyed(replicas) + 1, fsync, least(keepsMajority)));
   }
 
-  /** The search ends because a zone's share of the servers approaches a third or less. */
+  /** Finds the smallest sufficient count. It exists as a zone's share tends to a third or less. */
   private static int least(IntPredicate isEnough) {
     return IntStream.iterate(1, n -> n + 1).filter(isEnough).findFirst().orElseThrow();
   }
@@ -57,7 +58,7 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
     return Math.max(replicas, coordinators);
   }
 
-  /** How many machines, whichever they are, may fail before writes stop. */
+  /** Returns how many arbitrary machines may fail without stopping writes. */
   public int machineFailures() {
     int voters = protocol == Protocol.MAJORITY ? replicas : coordinators;
     return Math.min(replicas - copies, Tolerance.ofMajority(voters).writesResume());

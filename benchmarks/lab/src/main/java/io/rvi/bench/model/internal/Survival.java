@@ -1,7 +1,7 @@
 package io.rvi.bench.model.internal;
 
 /**
- * The failures that a cluster must survive, each on its own.
+ * The failures that a cluster must survive, one scenario at a time.
  *
  * @param crashes machines that may be down at once while writes continue
  * @param disks disks that may be destroyed without the loss of an acknowledged record
@@ -38,12 +38,12 @@ public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, Pow
     return zoneLoss != ZoneLoss.NONE;
   }
 
-  /** How many of some evenly spread servers can be down at once. */
+  /** Returns how many of this many evenly spread servers can be down at once. */
   int down(int servers) {
     return Math.max(crashes, inLostZone(servers) + (zoneLoss == ZoneLoss.ZONE_AND_CRASH ? 1 : 0));
   }
 
-  /** How many of some evenly spread replicas can be destroyed at once. */
+  /** Returns how many of this many evenly spread replicas can be destroyed at once. */
   int destroyed(int replicas) {
     return Math.max(disks, inLostZone(replicas));
   }

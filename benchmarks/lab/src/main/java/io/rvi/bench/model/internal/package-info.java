@@ -1,6 +1,6 @@
 /**
  * The forecasts of {@code rvi predict}. This package does only arithmetic. Times are in seconds,
- * and rates are per second.
+ * and rates are per second. Start with {@code Forecast}.
  */
 @NullMarked
 package io.rvi.bench.model.internal;
