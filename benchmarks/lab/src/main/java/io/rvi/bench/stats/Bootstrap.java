@@ -7,11 +7,12 @@ import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Percentile bootstrap over forks (Efron and Tibshirani, chapter 13): resamples the forks with
- * replacement and takes the middle 95 % of what the statistic comes to. The seed fixes the result.
+ * A percentile bootstrap over forks (Efron and Tibshirani, chapter 13). It resamples the forks with
+ * replacement, and by default takes the central 95% of the resampled statistic. The seed makes the
+ * result reproducible.
  */
 public final class Bootstrap {
-  /** Resamples: the ends of the interval then vary by about a hundredth of its width. */
+  /** With this many resamples, the interval's ends vary by about 1% of its width. */
   public static final int RESAMPLES = 10_000;
 
   private static final double TAIL = 0.025;
@@ -19,16 +20,12 @@ public final class Bootstrap {
   private final long seed;
   private final double tail;
 
-  /**
-   * A bootstrap.
-   *
-   * @param seed of the resampling; to be recorded with the result
-   */
+  /** Creates a bootstrap for 95% intervals. Record the seed with the result. */
   public Bootstrap(long seed) {
     this(seed, TAIL);
   }
 
-  /** A bootstrap whose intervals leave out this share of the resamples at each end. */
+  /** Creates a bootstrap whose intervals exclude this fraction of the resamples at each end. */
   public Bootstrap(long seed, double tail) {
     if (!(tail >= 0 && tail < 0.5)) {
       throw new IllegalArgumentException("a tail is at least 0 and below 0.5, not " + tail);
@@ -38,18 +35,18 @@ public final class Bootstrap {
   }
 
   /**
-   * The median over forks.
+   * Estimates the median over forks.
    *
-   * @param forks one value for each, one or more; copied
+   * @param forks one value per fork; must not be empty, and is not modified
    */
   public Interval median(double[] forks) {
     return medianOf(new Medians(forks), false);
   }
 
   /**
-   * The mean over forks.
+   * Estimates the mean over forks.
    *
-   * @param forks one value for each, one or more; copied
+   * @param forks one value per fork; must not be empty, and is not modified
    */
   public Interval mean(double[] forks) {
     requireForks(forks);
@@ -59,39 +56,40 @@ public final class Bootstrap {
   }
 
   /**
-   * The ratio of the medians of two sets of forks, each resampled on its own.
+   * Estimates the ratio of the medians of two sets of forks, which are resampled independently.
    *
-   * @param numerator one value for each fork, one or more
-   * @param denominator likewise, above 0
+   * @param numerator one value per fork; must not be empty
+   * @param denominator one positive value per fork; must not be empty
    */
   public Interval ratioOfMedians(double[] numerator, double[] denominator) {
     return ratioOf(new Medians(numerator), new Medians(denominator), false);
   }
 
   /**
-   * The median of trials that share clusters, as many on one are no more independent than it is:
-   * resamples clusters and, within each, its trials.
+   * Estimates the median of trials that share clusters. Trials on the same cluster are not
+   * independent, so this resamples the clusters first and then the trials within each.
    *
-   * @param clusters the trials of each; one cluster or more, none empty
+   * @param clusters the trials of each cluster; at least one cluster, and none empty
    */
   public Interval medianOfTrials(double[][] clusters) {
     return medianOf(new Medians(clusters), true);
   }
 
   /**
-   * The ratio of two such medians, each resampled on its own.
+   * Estimates the ratio of two medians of trials, which are resampled independently.
    *
    * @param numerator as for {@link #medianOfTrials}
-   * @param denominator likewise, above 0
+   * @param denominator likewise, with positive values
    */
   public Interval ratioOfTrials(double[][] numerator, double[][] denominator) {
     return ratioOf(new Medians(numerator), new Medians(denominator), true);
   }
 
   /**
-   * The mean of all values, resampling forks and, within each, iterations (Kalibera and Jones).
+   * Estimates the mean of all values by resampling forks, and then iterations within each fork
+   * (Kalibera and Jones).
    *
-   * @param forks one array of iterations for each, none empty
+   * @param forks one non-empty array of iterations per fork
    */
   public Interval hierarchicalMean(double[][] forks) {
     if (forks.length == 0) {
@@ -101,7 +99,7 @@ public final class Bootstrap {
     return interval(pooledMean(forks), () -> drawMean(forks, random));
   }
 
-  /** The ratio of two such means, each resampled on its own. */
+  /** Estimates the ratio of two hierarchical means, which are resampled independently. */
   public Interval ratioOfMeans(double[][] numerator, double[][] denominator) {
     SplittableRandom random = new SplittableRandom(seed);
     return interval(
@@ -110,9 +108,9 @@ public final class Bootstrap {
   }
 
   /**
-   * Any statistic of whole forks.
+   * Estimates an arbitrary statistic by resampling whole forks.
    *
-   * @param statistic takes how often each fork was drawn
+   * @param statistic receives the number of times that each fork was drawn
    */
   public Interval ofForks(int forks, ToDoubleFunction<int[]> statistic) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -162,7 +160,7 @@ public final class Bootstrap {
     return new Interval(resampled[low], estimate, resampled[RESAMPLES - 1 - low]);
   }
 
-  /** Stored intervals depend on this compensated sum. */
+  /** Uses compensated summation. Changing that would change the intervals in stored results. */
   private static double resampledMean(double[] values, SplittableRandom random) {
     requireForks(values);
     DoubleSummaryStatistics drawn = new DoubleSummaryStatistics();

@@ -3,19 +3,19 @@ package io.rvi.bench.stats;
 import java.util.Arrays;
 
 /**
- * One set of forks against another: the ratio of their medians and what it means, given a band
- * within which a difference does not matter, declared before the run.
+ * Compares two sets of forks by the ratio of their medians. The verdict uses an equivalence band,
+ * declared before the run, within which a difference does not matter.
  *
- * @param ratio numerator over denominator, with its 95 % interval
- * @param band the half-width of the band around 1: 0.1 for plus or minus 10 %
- * @param a12 the probability that a fork of the numerator is above one of the denominator (Vargha
- *     and Delaney), ties as half
+ * @param ratio the numerator's median over the denominator's, with its 95% confidence interval
+ * @param band the half-width of the band around 1, such as 0.1 for plus or minus 10%
+ * @param a12 the probability that a numerator fork exceeds a denominator fork, with ties counted as
+ *     half (Vargha and Delaney)
  */
 public record Comparison(Interval ratio, double band, double a12) {
   /** The band that is used unless another is declared. */
   public static final double DEFAULT_BAND = 0.10;
 
-  /** What a comparison of times comes to. */
+  /** The conclusion of a comparison of times. */
   public enum Verdict {
     /** The interval lies below the band: the numerator's times are shorter. */
     FASTER,
@@ -23,17 +23,17 @@ public record Comparison(Interval ratio, double band, double a12) {
     SLOWER,
     /** The interval lies within the band. */
     EQUIVALENT,
-    /** The interval reaches over an end of the band: more forks are needed. */
+    /** The interval crosses an edge of the band, so more forks are needed. */
     INCONCLUSIVE
   }
 
   /**
-   * Compares times.
+   * Compares two sets of times.
    *
-   * @param numerator one value for each fork
-   * @param denominator likewise, above 0
+   * @param numerator one value per fork
+   * @param denominator one positive value per fork
    * @param band above 0, below 1
-   * @param seed of the bootstrap
+   * @param seed the bootstrap's seed
    */
   public static Comparison of(double[] numerator, double[] denominator, double band, long seed) {
     if (!(band > 0 && band < 1)) {
@@ -45,7 +45,7 @@ public record Comparison(Interval ratio, double band, double a12) {
         a12(numerator, denominator));
   }
 
-  /** What it comes to. */
+  /** Classifies the ratio's interval against the band. */
   public Verdict verdict() {
     if (ratio.high() < 1 - band) {
       return Verdict.FASTER;

@@ -6,7 +6,7 @@ public enum IntervalKind {
   CONFIDENCE("%s", "95%% CI %s"),
   /** A 95% confidence interval from too few clusters to show how much other clusters may differ. */
   MEASURED_CLUSTERS("%s", "95%% CI %s for the measured clusters only"),
-  /** A mean's interval that is narrower than Student's, as rules before version 11 allowed. */
+  /** An interval of a mean that is narrower than Student's t allows (rule versions before 11). */
   TOO_NARROW("%s, too narrow", "interval %s, too narrow for 95%% confidence"),
   /** The smallest and the largest observation. */
   RANGE("range %s", "range %s");
@@ -19,12 +19,12 @@ public enum IntervalKind {
     this.full = full;
   }
 
-  /** Labels ends such as {@code 1 to 2} where an unlabelled interval means 95% confidence. */
+  /** Formats bounds such as {@code 1 to 2} where an unlabelled interval means 95% confidence. */
   public String brief(String ends) {
     return brief.formatted(ends);
   }
 
-  /** Labels ends such as {@code 1 to 2} so that they can be quoted without a legend. */
+  /** Formats bounds such as {@code 1 to 2} so that they can be quoted without a legend. */
   public String full(String ends) {
     return full.formatted(ends);
   }

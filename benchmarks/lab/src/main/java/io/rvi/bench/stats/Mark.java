@@ -15,7 +15,7 @@ public enum Mark {
   NOT_STEADY('n'),
   /** The load generator's own lateness accounts for more than a tenth of a percentile. */
   SENDER_LATE('l'),
-  /** The CPUs were nearly full, so latency includes waiting for one. */
+  /** The CPUs were nearly saturated, so latency includes waiting for a CPU. */
   CPU_STARVED('c'),
   /** The load generator's thread used too much CPU time. */
   SENDER_BUSY('b'),
@@ -27,7 +27,7 @@ public enum Mark {
   JVM_PAUSES('p'),
   /** The offered rate was not reached. */
   SATURATED('s'),
-  /** Links were delayed on request; a condition, not a defect. */
+  /** Links were delayed on request. This is a test condition, not a defect. */
   LINKS_DELAYED('d'),
   /** The backends were allowed to differ in a shared setting. */
   DEGRADED_PAIR('g'),
@@ -41,7 +41,7 @@ public enum Mark {
   PROMISE_BROKEN('x'),
   /** A disk-loss trial violated a guarantee. */
   PROMISE_BROKEN_BY_LOSSES('y'),
-  /** A replica dropped out during the measurement, so the figure is partly of fewer replicas. */
+  /** A replica dropped out during the measurement, so the figure partly reflects fewer replicas. */
   REPLICA_DROPPED('o'),
   /** Acknowledged records could not be read back in time, so a loss cannot be ruled out. */
   NOT_READ_BACK('v'),
@@ -53,7 +53,7 @@ public enum Mark {
   QUOTA('q'),
   /** An acknowledgement guarantees more on one of two compared clusters than on the other. */
   UNEQUAL_DURABILITY('e'),
-  /** It is not known whether acknowledgements of two compared clusters guarantee the same. */
+  /** It is unknown whether acknowledgements give the same guarantee on two compared clusters. */
   UNKNOWN_DURABILITY('k'),
   /** The producers of two compared clusters had different settings. */
   UNEQUAL_CLIENTS('i');
@@ -64,7 +64,7 @@ public enum Mark {
     this.letter = letter;
   }
 
-  /** For example {@code NOT STEADY}. */
+  /** Returns the display label, such as {@code NOT STEADY}. */
   public String label() {
     return name().replace('_', ' ');
   }
@@ -77,7 +77,8 @@ public enum Mark {
   /**
    * The marks of a median over repetitions: those that at least half of them have. A minority
    * cannot move the median outside the range of the unmarked repetitions. {@link #REPLICA_DROPPED}
-   * and {@link #NOT_READ_BACK} question what was measured, so one repetition is enough for them.
+   * and {@link #NOT_READ_BACK} cast doubt on the measurement itself, so they apply if any
+   * repetition has them.
    */
   public static List<Mark> ofMedian(List<List<Mark>> repetitions) {
     return repetitions.stream()

@@ -3,19 +3,18 @@ package io.rvi.bench.stats;
 import org.apache.commons.math3.distribution.BinomialDistribution;
 
 /**
- * The ranks between which a percentile of independent samples lies with at least 95 % confidence.
- * Operations of one fork are not independent, so that for them this is a lower bound on the
- * uncertainty.
+ * The ranks that bound a percentile of independent samples with at least 95% confidence. Operations
+ * within one fork are not independent, so for them this is only a lower bound on the uncertainty.
  *
- * @param low rank of the lower end, from 1; the interval begins with this order statistic
- * @param high rank after the upper end
- * @param coverage the confidence that the ranks have, 0.95 or more where they fit into the samples
+ * @param low the rank, from 1, of the order statistic at the lower end
+ * @param high the rank just past the upper end
+ * @param coverage the actual confidence, which is at least 0.95 if both ranks lie within the sample
  */
 public record RankInterval(long low, long high, double coverage) {
   private static final double TAIL = 0.025;
 
   /**
-   * The interval.
+   * Computes the interval from the binomial distribution.
    *
    * @param samples 1 or more
    * @param quantile above 0, below 1

@@ -1,16 +1,17 @@
 package io.rvi.bench.stats;
 
-/** Whether there are samples enough for a percentile to mean something. */
+/** Decides whether there are enough samples for a percentile to be meaningful. */
 public final class SampleSize {
   private static final double ERROR = 0.05;
 
-  /** How many times the bare minimum is asked for: the minimum sees the tail once, if at all. */
+  /** The safety factor on {@link #minimum}, which by itself samples the tail only about once. */
   private static final int MARGIN = 10;
 
   private SampleSize() {}
 
   /**
-   * The samples of which, with 95 % probability, at least one lies beyond a percentile.
+   * Returns the number of samples needed for at least one to exceed a percentile with 95%
+   * probability.
    *
    * @param quantile above 0, below 1
    */
@@ -22,7 +23,7 @@ public final class SampleSize {
   }
 
   /**
-   * Whether samples carry a percentile: ten times the minimum.
+   * Whether there are enough samples to report a percentile: ten times the {@link #minimum}.
    *
    * @param quantile above 0, below 1
    * @param samples 0 or more
@@ -32,7 +33,7 @@ public final class SampleSize {
   }
 
   /**
-   * The fewest samples that carry a percentile.
+   * Returns the smallest number of samples with which a percentile is reported.
    *
    * @param quantile above 0, below 1
    */

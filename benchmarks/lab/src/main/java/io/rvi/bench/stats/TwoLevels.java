@@ -5,23 +5,23 @@ import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * The variation of a benchmark with iterations in forks (Kalibera and Jones, "Rigorous benchmarking
- * in reasonable time").
+ * Splits a benchmark's variance into two levels, forks and iterations within a fork (Kalibera and
+ * Jones, "Rigorous benchmarking in reasonable time").
  *
- * @param forks number of forks, 2 or more
- * @param iterations iterations of each fork, 2 or more
- * @param mean over all
+ * @param forks the number of forks, 2 or more
+ * @param iterations the number of iterations per fork, 2 or more
+ * @param mean the mean of all values
  * @param withinForks S1 squared: the mean of the variances within forks
- * @param ofForkMeans S2 squared: the variance of the forks' means
+ * @param ofForkMeans S2 squared: the variance of the fork means
  */
 public record TwoLevels(
     int forks, int iterations, double mean, double withinForks, double ofForkMeans) {
   private static final double UPPER = 0.975;
 
   /**
-   * From values.
+   * Computes the variances from measurements.
    *
-   * @param values one array for each fork, all of the same length
+   * @param values one array per fork, all of the same length
    */
   public static TwoLevels of(double[][] values) {
     int iterations = values.length == 0 ? 0 : values[0].length;
@@ -41,21 +41,21 @@ public record TwoLevels(
         StatUtils.variance(means));
   }
 
-  /** T2 squared: what forks vary by beyond what their iterations explain; 0 or more. */
+  /** Returns T2 squared: the variance between forks that iterations do not explain, at least 0. */
   public double betweenForks() {
     return Math.max(0, ofForkMeans - withinForks / iterations);
   }
 
-  /** Half the width of the 95 % interval of the mean; the forks are the samples. */
+  /** Returns the half-width of the mean's 95% confidence interval, with forks as the samples. */
   public double halfWidth() {
     return student(forks) * Math.sqrt(ofForkMeans / forks);
   }
 
   /**
-   * The ratio of this mean to another, with its 95 % interval (Fieller).
+   * Returns the ratio of this mean to another, with its 95% confidence interval (Fieller).
    *
-   * @param denominator the other
-   * @throws ArithmeticException when the denominator's interval reaches 0: no interval exists
+   * @throws ArithmeticException if the denominator's interval includes 0, so that no finite
+   *     interval exists
    */
   public Interval ratioTo(TwoLevels denominator) {
     double student = student(Math.min(forks, denominator.forks));
@@ -75,12 +75,12 @@ public record TwoLevels(
   }
 
   /**
-   * How many iterations a fork is worth.
+   * Returns the optimal number of iterations per fork.
    *
-   * @param forkCost what a further fork costs, its warm-up included
-   * @param iterationCost what a further iteration costs, in the same unit
-   * @param withinForks variance between iterations, T1 squared
-   * @param betweenForks variance between forks, T2 squared, above 0
+   * @param forkCost the cost of one more fork, including its warm-up
+   * @param iterationCost the cost of one more iteration, in the same unit
+   * @param withinForks the variance between iterations, T1 squared
+   * @param betweenForks the variance between forks, T2 squared, above 0
    */
   public static int bestIterations(
       double forkCost, double iterationCost, double withinForks, double betweenForks) {

@@ -1,15 +1,15 @@
 package io.rvi.bench.stats;
 
-/** What trials without an event say about the event: not that it never happens. */
+/** Bounds the probability of an event that was never observed, which is not necessarily zero. */
 public final class ZeroEvents {
   private static final double ERROR = 0.05;
 
   private ZeroEvents() {}
 
   /**
-   * The share of trials in which the event may still happen, at 95 % confidence.
+   * Returns the 95% upper confidence bound on the event's probability per trial.
    *
-   * @param trials in none of which it happened, 1 or more
+   * @param trials the number of trials, none of which showed the event; 1 or more
    * @return above 0, below 1
    */
   public static double upperBound95(int trials) {
