@@ -7,7 +7,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** A verdict must not depend on what it judges, nor on how the load was made. */
+/** Checks that the checker depends on neither the backends nor the load generator. */
 @AnalyzeClasses(
     packages = "io.rvi.bench.check",
     importOptions = ImportOption.DoNotIncludeTests.class)

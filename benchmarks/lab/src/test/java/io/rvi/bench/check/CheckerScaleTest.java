@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Long histories. The test has a million appends; {@link #main} takes any number, prints how long
- * each part took, and is what the claim of 10 million in 60 s and 1 GiB is measured with.
+ * Checks long histories. The test uses a million appends. {@link #main} accepts any number and
+ * prints the time of each phase; it measures the claim that 10 million take 60 s and 1 GiB.
  */
 final class CheckerScaleTest {
   private static final int PRODUCERS = 8;
@@ -66,7 +66,7 @@ final class CheckerScaleTest {
     Files.delete(file);
   }
 
-  /** Appends in flight, 50 of them each a linearizable read, and a live and an offline scan. */
+  /** Writes overlapping appends, a linearizable read every 50, and a live and an offline scan. */
   private static void write(Path file, int appends) throws IOException {
     try (HistoryWriter writer = new HistoryWriter(file, new Begun("topic-0", List.of("n1")))) {
       for (int offset = 0; offset < appends; offset++) {

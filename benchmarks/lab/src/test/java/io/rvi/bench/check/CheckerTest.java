@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CheckerTest {
   @TempDir Path directory = Path.of("");
 
-  /** A history, and what must be found in it and named. */
+  /** A history, its expected violation, and the strings that the message must contain. */
   private static Arguments broken(String what, Kind kind, Story story, String... named) {
     return Arguments.of(what, kind, story, List.of(named));
   }
@@ -282,7 +282,7 @@ final class CheckerTest {
     assertThat(verdict.lines()).anyMatch(line -> line.startsWith(kind + ": "));
   }
 
-  /** A history that is fine. */
+  /** A history without violations. */
   private static Arguments sound(String what, Story story) {
     return Arguments.of(what, story);
   }
@@ -349,7 +349,7 @@ final class CheckerTest {
 
   @Test
   void shouldPassAnUnknownAppendInEveryPlaceThatItMayHave() throws Exception {
-    // given a0, a1 and a2, one after the other, and b0 unknown from between a0 and a1 on
+    // given sequential appends a0, a1 and a2, and b0, sent between a0 and a1 with unknown outcome
     List<String> placements = List.of("a0 a1 a2", "a0 b0 a1 a2", "a0 a1 b0 a2", "a0 a1 a2 b0");
     for (String placement : placements) {
       List<String> names = List.of(placement.split(" ", -1));
@@ -370,7 +370,7 @@ final class CheckerTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void shouldPassWhatASoundLogDoesWhateverItsUnknownOutcomes(long seed) throws Exception {
-    // given a log that takes each append at one instant between its sending and its end
+    // given a log that applies each append at one instant between its send and its completion
     SplittableRandom random = new SplittableRandom(seed);
     Story story = new Story();
     List<String> log = new ArrayList<>();
@@ -411,7 +411,7 @@ final class CheckerTest {
 
   @Test
   void shouldCallARecordUnavailableRatherThanLostWhenNoScanCouldTell() throws Exception {
-    // given two disks of three, and no live scan that was finished
+    // given two of three disks fully scanned, and no finished live scan
     Story story =
         new Story()
             .acked("a0", 1, 2, 0)

@@ -54,7 +54,7 @@ final class HistoryTest {
     assertThat(read(file, true)).containsExactlyElementsOf(story.events());
   }
 
-  /** Stored histories leave out the hashes that follow from this filling. */
+  /** Stored histories omit hashes that can be recomputed, so the padding must never change. */
   @ParameterizedTest
   @ValueSource(ints = {21, 24, 100, 1024})
   void shouldFillRecordsAsEveryReleaseDid(int bytes) {
@@ -85,7 +85,7 @@ final class HistoryTest {
 
   @Test
   void shouldReadBackHashesThatItLeftOutAndThoseThatDoNotFollow() throws Exception {
-    // given appends and a scan of records of the size that was said, and one that is not as made
+    // given appends and a scan of records of the declared size, one of them with a different hash
     List<HistoryEvent> events = new ArrayList<>();
     List<Observed> records = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {

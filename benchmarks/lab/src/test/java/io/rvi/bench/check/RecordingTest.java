@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** From a running cluster to a verdict, on the in-memory backend with and without flaws. */
+/** Records and checks histories end to end, on the in-memory backend with and without flaws. */
 final class RecordingTest {
   private static final int RECORD_BYTES = 100;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -64,7 +64,7 @@ final class RecordingTest {
         append = producer.append(System.nanoTime());
       }
 
-      // when it ends after all
+      // when it completes after the producer was closed
       cluster.start(node);
       append.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
       LogScan scan = new LogScan(history, System::nanoTime);
@@ -138,7 +138,7 @@ final class RecordingTest {
     };
   }
 
-  /** Two producers and a reader, a restart of all nodes, a live scan and one of each disk. */
+  /** Runs two producers and a reader, restarts all nodes, and scans the log and each disk. */
   private Verdict run(Flaw flaw) throws Exception {
     BrokenBackend backend = new BrokenBackend(flaw);
     Path file = directory.resolve("history");

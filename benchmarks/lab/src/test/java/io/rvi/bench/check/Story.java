@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A history told in a few words. Appends are named by a letter for the producer and a number for
- * the sequence, as in {@code b2}; times are small numbers.
+ * A compact builder for histories. An append is named by a letter for its producer and its sequence
+ * number, as in {@code b2}. Timestamps are small numbers.
  */
 final class Story {
   private final List<HistoryEvent> events = new ArrayList<>();
@@ -57,7 +57,7 @@ final class Story {
     return this;
   }
 
-  /** A read from an offset on; "a0 a1" are the records. */
+  /** Adds a read from an offset. Records are given by name, as in "a0 a1". */
   Story read(int reader, long sentNs, long endedNs, long highWatermark, long from, String records) {
     return read(reader, Consistency.COMMITTED, sentNs, endedNs, highWatermark, from, records);
   }
@@ -84,7 +84,7 @@ final class Story {
     return this;
   }
 
-  /** A finished live scan, long after all appends. */
+  /** Adds a finished live scan that starts long after all appends. */
   Story live(String records) {
     List<Observed> all = records(records, 0);
     return scan(ScanKind.LIVE, "reader", all.size(), all, "");
@@ -95,7 +95,7 @@ final class Story {
     return scan(ScanKind.LIVE, "reader", all.size() + 1L, all, "no leader");
   }
 
-  /** A finished scan of a replica's directory. */
+  /** Adds a finished scan of a replica's directory. */
   Story disk(String replica, long highWatermark, String records) {
     return scan(ScanKind.OFFLINE, replica, highWatermark, records(records, 0), "");
   }
@@ -113,7 +113,7 @@ final class Story {
     return this;
   }
 
-  /** Takes an event as it is. */
+  /** Adds an arbitrary event. */
   Story event(HistoryEvent event) {
     events.add(event);
     return this;
@@ -122,7 +122,7 @@ final class Story {
   private static List<Observed> records(String names, long from) {
     List<Observed> records = new ArrayList<>();
     for (String name : names.isEmpty() ? new String[0] : names.split(" ", -1)) {
-      // A name as in a0@7 says its offset itself.
+      // A name such as a0@7 gives its offset explicitly.
       String[] parts = name.split("@", -1);
       long next = parts.length > 1 ? Long.parseLong(parts[1]) : from + records.size();
       records.add(named(parts[0], next));
@@ -130,7 +130,7 @@ final class Story {
     return records;
   }
 
-  /** A name in upper case is a record with other bytes; ? is one that can't be read. */
+  /** An upper-case name is a record with a different payload, and ? is an unreadable record. */
   static Observed named(String name, long offset) {
     if (name.equals("?")) {
       return new Observed(offset, -1, -1, 0);
@@ -146,7 +146,7 @@ final class Story {
     return events;
   }
 
-  /** Writes the history and has it judged. */
+  /** Writes the history and runs the checker on it. */
   Verdict judge(Path directory) throws IOException {
     Path file = Files.createTempFile(directory, "history", ".rvi");
     Files.delete(file);

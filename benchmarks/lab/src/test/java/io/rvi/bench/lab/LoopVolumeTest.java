@@ -81,7 +81,7 @@ class LoopVolumeTest {
     append(file, 1_000, false);
     append(volume().mountPoint().resolve("unsynced"), 1_000, false);
 
-    // when the power goes
+    // when power is lost
     volume().fail();
     volume().remount();
 
@@ -140,16 +140,16 @@ class LoopVolumeTest {
 
   @Test
   void shouldStayFreeThroughAPowerLossOnceUnfilled() throws Exception {
-    // given a disk whose fullness has reached the device
+    // given a full disk whose state has been synced to the device
     volume().fill();
     sync(volume().mountPoint());
 
-    // when it is freed and the power goes at once
+    // when its space is freed and power is lost immediately
     volume().unfill();
     volume().fail();
     volume().remount();
 
-    // then it has room
+    // then it has free space
     append(volume().mountPoint().resolve("file"), 100_000, true);
   }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** How tests of the lab wait: for a condition, and never longer than a bound. */
+/** Waiting helpers for the lab's tests. Every wait for a condition has a timeout. */
 public final class Waits {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -16,10 +16,9 @@ public final class Waits {
   private Waits() {}
 
   /**
-   * Waits for a condition.
+   * Polls a condition every few milliseconds until it holds.
    *
-   * @param what for the message when it does not come to hold
-   * @param condition asked every few milliseconds
+   * @param what describes the condition in the timeout message
    */
   public static void until(String what, Condition condition) throws Exception {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
@@ -30,9 +29,9 @@ public final class Waits {
   }
 
   /**
-   * Paces a load: waits until its next operation is due.
+   * Paces a load by waiting until its next operation is due.
    *
-   * @param dueNs on the clock of {@link System#nanoTime}
+   * @param dueNs the due time, as a {@link System#nanoTime} value
    */
   public static void pace(long dueNs) {
     while (dueNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
@@ -41,17 +40,17 @@ public final class Waits {
   }
 
   /**
-   * Skips a test with its reason.
+   * Skips the test if it cannot run on this machine.
    *
-   * @param unavailable why it cannot run here; empty when it can
+   * @param unavailable the reason, or empty if the test can run
    */
   public static void assume(Optional<String> unavailable) {
     assumeTrue(unavailable.isEmpty(), () -> unavailable.orElse(""));
   }
 
-  /** Something that comes to hold. */
+  /** A condition to wait for. */
   public interface Condition {
-    /** Whether it does. */
+    /** Whether the condition holds now. */
     boolean holds() throws Exception;
   }
 }

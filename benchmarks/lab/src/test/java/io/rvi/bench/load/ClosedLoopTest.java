@@ -33,7 +33,7 @@ class ClosedLoopTest {
     // when
     ClosedLoop.Result result = new ClosedLoop(plan(4), operation).run();
 
-    // then: at most 4 in 5 ms, and nothing is measured below the 5 ms
+    // then at most 4 complete per 5 ms, and no latency is below 5 ms
     assertThat(mostUnderWay.get()).isLessThanOrEqualTo(4);
     assertThat(result.counts().of(Outcome.COMMITTED)).isPositive().isLessThanOrEqualTo(4 * 40);
     assertThat(result.counts().of(Outcome.COMMITTED)).isLessThanOrEqualTo(started.get());

@@ -88,7 +88,7 @@ class IntervalLogTest {
     List<Long> lengthsMs = new ArrayList<>();
     for (Histogram histogram : read(file)) {
       if (histogram.getTag().equals("write.response")) {
-        // The format keeps seconds as decimal fractions, which costs a millisecond here and there.
+        // The format stores seconds as decimal fractions, which can be off by a millisecond.
         long lengthMs = histogram.getEndTimeStamp() - histogram.getStartTimeStamp();
         lengthsMs.add(Math.round(lengthMs / 10.0) * 10);
       }

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Logs whose response is known, under both loops, in virtual time: what is reported is the truth.
- */
+/** Checks in virtual time that both loops report the true latencies of scripted logs. */
 final class KnownResponseTest {
   private static final long ONE_S_NS = 1_000 * ONE_MS_NS;
   private static final Percentage ONE_PERCENT = Percentage.withPercentage(1);
@@ -45,7 +43,7 @@ final class KnownResponseTest {
     return new ClosedLoop(plan, operation, clock).run().service();
   }
 
-  /** Answers in 1 ms, and stands still for so long at the end of each period. */
+  /** A log that responds in 1 ms, but stalls for the given time at the end of each period. */
   private ScriptedLog stalling(long periodNs, long stallNs) {
     long startNs = clock.nowNs();
     return new ScriptedLog(
@@ -91,7 +89,7 @@ final class KnownResponseTest {
     LoadResult open = open(1_000, 60, stalling(10 * ONE_S_NS, ONE_S_NS));
     Histogram closed = closed(60, stalling(10 * ONE_S_NS, ONE_S_NS));
 
-    // then the open loop: a tenth of all operations wait, evenly up to a second
+    // then in the open loop a tenth of all operations wait, uniformly for up to a second
     assertThat(open.intended()).isEqualTo(60_000);
     assertThat(ms(open, 0.5)).isCloseTo(1, ONE_PERCENT);
     assertThat(ms(open, 0.9)).isCloseTo(1, within(1.0));
@@ -101,7 +99,7 @@ final class KnownResponseTest {
     assertThat(open.response(Outcome.COMMITTED).getMaxValue() / 1e6).isCloseTo(1_001, ONE_PERCENT);
     assertThat(open.counts().of(Outcome.COMMITTED)).isEqualTo(60_000);
 
-    // and the closed loop: as many slow operations as stalls that end while it runs
+    // and the closed loop sees only one slow operation per stall that ends during the run
     assertThat(closed.getTotalCount()).isEqualTo(54_000);
     assertThat(closed.getValueAtPercentile(99) / 1e6).isCloseTo(1, ONE_PERCENT);
     assertThat(closed.getValueAtPercentile(99.9) / 1e6).isCloseTo(1, ONE_PERCENT);
@@ -109,7 +107,7 @@ final class KnownResponseTest {
     assertThat(closed.getMaxValue() / 1e6).isCloseTo(1_001, ONE_PERCENT);
   }
 
-  /** The example of HdrHistogram: 100 s of 1 ms, then 100 s without an answer. */
+  /** HdrHistogram's example: 100 s of 1 ms responses, then 100 s without a response. */
   @Test
   void shouldHaveHalfOfTheOperationsWaitForHalfOfTheTime() throws Exception {
     LoadResult open = open(100, 200, stalling(200 * ONE_S_NS, 100 * ONE_S_NS));
@@ -133,7 +131,7 @@ final class KnownResponseTest {
 
     LoadResult result = open(1_000, 50, log);
 
-    // then nine tenths answered: the median of all is their 5/9 quantile
+    // then nine tenths succeeded, so the overall median is their 5/9 quantile
     assertThat(result.counts().of(Outcome.NOT_COMMITTED)).isEqualTo(5_000);
     assertThat(result.response(Outcome.COMMITTED).getTotalCount()).isEqualTo(45_000);
     assertThat(ms(result, 0.5)).isCloseTo(truth.quantile(5.0 / 9), ONE_PERCENT);

@@ -48,7 +48,7 @@ class OpenLoopTest {
 
   @Test
   void shouldShowAStallInEachOperationThatWasDueInIt() throws Exception {
-    // given a log that answers in 1 ms but stands still for one second of ten
+    // given a log that responds in 1 ms but stalls for one second out of ten
     long stallFromNs = clock.nowNs() + 5 * ONE_S_NS;
     ScriptedLog log =
         new ScriptedLog(
@@ -60,7 +60,7 @@ class OpenLoopTest {
     // when
     LoadResult result = run(1_000, 10, 10_000, log);
 
-    // then a tenth of the operations waited, evenly between nothing and the whole second
+    // then a tenth of the operations waited, uniformly between zero and one second
     assertThat(result.percentile(0.5).valueNs()).isEqualTo(ONE_MS_NS);
     assertThat(result.percentile(0.9).valueNs()).isCloseTo(ONE_MS_NS, within(ONE_MS_NS));
     assertThat(result.percentile(0.95).valueNs() / 1e9).isCloseTo(0.5, within(0.005));
@@ -95,7 +95,7 @@ class OpenLoopTest {
 
   @Test
   void shouldCallALogThatMissesTheRateSaturated() throws Exception {
-    // given a log that can do 5,000 a second
+    // given a log with a capacity of 5,000 operations per second
     LoadResult result = run(8_000, 5, 100_000, ScriptedLog.queue(clock, ONE_S_NS / 5_000));
 
     // then
@@ -105,10 +105,10 @@ class OpenLoopTest {
 
   @Test
   void shouldCountWhatTheBoundKeptFromBeingSent() throws Exception {
-    // given a log that never answers
+    // given a log that never responds
     LoadResult result = run(100, 2, 10, new ScriptedLog(clock, sentNs -> ScriptedLog.NEVER));
 
-    // then the ten under way were sent in the warm-up, and none after them
+    // then the ten in flight were sent during the warm-up, and none after them
     assertThat(result.counts().of(Outcome.OVERFLOWED)).isEqualTo(200);
     assertThat(result.counts().of(Outcome.COMMITTED)).isZero();
     assertThat(result.percentile(0.5).atLeast()).isTrue();
@@ -125,7 +125,7 @@ class OpenLoopTest {
 
   @Test
   void shouldTimeFromTheIntendedStartWhenTheSenderIsHeldUp() throws Exception {
-    // given an operation that keeps the sender busy for 5 ms where 1 ms is its turn
+    // given an operation that is due every 1 ms but keeps the sender busy for 5 ms
     LoadResult result =
         run(
             1_000,
@@ -136,7 +136,7 @@ class OpenLoopTest {
               return CompletableFuture.completedFuture(index);
             });
 
-    // then each one is later than the one before, and says so
+    // then each is sent later than the one before, and the lateness is reported
     assertThat(result.latenessNs(0.9999)).isGreaterThan(7 * ONE_S_NS);
     assertThat(result.percentile(0.5).valueNs()).isGreaterThan(4 * ONE_S_NS);
     assertThat(result.service(Outcome.COMMITTED).getMaxValue()).isLessThan(6 * ONE_MS_NS);
@@ -146,8 +146,7 @@ class OpenLoopTest {
 
   @Test
   void shouldSayWhatSendingTookOfACore() throws Exception {
-    // given an operation whose start takes 50 us, once a millisecond; the warm-up's is ten times
-    // that
+    // given one operation per millisecond that takes 50 us to start, or 500 us during the warm-up
     LoadResult result =
         run(
             1_000,
@@ -200,7 +199,7 @@ class OpenLoopTest {
 
   @Test
   void shouldNotCallALoadSteadyWhoseResponseIsStillFalling() throws Exception {
-    // given a log that answers ever faster, as a JVM that is still compiling does
+    // given a log that keeps getting faster, like a JVM that is still compiling
     long[] delayNs = {8 * ONE_MS_NS};
     LoadResult result =
         run(
@@ -241,7 +240,7 @@ class OpenLoopTest {
 
   @Test
   void shouldTellWhetherAnythingSentSinceATimeWasCommitted() throws Exception {
-    // given a log that never answers what is sent after 1.5 s
+    // given a log that never responds to operations sent after 1.5 s
     long deadFromNs = clock.nowNs() + 3 * ONE_S_NS / 2;
     OpenLoopPlan plan =
         new OpenLoopPlan(
@@ -304,7 +303,7 @@ class OpenLoopTest {
       last = next;
     }
 
-    // then their mean rate is the one asked for: 100,000 arrivals stray by 0.3 % (one sigma)
+    // then the mean rate is as requested; one standard deviation is 0.3% for 100,000 arrivals
     assertThat(count / (last / 1e9)).isCloseTo(1_000, within(15.0));
   }
 

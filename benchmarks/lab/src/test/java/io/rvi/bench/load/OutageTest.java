@@ -12,7 +12,7 @@ class OutageTest {
 
   private final VirtualClock clock = new VirtualClock();
 
-  /** A log that answers in 1 ms, and answers nothing of a time at all. */
+  /** A log that responds in 1 ms, but never to operations sent within the given interval. */
   private OperationLog silentBetween(long fromNs, long toNs) throws InterruptedException {
     long origin = clock.nowNs();
     OpenLoopPlan plan =
@@ -40,7 +40,7 @@ class OutageTest {
     // when
     Outage outage = Outage.after(operations, 2 * ONE_S_NS, 6 * ONE_S_NS).orElseThrow();
 
-    // then, to the spacing of the operations
+    // then the length is accurate to within the interval between operations
     assertThat(outage.ended()).isTrue();
     assertThat(outage.lengthNs()).isBetween(1_499 * ONE_MS_NS, 1_502 * ONE_MS_NS);
   }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Asks the kernel what a thread is; each test has threads of its own. */
+/** Reads a thread's scheduling settings from the kernel. Each test uses its own threads. */
 @EnabledOnOs(OS.LINUX)
 final class PromptThreadTest {
   private static final int SCHED_OTHER = 0;

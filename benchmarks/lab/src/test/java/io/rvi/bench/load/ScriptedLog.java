@@ -5,7 +5,7 @@ import io.rvi.api.NotCommittedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
 
-/** A log whose response is known: each operation ends when a script says. */
+/** A fake log with known latencies: a script decides when each operation completes. */
 public final class ScriptedLog implements Operation {
   static final long ONE_MS_NS = 1_000_000L;
   static final long NEVER = Long.MAX_VALUE;
@@ -15,32 +15,21 @@ public final class ScriptedLog implements Operation {
   private long failingEach = Long.MAX_VALUE;
 
   /**
-   * A log.
+   * Creates a scripted log.
    *
-   * @param clock the test's
-   * @param endOfSentNs the time at which an operation sent at a time ends; {@link #NEVER} for never
+   * @param endOfSentNs maps an operation's send time to its completion time, or to {@link #NEVER}
    */
   public ScriptedLog(VirtualClock clock, LongUnaryOperator endOfSentNs) {
     this.clock = clock;
     this.endOfSentNs = endOfSentNs;
   }
 
-  /**
-   * Answers each operation after the same time.
-   *
-   * @param clock the test's
-   * @param delayNs that time
-   */
+  /** Returns a log that completes every operation after the same delay. */
   public static ScriptedLog constant(VirtualClock clock, long delayNs) {
     return new ScriptedLog(clock, sentNs -> sentNs + delayNs);
   }
 
-  /**
-   * Serves one operation after the other, each for the same time.
-   *
-   * @param clock the test's
-   * @param serviceNs that time
-   */
+  /** Returns a log that serves one operation at a time, with a constant service time. */
   public static ScriptedLog queue(VirtualClock clock, long serviceNs) {
     long[] freeAtNs = {0};
     return new ScriptedLog(
@@ -51,11 +40,7 @@ public final class ScriptedLog implements Operation {
         });
   }
 
-  /**
-   * Fails every so many-th operation at once.
-   *
-   * @param count as many are from one to the next
-   */
+  /** Makes one in every {@code count} operations fail immediately. */
   public ScriptedLog failingEach(long count) {
     failingEach = count;
     return this;

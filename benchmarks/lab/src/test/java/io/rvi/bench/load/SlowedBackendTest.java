@@ -10,10 +10,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * The whole way from operations to a verdict, in virtual time: forks that differ by chance, each an
- * open loop of its own, their p50, the bootstrap over forks and the band. A log's response is
- * lognormal with a sigma of 0.6; a fork as a whole is faster or slower by a further lognormal
- * factor, which is what operations within a fork do not show.
+ * Tests the whole path from operations to a verdict in virtual time: an open loop per fork, each
+ * fork's p50, the bootstrap over forks, and the equivalence band. Response times are lognormal with
+ * a sigma of 0.6. Each fork is also scaled by its own lognormal factor, which the operations within
+ * one fork cannot reveal.
  */
 final class SlowedBackendTest {
   private static final int FORKS = 10;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 final class TailTest {
-  /** A log of as many records as the test says. */
+  /** A log whose record count the test controls. */
   private static final class CountedLog implements ReplicatedLog {
     private volatile long highWatermark;
 

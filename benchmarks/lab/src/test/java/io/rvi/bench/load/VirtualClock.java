@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.Semaphore;
 
-/** A clock that a test moves: waiting runs what was scheduled until then. For one thread. */
+/** A single-threaded virtual clock. Waiting advances it and runs the events that become due. */
 public final class VirtualClock implements LoadClock {
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(Comparator.comparingLong(Event::timeNs).thenComparingLong(Event::number));
@@ -44,7 +44,7 @@ public final class VirtualClock implements LoadClock {
     return true;
   }
 
-  /** Time passes without anyone waiting: the caller is busy. */
+  /** Advances the clock, and counts the time as the caller's CPU time. */
   void busyFor(long lengthNs) {
     busyNs += lengthNs;
     parkUntil(nowNs + lengthNs);

@@ -189,7 +189,7 @@ class ModelTest {
 
   @Test
   void shouldAddUpTheWholeLatency() {
-    // given 10,000 a second, 0.2 ms to the leader, followers of 0.3 ms and exponential 0.2 ms
+    // given 10,000 records/s, 0.2 ms to the leader, and followers at 0.3 ms + exponential(0.2 ms)
     LeaderQueue leader = LeaderQueue.ofMessages(3, 10e-6, 10e-6);
     double ownMs = (leader.waitConstantS(10_000) + leader.serviceS()) * 1e3;
     Delay follower = Delay.exponential(0.2).plus(0.3);
@@ -278,7 +278,7 @@ class ModelTest {
 
     assertThat(nodes.withCommonCause(alone.majority(3), 0.01, 1)).isCloseTo(1.29324e-5, ROUNDING);
     assertThat(nodes.withCommonCause(alone.majority(5), 0.01, 1)).isCloseTo(1.00096e-5, ROUNDING);
-    // An in-sync set that may elect any survivor is down when all are.
+    // An ISR that may elect any survivor is down only when all replicas are.
     assertThat(nodes.withCommonCause(alone.belowOf(1, 3), 0.01, 1)).isCloseTo(1.00009e-5, ROUNDING);
     assertThat(nodes.withCommonCause(alone.belowOf(1, 2), 0.01, 1)).isCloseTo(1.09781e-5, ROUNDING);
   }
@@ -348,8 +348,8 @@ class ModelTest {
 
     Detection.Simulated simulated = Detection.ofRatisLoop(loop, 200_000, 42);
 
-    // The published means have an error of 1 ms, and those under load a last message that came
-    // shortly before the crash instead of with it.
+    // The published means have an error of 1 ms. Those under load also assume that the last message
+    // came shortly before the crash rather than at the same instant.
     assertThat(simulated.meanMs()).isCloseTo(meanMs, within(2.0));
     assertThat(simulated.p99Ms()).isCloseTo(p99Ms, within(5.0));
   }

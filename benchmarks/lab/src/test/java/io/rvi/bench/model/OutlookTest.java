@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whole predictions, against the vectors of single formulas and of each other. */
+/** Checks complete predictions against the test vectors of single formulas, and each other. */
 final class OutlookTest {
   private static final double HOUR = 3_600;
   private static final double NEXT_TO_NOTHING = 1e-9;
@@ -104,8 +104,7 @@ final class OutlookTest {
 
   @Test
   void shouldSayWhatBoundsTheRateAndGiveNoLatencyAboveIt() {
-    // given records of 1 KiB, of which a link of 1,250 MB/s bears 305,176 a second to four
-    // followers
+    // given 1 KiB records, of which a 1,250 MB/s link carries 305,176 per second to 4 followers
     Outlook.Latency latency =
         latency(
             Protocol.IN_SYNC_SET,

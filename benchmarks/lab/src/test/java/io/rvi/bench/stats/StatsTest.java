@@ -102,7 +102,7 @@ class StatsTest {
 
   @Test
   void shouldCoverTheTrueMeanAboutAsOftenAsItSays() {
-    // given 200 experiments of 20 forks each, of a normal distribution around 100
+    // given 200 experiments of 20 forks each, drawn from a normal distribution around 100
     SplittableRandom random = new SplittableRandom(11);
     int covered = 0;
     for (int experiment = 0; experiment < 200; experiment++) {
@@ -120,7 +120,7 @@ class StatsTest {
       covered += interval.low() <= 100 && 100 <= interval.high() ? 1 : 0;
     }
 
-    // then: a percentile bootstrap of 20 covers a little less than the nominal 95 %
+    // then coverage is slightly below the nominal 95%, as expected for a bootstrap of 20 forks
     assertThat(covered).isBetween(175, 198);
   }
 
@@ -138,7 +138,7 @@ class StatsTest {
 
   @Test
   void shouldTakeTrialsOnOneClusterForLessThanAsManyClusters() {
-    // given two clusters that differ, and whose trials do not
+    // given two clusters that differ, each with identical trials
     double[][] clusters = {{1, 1, 1, 1, 1, 1, 1, 1, 1, 1}, {2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2}};
     double[] pooled = Arrays.stream(clusters).flatMapToDouble(Arrays::stream).toArray();
 
@@ -146,7 +146,7 @@ class StatsTest {
     Interval interval = new Bootstrap(7).medianOfTrials(clusters);
     Interval ratio = new Bootstrap(7).ratioOfTrials(clusters, new double[][] {{1, 1}, {1, 1}});
 
-    // then the interval reaches from one to the other, as nobody knows what a third would show
+    // then the interval spans both clusters, because a third could be like either
     assertThat(interval.low()).isEqualTo(1);
     assertThat(interval.high()).isEqualTo(2);
     assertThat(ratio.low()).isEqualTo(1);

@@ -1,4 +1,4 @@
-/** Fixtures that the tests of all three harness modules share. */
+/** Fixtures that the tests of all three harness modules share. See {@code Checkout}. */
 @NullMarked
 package io.rvi.bench.testing;
 

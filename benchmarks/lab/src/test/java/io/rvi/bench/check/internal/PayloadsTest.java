@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What audits and compressors can rely on in the records of a load. */
+/** Checks that load records are reproducible for audits, and incompressible. */
 final class PayloadsTest {
   /** Stands in for a codec whose window spans the largest batch, 16 MiB. */
   @Test

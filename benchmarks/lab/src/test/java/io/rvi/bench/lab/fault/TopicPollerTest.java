@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** When a topic counts as whole, by what is seen of it in one look after the other. */
+/** Checks when successive polls consider a topic healthy. */
 final class TopicPollerTest {
   private static final NodeId LEADER = new NodeId(1);
   private static final NodeId FOLLOWER = new NodeId(2);

@@ -9,7 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends back what it gets, on each connection, and counts it. */
+/** Echoes the bytes of each connection, and counts them. */
 final class EchoServer implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final AtomicLong receivedBytes = new AtomicLong();
@@ -62,11 +62,11 @@ final class EchoServer implements AutoCloseable {
         socket.getOutputStream().write(buffer, 0, n);
       }
     } catch (IOException closed) {
-      // The dialer is gone.
+      // The dialer has disconnected.
     }
   }
 
-  /** Returns when no connection is taken any more: an accept under way may still take one. */
+  /** Waits for the acceptor thread, because a pending accept could still take a connection. */
   @Override
   public void close() throws IOException {
     listener.close();

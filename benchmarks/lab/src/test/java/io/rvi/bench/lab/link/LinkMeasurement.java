@@ -14,9 +14,9 @@ import org.HdrHistogram.Histogram;
 import org.apache.commons.math3.distribution.LogNormalDistribution;
 
 /**
- * Measures what a link costs and how true its delays are: closed-loop round trips of 100 bytes
- * between blocking sockets, each variant in turn over several rounds, so that the host's moods fall
- * on all alike. Run by hand; prints microseconds.
+ * Measures a link's overhead and the accuracy of its delays, using closed-loop round trips of 100
+ * bytes between blocking sockets. The variants alternate over several rounds, so that host noise
+ * affects them equally. Run it manually; it prints microseconds.
  */
 public final class LinkMeasurement {
   private static final int ROUNDS = 8;
@@ -25,7 +25,7 @@ public final class LinkMeasurement {
 
   private LinkMeasurement() {}
 
-  /** Runs it. */
+  /** Runs the measurement. */
   public static void main(String[] arguments) throws Exception {
     try (EchoServer echo = new EchoServer();
         Network network = new Network(1)) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class LinkTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** Long enough for bytes that should not pass to show, if they do. */
+  /** Long enough to notice bytes that leak through a cut. */
   private static final int SILENCE_MS = 200;
 
   private EchoServer echo;
@@ -95,12 +95,12 @@ class LinkTest {
       link.silence(Direction.FORWARD);
       socket.getOutputStream().write(new byte[] {2, 3});
 
-      // then nothing passes it
+      // then nothing passes in that direction
       assertThatNothingComes(socket);
       assertThat(echo.receivedBytes()).isEqualTo(1);
       assertThat(passed(Direction.FORWARD)).isEqualTo(1);
 
-      // and all does after the heal
+      // and everything is delivered after healing
       link.heal();
       assertThat(socket.getInputStream().readNBytes(2)).containsExactly(2, 3);
     }
@@ -180,7 +180,7 @@ class LinkTest {
   void shouldResetADialerWhoseTargetDoesNotListen() throws Exception {
     echo.close();
 
-    // The reset may come while the dialer still sets its socket up.
+    // The reset may arrive while the dialer is still setting up its socket.
     assertThatThrownBy(
             () -> {
               try (Socket socket = dial()) {
@@ -227,7 +227,7 @@ class LinkTest {
 
     assertThatEchoIsWhole(100_000);
 
-    // A lower bound only: half a second on the wire, however loaded the host.
+    // Assert only a lower bound: the transfer takes half a second however busy the host is.
     assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(Duration.ofMillis(490));
   }
 

@@ -42,7 +42,7 @@ final class RunningFloorTest {
     return List.of(local.place(base));
   }
 
-  /** One at a time, these round trips would take 80 s, far beyond the load's deadline. */
+  /** Sent one at a time, these appends would take 80 s, far beyond the load's deadline. */
   @Test
   void shouldKeepManyAppendsInFlight() throws Exception {
     try (BaselineFaults faults = new BaselineFaults(1);

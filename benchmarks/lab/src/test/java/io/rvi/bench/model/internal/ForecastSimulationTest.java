@@ -89,7 +89,7 @@ final class ForecastSimulationTest {
             withPercentage(3));
   }
 
-  /** The loss model takes dedicated servers never to fail, and so does this simulation. */
+  /** The loss model assumes that dedicated servers never fail, and so does this simulation. */
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 1", "3, 1", "3, 2", "3, 3", "4, 2"})
   void shouldMatchTheLossRateOfIsr(int n, int m) {

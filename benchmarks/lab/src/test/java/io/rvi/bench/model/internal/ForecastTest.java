@@ -75,7 +75,7 @@ final class ForecastTest {
   void shouldLoseLittleToOutagesOfADedicatedZooKeeper() {
     double x = new Availability(0.99e-3, 1).nodeDown();
     double crashesPerRepair = 3 * (0.99e-3 + 1 / 720.0 - 1e-3);
-    // An outage of two servers lasts half a repair, as does the rest of it after a crash.
+    // An outage of two servers lasts half a repair time, and so does its remainder after a crash.
     double stalled = 3 * x * x * crashesPerRepair / 2;
     // A replica that is the last to fail must be the first to return.
     double offline = 3 * x * x * x;
@@ -247,8 +247,9 @@ final class ForecastTest {
   }
 
   /**
-   * One less than the smallest set of faults that breaks a cluster. They strike from the last
-   * machine to the first, which is the worst order: ZooKeeper goes first and the leader last.
+   * Returns one less than the size of the smallest fault set that breaks a cluster. Faults are
+   * injected from the last machine to the first, which is the worst order: ZooKeeper fails first
+   * and the leader last.
    */
   private static int tolerated(
       Supplier<SimulatedCluster> start,

@@ -116,7 +116,7 @@ final class SimulatedCluster {
       }
       accepted = leader != NOBODY && (isr & unregistered) == 0 && bitCount(isr) >= write;
     }
-    // A majority's leader steps down without a quorum; one with a smaller write quorum does not.
+    // A majority leader steps down without a quorum; one with a smaller write quorum does not.
     if (isCoordinated
         && leader != NOBODY
         && bitCount(running) >= (write < election ? 0 : election)) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the arithmetic with a search in which a set of servers is a bit mask. */
 final class SizingTest {
-  /** No requirement that the tests draw needs more. */
+  /** No randomly generated requirement needs more servers than this. */
   private static final int SERVERS_MAX = 9;
 
   private final Random random = new Random(1);

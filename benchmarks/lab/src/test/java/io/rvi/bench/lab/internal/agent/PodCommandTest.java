@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nothing here runs kubectl; {@code .ci/kubernetes} does. */
+/** These tests do not run kubectl; {@code .ci/kubernetes} does. */
 final class PodCommandTest {
   private static final Pod POD =
       new Pod(new Kubectl("my cluster", "rvi"), "rvi-host-0", "1", "n1", "host", 0, "");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Lines of {@code /proc/cpuinfo}, separated here by semicolons. */
+/** Parses samples of {@code /proc/cpuinfo}, whose lines are separated by semicolons here. */
 final class CpuModelTest {
   @Test
   void shouldTakeTheNameFromACommandUnlessItFails() {

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Quotas from directories laid out as the kernel does. */
+/** Reads quotas from directories that mimic the kernel's cgroup layout. */
 final class CpuQuotaTest {
   @TempDir Path mount;
 

@@ -85,7 +85,7 @@ class PortPoolTest {
 
   @Test
   void shouldNeverGiveAPortTwiceWhilePoolsLive() throws Exception {
-    // The same seed: both would take the same blocks, were these not locked.
+    // With the same seed, both pools would take the same blocks if blocks were not locked.
     try (PortPool first = new PortPool(new SplittableRandom(7));
         PortPool second = new PortPool(new SplittableRandom(7))) {
       Set<Endpoint> given = new HashSet<>();

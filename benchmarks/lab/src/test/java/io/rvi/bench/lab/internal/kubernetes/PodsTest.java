@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the API's objects. Nothing here runs kubectl; {@code .ci/kubernetes} does. */
+/** Parses the API's objects. These tests do not run kubectl; {@code .ci/kubernetes} does. */
 final class PodsTest {
   private static final Kubectl KUBECTL = new Kubectl("test", "rvi");
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What a message quotes of a failed server's log. */
+/** Checks which lines of a failed server's log are quoted in the error message. */
 final class LogExcerptTest {
   private static final String CAUSE = "Caused by: java.lang.ClassNotFoundException: a.Reporter";
   private static final String FRAMES = "\tat a.Server.start(Server.java:7)\n".repeat(9);

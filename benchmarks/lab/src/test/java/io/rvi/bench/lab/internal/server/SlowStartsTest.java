@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which failed starts are repeated, and how often. */
+/** Checks which failed starts are retried, and how often. */
 final class SlowStartsTest {
   private final AtomicInteger attempts = new AtomicInteger();
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reads what Ansible prints. One test runs Ansible itself. */
+/** Parses Ansible's output. One test runs Ansible itself. */
 final class InventoryTest {
   private static final HostSpec DEFAULTS =
       new HostSpec("x", new HostSpec.Login("config", "", ""), "", "/data", "java", false);
