@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 
 /** Writes a file so that a reader sees all of it or nothing, also after a crash. */
 final class AtomicFile {
-  /** Ends the names of files that are being written; nothing reads them. */
+  /** The suffix of a file that is still being written. Nothing reads such files. */
   static final String SUFFIX = ".part";
 
   private AtomicFile() {}

@@ -17,14 +17,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** An existing bundle, complete or not, for reading. */
+/** Reads an existing bundle, which may be incomplete. */
 public final class Bundle {
   private final Path directory;
 
   /** Null for an incomplete bundle. */
   private final @Nullable Manifest manifest;
 
-  /** What was read once; a bundle does not change while it is looked at. */
+  /** Caches parsed files. A bundle is assumed not to change while it is open. */
   private final Map<Key, Object> parsed = new ConcurrentHashMap<>();
 
   private record Key(String path, Class<?> type) {}
@@ -45,10 +45,10 @@ public final class Bundle {
   }
 
   /**
-   * Opens a bundle. Reads its manifest only; {@link #verify} reads the rest.
+   * Opens the bundle in a directory. Only the manifest is read; {@link #verify} reads the rest.
    *
-   * @param directory the bundle's directory
-   * @throws BundleException when it is no bundle, or its manifest is damaged or of another version
+   * @throws BundleException if the directory is not a bundle, or its manifest is damaged or has an
+   *     unsupported version
    */
   public static Bundle open(Path directory) throws BundleException {
     boolean marked = Files.exists(directory.resolve(BundleLayout.INCOMPLETE));
@@ -71,7 +71,7 @@ public final class Bundle {
     }
   }
 
-  /** The same bundle, which refuses to read a file that differs from its manifest. */
+  /** A view of this bundle that refuses to read a file that does not match the manifest. */
   public Bundle checkingReads() {
     return checksReads ? this : new Bundle(directory, manifest, true);
   }
@@ -100,7 +100,7 @@ public final class Bundle {
     checked.add(path);
   }
 
-  /** What it says of itself; absent in an incomplete bundle. */
+  /** The manifest; empty for an incomplete bundle. */
   Optional<Manifest> manifest() {
     return Optional.ofNullable(manifest);
   }
@@ -110,7 +110,7 @@ public final class Bundle {
     return directory;
   }
 
-  /** Whether its run came to its end. */
+  /** Whether the run finished and wrote the manifest. */
   public boolean isComplete() {
     return manifest != null;
   }
@@ -130,17 +130,17 @@ public final class Bundle {
     return manifest == null ? directory.toAbsolutePath().getFileName().toString() : manifest.id();
   }
 
-  /** What its figures are good for; INVALID for an incomplete bundle. */
+  /** The bundle's validity; INVALID for an incomplete bundle. */
   public Validity validity() {
     return manifest == null ? Validity.INVALID : manifest.validity();
   }
 
-  /** Why its validity is not higher. */
+  /** Why the bundle is not VALID. */
   public List<String> reasons() throws BundleException {
     return manifest == null ? List.of(incompleteness()) : manifest.reasons();
   }
 
-  /** What all of its figures were measured under; empty where that was not noted. */
+  /** The conditions that apply to all of its figures; empty if none were recorded. */
   public List<String> conditions() {
     return manifest == null ? List.of() : manifest.conditions();
   }
@@ -184,7 +184,7 @@ public final class Bundle {
   }
 
   /**
-   * Whether it holds a file.
+   * Whether the bundle contains a file.
    *
    * @param path relative to the bundle, with slashes
    */
@@ -193,10 +193,10 @@ public final class Bundle {
   }
 
   /**
-   * A file's text.
+   * Reads a file as text.
    *
    * @param path relative to the bundle, with slashes
-   * @throws BundleException when there is no such file, or it breaks the schema of its path
+   * @throws BundleException if the file is missing or violates the schema for its path
    */
   public String read(String path) throws BundleException {
     String text = text(path);
@@ -254,11 +254,11 @@ public final class Bundle {
   }
 
   /**
-   * The files it holds under a directory or with one path, in the order of their paths; from the
-   * manifest, or of an incomplete bundle what lies there.
+   * The sorted paths that start with a prefix. They come from the manifest, or from the directory
+   * if the bundle is incomplete.
    *
    * @param prefix such as {@code raw/isr-n3-none-1024/}; empty for all
-   * @throws BundleException when the directory of an incomplete bundle cannot be listed
+   * @throws BundleException if the directory of an incomplete bundle cannot be listed
    */
   public List<String> files(String prefix) throws BundleException {
     try {
@@ -273,7 +273,7 @@ public final class Bundle {
   }
 
   /**
-   * The SHA-256 of a file as the manifest has it; absent where there is no such file, or no
+   * A file's SHA-256 according to the manifest; empty if the file is not listed or there is no
    * manifest.
    *
    * @param path relative to the bundle, with slashes
@@ -287,9 +287,9 @@ public final class Bundle {
   }
 
   /**
-   * The figures that the bundle holds, in their order; empty where its run did not get so far.
+   * All figures in their stored order; empty if the run ended before it wrote them.
    *
-   * @throws BundleException when the file of figures is damaged
+   * @throws BundleException if a file of figures is damaged
    */
   public List<CitedFigure> figures() throws BundleException {
     List<CitedFigure> figures = new ArrayList<>();
@@ -312,11 +312,11 @@ public final class Bundle {
   }
 
   /**
-   * Checks every byte: the manifest's seal and form, each file's length and digest, files that are
-   * missing or were added, and the bundle digest.
+   * Checks the bundle's integrity: the manifest's seal and canonical form, each file's length and
+   * digest, missing and added files, and the bundle digest.
    *
-   * @return what is wrong, each naming its file; empty when all is as it was written
-   * @throws BundleException when a file cannot be read
+   * @return the problems, each naming its file; empty if the bundle is intact
+   * @throws BundleException if a file cannot be read
    */
   public List<String> verify() throws BundleException {
     return verify(path -> true);

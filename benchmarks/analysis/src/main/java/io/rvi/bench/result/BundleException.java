@@ -3,15 +3,14 @@ package io.rvi.bench.result;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A bundle that cannot be written or read; its one-line message names the path and what to do. */
+/** A bundle cannot be written or read. The one-line message names the path and what to do. */
 public final class BundleException extends IOException {
   private final boolean damaged;
 
   /**
-   * A place that cannot be written or read.
+   * Creates an exception for a path that cannot be written or read.
    *
    * @param message one line
-   * @param cause what led to it, or null
    */
   public BundleException(String message, @Nullable Throwable cause) {
     this(message, cause, false);
@@ -23,17 +22,16 @@ public final class BundleException extends IOException {
   }
 
   /**
-   * A bundle whose content is not what a run of this version writes: changed, cut, or of another
-   * schema version.
+   * Creates an exception for a bundle that is modified, truncated or of an unsupported schema
+   * version.
    *
    * @param message one line
-   * @param cause what led to it, or null
    */
   public static BundleException damaged(String message, @Nullable Throwable cause) {
     return new BundleException(message, cause, true);
   }
 
-  /** Whether the bundle's content is at fault, rather than the place it lies in. */
+  /** Whether the problem is the bundle's content rather than access to its directory. */
   public boolean isDamaged() {
     return damaged;
   }

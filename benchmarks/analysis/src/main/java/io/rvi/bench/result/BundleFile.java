@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * One file of a bundle as it lies on disk.
+ * The path, length and digest of one file of a bundle.
  *
  * @param path relative to the bundle, with slashes on every system
  */
@@ -21,7 +21,7 @@ record BundleFile(String path, long bytes, String sha256) {
     return path.equals(BundleLayout.PLAN) || Section.of(path).map(Section::isInput).orElse(false);
   }
 
-  /** Every file under a directory, in the order of their paths, as characters compare. */
+  /** The relative paths of all files under a directory, in lexicographic order. */
   static List<String> list(Path directory) throws IOException {
     Path real = directory.toRealPath();
     try (Stream<Path> paths = Files.walk(real)) {
@@ -34,8 +34,9 @@ record BundleFile(String path, long bytes, String sha256) {
   }
 
   /**
-   * Reads every file that a manifest is to list. Desktop files count only if already {@code
-   * listed}: release 0.1.0 sealed those that appeared during a run.
+   * Hashes every file that belongs in the manifest. Desktop files are included only if they are
+   * already {@code listed}, because manifests of release 0.1.0 list those that appeared during a
+   * run.
    */
   static List<BundleFile> scan(Path directory, Collection<String> listed) throws IOException {
     return scan(directory, listed, path -> true);
@@ -60,7 +61,9 @@ record BundleFile(String path, long bytes, String sha256) {
     return new BundleFile(path, Files.size(file), Sha256.of(file));
   }
 
-  /** The bundle digest: over digest, length and path of each input file, one line each. */
+  /**
+   * The bundle digest: the SHA-256 of one line per input file, with its digest, length and path.
+   */
   static String digest(List<BundleFile> files) {
     StringBuilder lines = new StringBuilder();
     for (BundleFile file : files) {

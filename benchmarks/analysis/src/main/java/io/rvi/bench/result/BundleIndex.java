@@ -17,15 +17,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The list of all complete bundles of one directory, for programs and for people: {@code
- * index.json}, and a table between two marks in {@code README.md}. Both follow from the bundles and
- * from the marks of superseded bundles in {@code index.json}, so they can be made again and
+ * Lists all complete bundles of one directory, in {@code index.json} for programs and in a table
+ * between two marker comments in {@code README.md} for people. Both lists are derived from the
+ * bundles and from the superseded markers in {@code index.json}, so they can be regenerated and
  * compared.
  *
- * <p>Bundles without a readable manifest are not in it: a run that was killed leaves it true.
+ * <p>Bundles without a readable manifest are left out, so a killed run does not make the index
+ * stale.
  *
- * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles.
- * Other bundles may lie beside them, and stay out of it until {@link #update} is called.
+ * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles. The
+ * directory may hold other bundles, which are not listed until {@link #update} is called.
  */
 public final class BundleIndex {
   /** The list for programs. */
@@ -39,7 +40,7 @@ public final class BundleIndex {
   private static final String BEGIN = "<!-- INDEX: begin. Written by rvi run; do not edit. -->";
   private static final String END = "<!-- INDEX: end -->";
 
-  /** What a directory without a README begins with. */
+  /** The start of a newly created README. */
   private static final String TITLE = "# Result bundles\n\n";
 
   private final Path root;
@@ -57,10 +58,10 @@ public final class BundleIndex {
   }
 
   /**
-   * Writes both lists anew, each whole or not at all; the README's other text and the marks of
-   * superseded bundles are kept.
+   * Rewrites both lists, each atomically. The README's other text and the superseded markers are
+   * kept.
    *
-   * @throws BundleException when a file cannot be read or written, or a bundle's entry would come
+   * @throws BundleException if a file cannot be read or written, or a bundle's entry would come
    *     from a file that has changed
    */
   public void update() throws BundleException {
@@ -190,9 +191,9 @@ public final class BundleIndex {
   /**
    * Compares the lists with the bundles.
    *
-   * @return what differs, each naming its file; empty when both are as {@link #refresh} writes
-   *     them, and where there is no index
-   * @throws BundleException when a file cannot be read
+   * @return the differences, each naming its file; empty if both lists are as {@link #refresh}
+   *     would write them, or if there is no index
+   * @throws BundleException if a file cannot be read
    */
   public List<String> verify() throws BundleException {
     if (!exists()) {
@@ -231,7 +232,7 @@ public final class BundleIndex {
     return List.copyOf(findings);
   }
 
-  /** Release 0.1.0 wrote no notes and no singular. Its indexes must still pass. */
+  /** Indexes of release 0.1.0 have no notes and say "1 reasons". They must still pass. */
   private static boolean isAsReleased(List<Entry> entries, String stored, String readme) {
     List<Entry> plain =
         entries.stream().map(one -> new Entry(one.bundle(), one.manifest(), false, null)).toList();
@@ -261,7 +262,7 @@ public final class BundleIndex {
         if (!e.isDamaged()) {
           throw e;
         }
-        // A damaged neighbour is found by its own verification, not by the list of the others.
+        // A damaged bundle is left out here. Its own verification reports the damage.
       }
     }
     return entries;
@@ -326,7 +327,7 @@ public final class BundleIndex {
     return Files.exists(file) ? Files.readString(file) : TITLE;
   }
 
-  /** A text with the table between the marks; both are put at the end of a text without them. */
+  /** Puts the table between the markers, and appends both if the text has no markers. */
   private static String withTable(String readme, String table) {
     String section = BEGIN + "\n\n" + table + "\n" + END;
     int from = readme.indexOf(BEGIN);

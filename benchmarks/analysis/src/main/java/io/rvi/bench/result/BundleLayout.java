@@ -3,18 +3,18 @@ package io.rvi.bench.result;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The names that every bundle has. */
+/** The file names and format versions that all bundles share. */
 final class BundleLayout {
   /** The list of all other files, written last. */
   static final String MANIFEST = "manifest.json";
 
-  /** What the run set out to do, written first. */
+  /** The run's plan, written first. */
   static final String PLAN = "plan.json";
 
-  /** There from the first moment until the manifest is complete; holds why, for a reader. */
+  /** The marker file that exists until the manifest is written. It holds a readable reason. */
   static final String INCOMPLETE = "INCOMPLETE";
 
-  /** Name of this form of bundle; the number grows when an older reader would misread it. */
+  /** The name of the bundle format. Its version increases when an older reader would misread it. */
   static final String SCHEMA_NAME = "rvi-bundle";
 
   /** The format that is written. Version 2 adds marks on figures, warm-ups and a rules version. */
@@ -37,15 +37,15 @@ final class BundleLayout {
   }
 
   /**
-   * Whether a directory is named as a run names its bundle: it is then one even while it is empty,
-   * as its writer may have been killed before it wrote anything.
+   * Whether a directory has the name of a bundle. Such a directory counts as a bundle even if it is
+   * empty, because its writer may have been killed before writing anything.
    */
   static boolean isBundleName(Path directory) {
     Path name = directory.toAbsolutePath().normalize().getFileName();
     return name != null && BUNDLE_NAME.matcher(name.toString()).matches();
   }
 
-  /** Whether a manifest leaves a file out: itself and the mark. */
+  /** Whether a file is left out of the manifest: the manifest itself and the marker file. */
   static boolean isUnlisted(String path) {
     return path.equals(MANIFEST) || path.equals(INCOMPLETE);
   }

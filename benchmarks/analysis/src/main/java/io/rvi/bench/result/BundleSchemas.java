@@ -59,9 +59,9 @@ final class BundleSchemas {
   }
 
   /**
-   * Checks a file's content against the schema of its path; a path without a schema passes.
+   * Validates a file's content against the schema for its path, if there is one.
    *
-   * @throws IllegalArgumentException in one line that names the place in the file
+   * @throws IllegalArgumentException with a one-line message that locates the error in the file
    */
   static void check(String path, byte[] bytes) {
 
@@ -72,9 +72,9 @@ final class BundleSchemas {
   }
 
   /**
-   * Checks a tree that was already read.
+   * Validates a tree that has already been parsed.
    *
-   * @throws IllegalArgumentException in one line that names the place in the file
+   * @throws IllegalArgumentException with a one-line message that locates the error in the file
    */
   static void check(String path, JsonNode tree, int format) {
     int newest =

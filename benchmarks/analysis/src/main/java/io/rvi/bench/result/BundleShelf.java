@@ -11,20 +11,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The directory that holds all bundles. */
+/** Lists and finds the bundles in a results directory. */
 public final class BundleShelf {
   private final Path root;
 
   /**
-   * A shelf.
+   * Creates a view of a results directory.
    *
-   * @param root the directory of bundles; may be absent, which is an empty shelf
+   * @param root the directory; if it does not exist, it counts as empty
    */
   public BundleShelf(Path root) {
     this.root = root;
   }
 
-  /** Its index, which may not exist. */
+  /** The directory's index, whose file may not exist. */
   public BundleIndex index() {
     return new BundleIndex(root);
   }
@@ -32,7 +32,7 @@ public final class BundleShelf {
   /**
    * The directories that look like bundles, oldest first.
    *
-   * @throws BundleException when the shelf cannot be read
+   * @throws BundleException if the results directory cannot be read
    */
   public List<Path> directories() throws BundleException {
     if (!Files.isDirectory(root)) {
@@ -62,11 +62,11 @@ public final class BundleShelf {
   }
 
   /**
-   * Finds a bundle by its directory, its id, or the beginning of its digest as result ids have it.
+   * Finds a bundle by its directory, its id, or the digest prefix that its result ids contain.
    *
    * @param name a path, an id or {@code rvi:<hex>}
-   * @throws NoSuchBundleException when none or several answer to the name
-   * @throws BundleException when the bundle is damaged
+   * @throws NoSuchBundleException if the name matches no bundle or more than one
+   * @throws BundleException if the bundle is damaged
    */
   public Bundle find(String name) throws BundleException, NoSuchBundleException {
     if (name.startsWith("rvi:")) {
@@ -111,7 +111,7 @@ public final class BundleShelf {
     return found.get(0);
   }
 
-  /** A damaged neighbour must not keep others from being found; it is itself found by its path. */
+  /** Skips a damaged bundle so that the others can be found. It can still be opened by its path. */
   private static @Nullable Bundle openOrSkip(Path directory, String hex) {
     try {
       // Searching a manifest is much faster than parsing and validating it.

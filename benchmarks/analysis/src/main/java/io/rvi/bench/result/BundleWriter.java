@@ -17,24 +17,25 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one bundle. The directory bears the mark {@code INCOMPLETE} from its first moment; {@link
- * #close(Validity, List)} lists every file in the manifest and takes the mark away last. A process
- * that dies in between leaves a directory that {@link Bundle} opens and calls incomplete.
+ * Writes one bundle. The directory gets the marker file {@code INCOMPLETE} as soon as it is
+ * created. {@link #close(Validity, List)} lists every file in the manifest and removes the marker
+ * last. If the process dies in between, {@link Bundle} opens the directory as an incomplete bundle.
  *
- * <p>Order: plan, then configuration, environment and raw files; {@link #seal}, which fixes the
- * bundle digest and with it the result ids; then derived data and report; then close.
+ * <p>The plan is written first, then the configuration, environment and raw files. {@link #seal}
+ * then fixes the bundle digest, and with it the result ids. The derived data and the report follow,
+ * and finally the bundle is closed.
  *
- * <p>For one thread, except {@link #raw}, whose files several threads may write, and {@link
- * #abandon}, which a shutdown hook may call at any moment.
+ * <p>The class is not thread-safe, with two exceptions: several threads may write the files of
+ * {@link #raw}, and a shutdown hook may call {@link #abandon} at any time.
  */
 public final class BundleWriter {
-  /** Fewer bytes free than this and a run would not end well. */
+  /** The free disk space that is required to start a bundle. */
   public static final long FREE_BYTES_MIN = 64L << 20;
 
   private static final DateTimeFormatter ID_TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Runs of one plan that start within one second are told apart up to this many. */
+  /** The most runs of the same plan that can start within one second and get distinct names. */
   private static final int TWINS_MAX = 99;
 
   private final Path directory;
@@ -50,7 +51,7 @@ public final class BundleWriter {
 
   private boolean closed;
 
-  /** Once true, stays true, and the bundle stays marked. */
+  /** Never reset. An abandoned bundle keeps its marker file. */
   private boolean abandoned;
 
   private BundleWriter(Path directory, Instant started) {
@@ -59,12 +60,13 @@ public final class BundleWriter {
   }
 
   /**
-   * Makes the directory {@code <UTC start>-<8 hex of the plan's digest>} with its mark and plan.
+   * Creates the directory {@code <UTC start>-<8 hex of the plan's digest>} with the marker file and
+   * the plan.
    *
-   * @param parent the directory of all bundles; made when absent
+   * @param parent the results directory, which is created if necessary
    * @param started when the run began
-   * @param plan what will be run, as JSON
-   * @throws BundleException when the place is not writable or has too little room
+   * @param plan the plan as JSON
+   * @throws BundleException if the directory is not writable or has too little free space
    */
   public static BundleWriter create(Path parent, Instant started, byte[] plan)
       throws BundleException {
@@ -83,11 +85,11 @@ public final class BundleWriter {
   }
 
   /**
-   * Opens a finished bundle once more, for other derived data and another report. Its report is
-   * gone on return, and it bears the mark until {@link #close(Validity, List)}.
+   * Reopens a finished bundle to replace its derived data and report. The old report is deleted,
+   * and the bundle is marked incomplete until {@link #close(Validity, List)}.
    *
-   * @param bundle complete; its configuration, environment and raw files stay as they are
-   * @throws BundleException when it cannot be written
+   * @param bundle a complete bundle; its configuration, environment and raw files do not change
+   * @throws BundleException if it cannot be written
    */
   public static BundleWriter reopen(Bundle bundle) throws BundleException {
     Path directory = bundle.directory();
@@ -122,11 +124,11 @@ public final class BundleWriter {
   }
 
   /**
-   * Checks that bundles can be made in a directory; makes nothing.
+   * Checks that bundles can be created in a directory, without creating anything.
    *
-   * @param parent the directory of all bundles, possibly absent
-   * @throws BundleException when the place is in a closed bundle, is not writable or has too little
-   *     room
+   * @param parent the results directory, which may not exist yet
+   * @throws BundleException if the directory is inside a closed bundle, is not writable or has too
+   *     little free space
    */
   public static void checkPlace(Path parent) throws BundleException {
     Places.requireOutsideClosedBundles(parent);
@@ -159,7 +161,7 @@ public final class BundleWriter {
     }
   }
 
-  /** A path, or the lowest directory above it that exists. */
+  /** The path itself if it exists, otherwise its nearest existing ancestor. */
   public static Path nearestExisting(Path path) {
     Path place = path.toAbsolutePath().normalize();
     while (!Files.exists(place)) {
@@ -182,7 +184,7 @@ public final class BundleWriter {
     throw new IOException("more than " + TWINS_MAX + " bundles named " + id);
   }
 
-  /** False when another run of the same plan within the same second has the name. */
+  /** Creates the directory. False if another run of the same plan took the name in that second. */
   private static boolean isClaimed(Path directory) throws IOException {
     try {
       Files.createDirectory(directory);
@@ -213,11 +215,11 @@ public final class BundleWriter {
   }
 
   /**
-   * Adds a file, whole or not at all.
+   * Adds a file atomically.
    *
    * @param path relative to the section, with slashes
-   * @throws BundleException when it cannot be written
-   * @throws IllegalArgumentException when it breaks the schema of its path
+   * @throws BundleException if it cannot be written
+   * @throws IllegalArgumentException if it violates the schema for its path
    */
   public void add(Section section, String path, byte[] bytes) throws BundleException {
     refuseAfterSeal(section);
@@ -238,10 +240,10 @@ public final class BundleWriter {
   }
 
   /**
-   * Adds a file at the top of the bundle: README.md and the like.
+   * Adds a top-level file, such as README.md.
    *
    * @param text its content, written as UTF-8
-   * @throws BundleException when it cannot be written
+   * @throws BundleException if it cannot be written
    */
   public void addTop(String name, String text) throws BundleException {
     refuseAfterClose();
@@ -249,11 +251,11 @@ public final class BundleWriter {
   }
 
   /**
-   * The path of a raw file that its caller writes, such as a histogram log; its directory exists on
-   * return. All of its bytes must be there before {@link #seal}.
+   * Returns the path for a raw file that the caller writes, such as a histogram log, and creates
+   * its directory. The file must be complete before {@link #seal}.
    *
    * @param path relative to {@code raw/}, with slashes: {@code <cell>/f<NN>/<file>}
-   * @throws BundleException when the directory cannot be made
+   * @throws BundleException if the directory cannot be created
    */
   public Path raw(String path) throws BundleException {
     refuseAfterSeal(Section.RAW);
@@ -261,10 +263,11 @@ public final class BundleWriter {
   }
 
   /**
-   * Ends configuration, environment and raw files: none may change any more.
+   * Computes the bundle digest. The configuration, environment and raw files must not change
+   * afterwards.
    *
    * @return the bundle digest, whose first digits are in every result id
-   * @throws BundleException when a file cannot be read
+   * @throws BundleException if a file cannot be read
    */
   public String seal() throws BundleException {
     refuseAfterSeal(Section.RAW);
@@ -286,7 +289,7 @@ public final class BundleWriter {
   }
 
   /**
-   * Says what all figures were measured under, which a citation repeats.
+   * Records the conditions that apply to all figures, which citations repeat.
    *
    * @param given phrases, such as {@code all nodes on one host}
    */
@@ -296,12 +299,11 @@ public final class BundleWriter {
   }
 
   /**
-   * Writes the manifest and takes the mark away. Seals first, where that was not done.
+   * Writes the manifest and removes the marker file. Seals the bundle first if necessary.
    *
-   * @param validity what the figures are good for
-   * @param reasons why not more; must be empty for VALID and must not be for the others
-   * @throws BundleException when the manifest cannot be written, a sealed file has changed or the
-   *     bundle was abandoned; it then stays marked
+   * @param reasons why the bundle is not VALID; must be empty if and only if it is VALID
+   * @throws BundleException if the manifest cannot be written, a sealed file has changed or the
+   *     bundle was abandoned; the bundle then stays incomplete
    */
   public synchronized void close(Validity validity, List<String> reasons) throws BundleException {
     refuseAfterClose();
@@ -340,12 +342,11 @@ public final class BundleWriter {
   }
 
   /**
-   * Leaves the bundle as it is, marked, with the reason in the mark; a later {@link #close} is
-   * refused. Does nothing after a close.
+   * Leaves the bundle incomplete and writes the reason to the marker file. A later {@link #close}
+   * fails. Does nothing if the bundle is already closed.
    *
-   * @param reason a phrase: "interrupted by the user"
-   * @throws BundleException when the reason cannot be written; the bundle still bears its first
-   *     mark
+   * @param reason a phrase, such as "interrupted by the user"
+   * @throws BundleException if the reason cannot be written; the original marker file remains
    */
   public synchronized void abandon(String reason) throws BundleException {
     if (!closed) {

@@ -5,8 +5,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * How a figure, or a whole bundle, is quoted: always with the id, the date, the bundle's validity
- * and what limits it.
+ * Formats citations of a figure or a whole bundle. Each includes the id, the date, the bundle's
+ * validity and its limitations.
  *
  * @param bundle a complete bundle
  */
@@ -20,10 +20,10 @@ public record Citation(Bundle bundle) {
     }
   }
 
-  /** A text citation with its line feed is shorter than this. */
+  /** The exclusive limit on the length of a text citation, including its line feed. */
   private static final int LENGTH_LIMIT = 520;
 
-  /** Forms of a citation. */
+  /** The citation formats. */
   public enum Style {
     /** A sentence. */
     TEXT,
@@ -38,8 +38,7 @@ public record Citation(Bundle bundle) {
   /**
    * Cites the bundle.
    *
-   * @param style in which form
-   * @throws BundleException when the bundle is incomplete
+   * @throws BundleException if the bundle is incomplete
    */
   public String of(Style style) throws BundleException {
     String form = credit().title() + " [%s]" + source(key());
@@ -49,8 +48,7 @@ public record Citation(Bundle bundle) {
   /**
    * Cites one figure of the bundle.
    *
-   * @param style in which form
-   * @throws BundleException when the bundle is incomplete
+   * @throws BundleException if the bundle is incomplete
    */
   public String of(Style style, CitedFigure figure) throws BundleException {
     return of(style, figure, new FigureBasis(bundle));
@@ -131,17 +129,17 @@ public record Citation(Bundle bundle) {
   }
 
   /**
-   * A Citation File Format document for a bundle that is just being written.
+   * A Citation File Format document for a bundle that is still being written.
    *
    * @param started when its run began, ISO 8601, UTC
-   * @param id what is cited
-   * @param standing what the figures are good for
+   * @param id the id to cite
+   * @param standing a description of the bundle's validity
    */
   public static String cff(String started, String id, String standing) {
     return cff(started, id, standing, false);
   }
 
-  /** The same for a bundle that may be of existing clusters. */
+  /** The same, with the credit for {@code rvi attach} if {@code isAttached} is true. */
   public static String cff(String started, String id, String standing, boolean isAttached) {
     return String.join(
         "\n",

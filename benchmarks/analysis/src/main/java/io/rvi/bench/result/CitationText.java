@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words what a citation says about a figure or a bundle, within a length limit. */
+/** Builds the text of a citation of a figure or a bundle, within a length limit. */
 final class CitationText {
   private static final int PHRASE_MAX = 80;
   private static final String OMITTED = "; more in rvi show";

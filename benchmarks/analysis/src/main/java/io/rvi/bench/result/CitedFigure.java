@@ -14,17 +14,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One number of a run under the id by which it is cited. A number that could not be had is null
- * with a reason; it is never a zero, a NaN or an absent row.
+ * One number of a run, with the id by which it is cited. A number that could not be measured is
+ * null and has a reason; it is never a zero, a NaN or a missing row.
  *
- * @param id which figure
- * @param value the value, or null when there is none
- * @param low the lower end of its interval, or null when the run does not carry one
+ * @param value the value, or null if there is none
+ * @param low the lower end of its interval, or null if the run does not support an interval
  * @param high the upper end of its interval, or null
- * @param atLeast the true value is this or more, as operations did not end before their deadline
+ * @param atLeast whether the value is only a lower bound, because operations missed their deadline
  * @param forks the observations behind a median or extreme, 1 for a total; see {@link FigureBasis}
  * @param unit such as {@code ms}, {@code records/s}, {@code crashes}; empty for a bare number
- * @param note the reason where there is no value, else what a reader has to know; may be empty
+ * @param note the reason if there is no value, otherwise a caveat or an empty string
  * @param marks warnings that are printed with the value
  * @param intervalKind what the interval's ends mean
  * @param likeControl whether it is a stall that equals the gap in writes without a fault
@@ -45,7 +44,7 @@ public record CitedFigure(
   /** Whole numbers up to here are exact in a double and are written without a point. */
   private static final double EXACT_MAX = 1L << 53;
 
-  /** Checks that values are numbers and that a missing one has a reason. */
+  /** Checks that the numbers are finite and that a missing value has a reason. */
   public CitedFigure {
     requireFinite(id, value);
     requireFinite(id, low);
@@ -90,24 +89,24 @@ public record CitedFigure(
   }
 
   /**
-   * A figure as measured once, without an interval.
+   * A figure that was measured once and has no interval.
    *
-   * @param value finite
+   * @param value a finite number
    */
   public static CitedFigure of(FigureId id, double value, String unit) {
     return new CitedFigure(id, value, null, null, false, 1, unit, "");
   }
 
   /**
-   * A figure that could not be had.
+   * A figure that could not be measured.
    *
-   * @param reason why not; not empty
+   * @param reason why not; must not be blank
    */
   public static CitedFigure missing(FigureId id, String unit, String reason) {
     return new CitedFigure(id, null, null, null, false, 0, unit, reason);
   }
 
-  /** The value as a citation has it, such as {@code >= 10000 ms}; {@code n/a} without one. */
+  /** The value at full precision, such as {@code >= 10000 ms}; {@code n/a} if there is none. */
   public String text() {
     return format(CitedFigure::plain, unit);
   }
@@ -152,7 +151,7 @@ public record CitedFigure(
         likeControl);
   }
 
-  /** This figure with another answer to whether it is a stall that equals its control. */
+  /** A copy with {@code likeControl} set to the given value. */
   public CitedFigure withLikeControl(boolean isLike) {
     return new CitedFigure(
         id, value, low, high, atLeast, forks, unit, note, marks, intervalKind, isLike);
@@ -174,7 +173,7 @@ public record CitedFigure(
         : Optional.of(digits.apply(low) + " to " + digits.apply(high));
   }
 
-  /** For quoting: large times and rates keep three digits too. Counts stay exact. */
+  /** A copy for quoting, with large times and rates rounded to three digits. Counts stay exact. */
   CitedFigure rounded() {
     RoundingMode mode = atLeast ? RoundingMode.FLOOR : RoundingMode.HALF_UP;
     return new CitedFigure(
@@ -203,7 +202,9 @@ public record CitedFigure(
     return !unit.matches("[num]?s|x|.+/.+");
   }
 
-  /** Three significant digits, whole numbers whole, never an exponent. */
+  /**
+   * Formats with three significant digits and no exponent. The integer part keeps all its digits.
+   */
   private static String threeDigits(double number) {
     if (number == Math.rint(number) || Math.abs(number) >= 100) {
       return BigDecimal.valueOf(number).setScale(0, RoundingMode.HALF_UP).toPlainString();
@@ -218,7 +219,7 @@ public record CitedFigure(
     return ends(CitedFigure::plain).map(intervalKind::brief).orElse("none");
   }
 
-  /** A number with a decimal point, never an exponent, in every locale. */
+  /** Formats a number without an exponent, and with a decimal point in every locale. */
   static String plain(double value) {
     return new BigDecimal(Double.toString(value)).stripTrailingZeros().toPlainString();
   }

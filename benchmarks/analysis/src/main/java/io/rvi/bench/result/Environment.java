@@ -18,23 +18,23 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a figure depends on beside its configuration: machine, system, JVM, libraries, disks. Holds
- * no user name, host name, address or variable of the process.
+ * Captures what results depend on apart from the configuration: the machine, operating system, JVM,
+ * libraries and disk. It records no user names, host names, addresses or environment variables.
  */
 public final class Environment {
   /** File systems in memory, whose fsync costs nothing. */
   private static final Set<String> MEMORY_FILE_SYSTEMS = Set.of("tmpfs", "ramfs");
 
-  /** A question to git takes milliseconds; a hung one must not hold a run. */
+  /** A git query takes milliseconds. The timeout keeps a hung one from blocking the run. */
   private static final int GIT_WAIT_S = 5;
 
   private Environment() {}
 
   /**
-   * Describes where this process runs.
+   * Describes the environment of this process.
    *
-   * @param work the directory of nodes' data, which exists
-   * @throws IOException when the directory's file system cannot be asked
+   * @param work the existing directory for the nodes' data
+   * @throws IOException if the directory's file system cannot be queried
    */
   public static ObjectNode capture(Path work) throws IOException {
     ObjectNode root = ofMachine(work);
@@ -70,7 +70,7 @@ public final class Environment {
       }
     }
     node.put("processorModel", CpuModel.here());
-    // The count of processors rounds a quota up.
+    // The processor count rounds a CPU quota up, so the exact quota is recorded too.
     Double quota = CpuQuota.now().cores();
     if (quota != null) {
       node.put("cpuQuota", quota);
@@ -107,11 +107,11 @@ public final class Environment {
   }
 
   /**
-   * Whether a directory lies in memory, so that its fsync costs nothing and figures of flush
-   * classes mean nothing.
+   * Whether a directory is on an in-memory file system, where fsync is free and comparing flush
+   * classes is meaningless.
    *
    * @param directory an existing directory
-   * @throws IOException when its file system cannot be asked
+   * @throws IOException if its file system cannot be queried
    */
   public static boolean isInMemory(Path directory) throws IOException {
     return MEMORY_FILE_SYSTEMS.contains(Files.getFileStore(directory).type());
@@ -127,7 +127,7 @@ public final class Environment {
       node.put("note", "not run from a git checkout");
     } else {
       node.put("commit", commit);
-      // New bundles are no sources.
+      // New bundles under results/ do not count as modified sources.
       node.put(
           "modified",
           !git("status", "--porcelain", "--", ":(top)", ":(top,exclude)results").isEmpty());
@@ -135,7 +135,7 @@ public final class Environment {
     return node;
   }
 
-  /** Where the jar, or the directory of classes, of this program lies. */
+  /** The directory that contains this program's jar or class directory. */
   private static Path ownDirectory() throws URISyntaxException {
     Path own =
         Path.of(Environment.class.getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -143,10 +143,10 @@ public final class Environment {
     return parent == null ? own : parent;
   }
 
-  /** What git prints about the checkout that this program lies in; empty where it cannot say. */
+  /** Runs git in this program's directory and returns its output; empty if it fails. */
   private static String git(String... arguments) {
     try {
-      // A git that is killed below would otherwise leave the user's index locked.
+      // Without this option, killing git on a timeout could leave the user's index locked.
       ProcessBuilder builder = new ProcessBuilder("git", "--no-optional-locks");
       builder.command().addAll(List.of(arguments));
       builder.directory(ownDirectory().toFile());
@@ -159,7 +159,7 @@ public final class Environment {
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       return process.exitValue() == 0 ? text.strip() : "";
     } catch (IOException | URISyntaxException e) {
-      return ""; // no git on this machine, or no file of this program: the note says so
+      return ""; // git is missing, or the program is not in a file. The caller records a note.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return "";

@@ -13,21 +13,21 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * All figures of a run as two files: JSON, and CSV with one row a figure (RFC 4180, header line,
- * decimal points in every locale). The files hold no result ids, as these follow from the raw data:
- * a figure's result id is the bundle's digest and the figure's own id.
+ * Stores a run's figures as JSON and as CSV. The CSV follows RFC 4180, with a header line, one row
+ * per figure and decimal points in every locale. The files hold no result ids, because a result id
+ * is just the bundle digest combined with the figure's id.
  */
 public final class FigureFiles {
-  /** Where the JSON lies in a bundle. */
+  /** The path of the JSON file in a bundle. */
   public static final String JSON_PATH = "derived/figures.json";
 
-  /** Where the CSV lies in a bundle. */
+  /** The path of the CSV file in a bundle. */
   public static final String CSV_PATH = "derived/figures.csv";
 
-  /** Where the figures that drawings are made of lie, beside those of the decision table. */
+  /** The path of the figures that charts are drawn from, which supplement the main figures. */
   public static final String CURVES_JSON_PATH = "derived/curves.json";
 
-  /** The same as CSV. */
+  /** The path of the chart figures as CSV. */
   public static final String CURVES_CSV_PATH = "derived/curves.csv";
 
   /** Every file of figures that a bundle may have; no id is in two of them. */
@@ -36,10 +36,10 @@ public final class FigureFiles {
   private FigureFiles() {}
 
   /**
-   * Writes both files.
+   * Writes the JSON and CSV files.
    *
-   * @param figures all of them, each id once
-   * @throws BundleException when a file cannot be written
+   * @param figures all figures, with unique ids
+   * @throws BundleException if a file cannot be written
    */
   public static void write(List<CitedFigure> figures, BundleWriter writer) throws BundleException {
     write(JSON_PATH, json(figures), writer);
@@ -47,10 +47,10 @@ public final class FigureFiles {
   }
 
   /**
-   * Writes the figures that drawings are made of, in both forms.
+   * Writes the chart figures as JSON and CSV.
    *
-   * @param figures all of them, each id once and none of the decision table's
-   * @throws BundleException when a file cannot be written
+   * @param figures all chart figures, with unique ids that none of the main figures has
+   * @throws BundleException if a file cannot be written
    */
   public static void writeCurves(List<CitedFigure> figures, BundleWriter writer)
       throws BundleException {
@@ -63,9 +63,9 @@ public final class FigureFiles {
   }
 
   /**
-   * The JSON text.
+   * The figures as JSON text.
    *
-   * @throws IllegalArgumentException when two have one id
+   * @throws IllegalArgumentException if two figures have the same id
    */
   public static String json(List<CitedFigure> figures) {
     refuseTwins(figures);
@@ -78,16 +78,16 @@ public final class FigureFiles {
   }
 
   /**
-   * The CSV text.
+   * The figures as CSV text.
    *
-   * @throws IllegalArgumentException when two have one id
+   * @throws IllegalArgumentException if two figures have the same id
    */
   public static String csv(List<CitedFigure> figures) {
     refuseTwins(figures);
     return withKinds(columns()).text(figures);
   }
 
-  /** The same with a column that names the bundle, for a file that leaves it. */
+  /** The figures as CSV text with a column that names the bundle, for an exported file. */
   public static String csv(List<CitedFigure> figures, String bundle) {
     refuseTwins(figures);
     return withKinds(columns().column("bundle", one -> bundle)).text(figures);
@@ -117,10 +117,9 @@ public final class FigureFiles {
   }
 
   /**
-   * Reads the JSON text back.
+   * Parses text that {@link #json} wrote.
    *
-   * @param text as {@link #json} wrote it
-   * @throws IllegalArgumentException when it is not that
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static List<CitedFigure> parse(String text) {
     return of(Json.parse(text));
@@ -168,7 +167,9 @@ public final class FigureFiles {
     return value == null ? "" : CitedFigure.plain(value);
   }
 
-  /** A field in quotes where CSV needs them; a formula's first character is made plain text. */
+  /**
+   * Quotes a CSV field if necessary, and escapes it if a spreadsheet would read it as a formula.
+   */
   public static String quoted(String text) {
     return Csv.quoted(text);
   }

@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names one figure of a run: {@code experiment/cell/metric}. Each part is made of letters, digits
- * and {@code . _ = -}, so that an id can stand in a shell command, a file name and a URL.
+ * Names one figure of a run: {@code experiment/cell/metric}. Each part consists of letters, digits
+ * and {@code . _ = -}, so that an id is safe in a shell command, a file name and a URL.
  *
  * @param experiment such as {@code latency}
  * @param cell such as {@code isr-n3-none}

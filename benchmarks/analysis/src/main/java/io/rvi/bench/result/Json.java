@@ -12,9 +12,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The one form of JSON that bundles hold: UTF-8, two spaces, line feeds, a line feed at the end;
- * the same tree gives the same bytes on every machine and in every locale. Numbers that JSON does
- * not have (NaN, infinities) are refused: a missing figure is null with a reason beside it.
+ * Reads and writes the canonical JSON of bundles: UTF-8, indented by two spaces, with line feeds
+ * and a final line feed. The same tree gives the same bytes on every machine and in every locale.
+ * NaN and infinities are rejected; a missing figure is written as null with a reason.
  */
 public final class Json {
   private static final DefaultPrettyPrinter PRINTER =
@@ -37,20 +37,18 @@ public final class Json {
   }
 
   /**
-   * A tree as bytes.
+   * Serialises a tree to UTF-8 bytes.
    *
-   * @param tree what to write
-   * @throws IllegalArgumentException when it holds a number that JSON does not have
+   * @throws IllegalArgumentException if it contains NaN or an infinity
    */
   public static byte[] bytes(JsonNode tree) {
     return text(tree).getBytes(StandardCharsets.UTF_8);
   }
 
   /**
-   * A tree as text.
+   * Serialises a tree to text.
    *
-   * @param tree what to write
-   * @throws IllegalArgumentException when it holds a number that JSON does not have
+   * @throws IllegalArgumentException if it contains NaN or an infinity
    */
   public static String text(JsonNode tree) {
     refuseUnwritable(tree, "");
@@ -58,9 +56,9 @@ public final class Json {
   }
 
   /**
-   * Reads a text strictly: one value, no name twice, nothing after it.
+   * Parses strictly: the text must be exactly one value, without duplicate keys.
    *
-   * @throws IllegalArgumentException naming the line when it is not that
+   * @throws IllegalArgumentException if the text is malformed; the message names the line
    */
   public static JsonNode parse(String text) {
     try {

@@ -13,11 +13,11 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The libraries on the class path with their versions, as Maven wrote them into the jars.
+ * Finds the libraries on the class path and their versions, from the Maven metadata in the jars.
  *
- * <p>A jar may have others inside, under names of its own and in other versions than the program
- * uses: so only what a jar says of itself counts. The program's own may be the one with everything,
- * whose build leaves out what is inside of others.
+ * <p>A library's jar may shade other libraries in versions that the program does not use directly,
+ * so only the jar's own metadata counts. The exception is rvi's fat jar, all of whose entries
+ * count, because its build drops the metadata of libraries that are shaded inside others.
  */
 final class Libraries {
   private static final String PREFIX = "META-INF/maven/";
@@ -26,7 +26,7 @@ final class Libraries {
 
   private Libraries() {}
 
-  /** Version by {@code group:artifact}, in the order of the names. */
+  /** The versions by {@code group:artifact}, sorted by name. */
   static Map<String, String> onClassPath() throws IOException {
     Map<String, String> versions = new TreeMap<>();
     String classPath = ManagementFactory.getRuntimeMXBean().getClassPath();
@@ -39,11 +39,7 @@ final class Libraries {
     return versions;
   }
 
-  /**
-   * Reads one jar.
-   *
-   * @param versions takes what it holds
-   */
+  /** Adds the libraries of one jar to {@code versions}. */
   static void read(Path jar, Map<String, String> versions) throws IOException {
     Map<String, String> all = new TreeMap<>();
     try (ZipFile zip = new ZipFile(jar.toFile())) {

@@ -7,18 +7,16 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a bundle says of itself. Its own bytes are guarded by a seal, the digest of the same JSON
- * without the seal, and by having only one form: any other bytes are not a manifest.
+ * The manifest of a bundle. Two things protect its own bytes: the seal, which is the digest of the
+ * same JSON without the seal, and the rule that only the canonical serialisation is valid.
  *
  * @param version the format it was written in, which the seal covers
  * @param id the bundle's id
  * @param started the run's start, ISO 8601, UTC
- * @param validity what the figures are good for
- * @param reasons why not more; empty for VALID
- * @param conditions what all of its figures were measured under; empty in bundles of earlier
- *     versions
+ * @param reasons why the bundle is not VALID; empty if it is
+ * @param conditions the conditions that apply to all figures; empty in older bundles
  * @param digest the bundle digest
- * @param files every other file, in the order of their paths
+ * @param files every other file, sorted by path
  */
 record Manifest(
     int version,
@@ -48,7 +46,7 @@ record Manifest(
     return Sha256.of(Json.bytes(unsealed()));
   }
 
-  /** {@code rvi:} and the digits that result ids begin with. */
+  /** The prefix of the bundle's result ids: {@code rvi:} and the first digits of its digest. */
   String key() {
     return "rvi:" + digest.substring(0, ResultId.HEX_DIGITS);
   }
@@ -79,9 +77,9 @@ record Manifest(
   }
 
   /**
-   * Reads a manifest.
+   * Parses a manifest.
    *
-   * @throws IllegalArgumentException when it is of another schema or lacks a field
+   * @throws IllegalArgumentException if it has an unsupported schema or lacks a field
    */
   static Manifest parse(String text) {
     JsonNode root = Json.parse(text);

@@ -1,14 +1,8 @@
 package io.rvi.bench.result;
 
-/**
- * A name that no bundle, or no figure of one, answers to; the message says which ones there are.
- */
+/** A name does not identify a bundle or a figure. The message suggests names that exist. */
 public final class NoSuchBundleException extends Exception {
-  /**
-   * Creates the exception.
-   *
-   * @param message one line
-   */
+  /** Creates the exception with a one-line message. */
   public NoSuchBundleException(String message) {
     super(message);
   }

@@ -4,11 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names one figure of one bundle, for citation: {@code rvi:<12 hex>#experiment/cell/metric}, the
- * hex being the beginning of the bundle digest.
+ * Names one figure of one bundle, for citation: {@code rvi:<12 hex>#experiment/cell/metric}.
  *
- * @param bundle 12 hex digits
- * @param figure which figure of it
+ * @param bundle the first 12 hex digits of the bundle digest
+ * @param figure the figure's id within the bundle
  */
 public record ResultId(String bundle, FigureId figure) {
   /** How many hex digits of the bundle digest an id holds: 48 bits. */

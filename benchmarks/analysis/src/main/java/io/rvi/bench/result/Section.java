@@ -6,15 +6,15 @@ import java.util.Optional;
 
 /** The directories of a bundle. */
 public enum Section {
-  /** Input, resolved values with their origin, parity sheet. */
+  /** The run's input, the resolved settings with their origins, and the parity sheet. */
   CONFIG(true),
   /** Machine, JVM, versions, calibration. */
   ENV(true),
-  /** What was recorded: histogram logs, JMH JSON, events, histories; by cell. */
+  /** The recorded data by cell: histogram logs, JMH JSON, events and histories. */
   RAW(true),
-  /** Tidy CSV and JSON; all recomputable from raw. */
+  /** CSV and JSON files, all of which can be recomputed from the raw data. */
   DERIVED(false),
-  /** Markdown, HTML, figures. */
+  /** The Markdown and HTML reports and their charts. */
   REPORT(false);
 
   private final boolean input;
@@ -34,7 +34,7 @@ public enum Section {
   }
 
   /**
-   * The section that a path lies in, or empty for files at the top.
+   * The section that contains a path; empty for top-level files.
    *
    * @param path relative to the bundle, with slashes
    */

@@ -9,11 +9,7 @@ public final class Sha256 {
 
   private Sha256() {}
 
-  /**
-   * The digest of some bytes.
-   *
-   * @param bytes all of them
-   */
+  /** The digest of a byte array. */
   public static String of(byte[] bytes) {
     return Digests.sha256(bytes);
   }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Which bundle supersedes which, by their keys ({@code rvi:<hex>}). The keeper of a directory
- * states this, so it is the one part of an index that cannot be derived again.
+ * Which bundle supersedes which, by their keys ({@code rvi:<hex>}). The owner of a directory
+ * declares this, so it is the only part of an index that cannot be regenerated.
  */
 final class Successors {
   static final String FIELD = "supersededBy";

@@ -1,12 +1,15 @@
 package io.rvi.bench.result;
 
-/** What a bundle's figures are good for. */
+/** How far a bundle's figures can be trusted and cited. */
 public enum Validity {
   /** Every cell ran as planned and every check passed. */
   VALID,
-  /** Figures stand, with the reasons beside them: unequal settings, a missed rate. */
+  /** The figures may be used with the stated caveats, such as unequal settings or a missed rate. */
   DEGRADED,
-  /** The figures must not be used: a failed cell, a lost record, a fault that did not land. */
+  /**
+   * The figures must not be used, for example because a cell failed, a record was lost or an
+   * injected fault had no effect.
+   */
   INVALID,
   /** Every check passed, but the loads were repeated too rarely for their times to be cited. */
   PREVIEW

@@ -5,7 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 
-/** Words a failure to write a bundle for the user. */
+/** Turns a failure to write a bundle into a message for the user. */
 final class WriteFailures {
   private WriteFailures() {}
 
