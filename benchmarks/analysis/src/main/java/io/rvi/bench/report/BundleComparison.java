@@ -12,12 +12,12 @@ import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two bundles side by side: figures of the same id, and the conditions that differ. A ratio of
- * latencies has an interval and a verdict where both cells were repeated often enough to carry one.
+ * Compares two bundles: the figures with the same id, and the conditions that differ. A ratio of
+ * latencies has an interval and a verdict if both cells have enough repetitions.
  *
- * @param differences conditions that the bundles do not share, one line each; not empty means that
- *     a ratio is of more than the figure's name
- * @param rows every figure that one of them has
+ * @param differences the conditions that differ, one line each. If there are any, a ratio may
+ *     reflect them too
+ * @param rows every figure that at least one of the bundles has
  */
 public record BundleComparison(List<String> differences, List<Row> rows) {
   public BundleComparison {
@@ -26,19 +26,21 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   }
 
   /**
-   * One figure.
+   * One figure in both bundles.
    *
-   * @param a of the first bundle, null where it has none of this id
-   * @param b of the second
-   * @param comparison the second against the first, over their repetitions; null for a figure that
-   *     is no latency, and where one of them has too few repetitions that show it
+   * @param a the figure in the first bundle; null if that has none with this id
+   * @param b the same for the second bundle
+   * @param comparison the second against the first, over their repetitions; null if the figure is
+   *     not a latency or either bundle has too few usable repetitions
    */
   public record Row(
       FigureId id,
       @Nullable CitedFigure a,
       @Nullable CitedFigure b,
       @Nullable Comparison comparison) {
-    /** The second value as a multiple of the first; null without two exact values of like units. */
+    /**
+     * The second value divided by the first; null unless both are exact and have compatible units.
+     */
     public @Nullable Double ratio() {
       CitedFigure first = a;
       CitedFigure second = b;
@@ -55,11 +57,9 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   }
 
   /**
-   * Compares.
+   * Compares two complete bundles.
    *
-   * @param a the first, complete
-   * @param b the second, complete
-   * @throws BundleException when a file of one cannot be read
+   * @throws BundleException if a file of either cannot be read
    */
   public static BundleComparison of(Bundle a, Bundle b) throws BundleException {
     BundlePair pair = new BundlePair(a, b);

@@ -14,21 +14,21 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What stands under every figure of a report.
+ * The conditions of a run, which apply to every figure in its report.
  *
- * @param standing the bundle and what it is good for
- * @param facts what the figures depend on: load, topology, machine, disk, versions
+ * @param standing the bundle's identity and validity
+ * @param facts what the figures depend on: load, topology, machine, disk and versions
  * @param command the command that repeats the run
- * @param processors of the harness's machine; 0 if unknown
+ * @param processors the number of CPUs on the harness's machine; 0 if unknown
  */
 public record Conditions(Standing standing, List<Fact> facts, String command, int processors) {
-  /** Where a bundle holds its effective configuration. */
+  /** The path of the effective configuration in a bundle. */
   public static final String CONFIG_PATH = "config/resolved.json";
 
-  /** Where a bundle holds its environment. */
+  /** The path of the environment in a bundle. */
   public static final String ENV_PATH = "env/environment.json";
 
-  /** Where a bundle holds its parity sheet. */
+  /** The path of the parity sheet in a bundle. */
   public static final String PARITY_PATH = "config/parity.json";
 
   /** The name of the fact with the model of the harness's processors. */
@@ -55,16 +55,15 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     this(standing, facts, command, 0);
   }
 
-  /** What a condition was, such as {@code 600ms}; empty where the bundle does not say. */
+  /** The value of a condition, such as {@code 600ms}; empty if the bundle does not record it. */
   public Optional<String> value(String name) {
     return facts.stream().filter(fact -> fact.name().equals(name)).map(Fact::value).findFirst();
   }
 
   /**
-   * A bundle and what it is good for.
+   * A bundle's identity and validity.
    *
-   * @param validity what its figures are good for
-   * @param reasons why not more
+   * @param reasons why the bundle is not VALID
    */
   public record Standing(String id, String digest, Validity validity, List<String> reasons) {
 
@@ -73,15 +72,14 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     }
 
     /**
-     * The validity and its reasons, with those that several cells share said once. Marks of cells
-     * under load restrict what was timed there and nothing else, and are explained where those
-     * cells are.
+     * The validity and its reasons. A reason that several cells share appears once. Marks on cells
+     * under load limit only the times measured there, so they are explained with those cells.
      */
     public String summary() {
       return LegacyProblems.summary(validity, reasons);
     }
 
-    /** {@code rvi:} and the digits that result ids begin with. */
+    /** The prefix of the bundle's result ids: {@code rvi:} and the first digits of its digest. */
     public String citation() {
       return "rvi:" + digest.substring(0, ResultId.HEX_DIGITS);
     }
@@ -107,12 +105,11 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
   }
 
   /**
-   * The conditions of a bundle.
+   * Reads the conditions of a bundle.
    *
-   * @param standing which bundle
    * @param config the text of {@link #CONFIG_PATH}
    * @param environment the text of {@link #ENV_PATH}
-   * @throws IllegalArgumentException when one of them is not what a run writes
+   * @throws IllegalArgumentException if either text is malformed
    */
   public static Conditions of(Standing standing, String config, String environment) {
     JsonNode keys = Json.parse(config);
@@ -142,7 +139,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
             entry -> {
               String value = entry.getValue().path("value").asString("");
               String origin = entry.getValue().path("origin").asString("");
-              // A bare "default" beside a key of Ratis or Kafka would read as that product's.
+              // Next to a Ratis or Kafka key, a bare "default" would suggest the product's own.
               String source = origin.equals("default") ? "rvi default" : origin;
               boolean fromPreset = origin.startsWith("preset");
               facts.add(new Fact(entry.getKey(), value + " (" + source + ")", value, fromPreset));
@@ -206,7 +203,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     return sample.path("quantilesUs").path(at).asDouble(0);
   }
 
-  /** What was measured of the machine; nothing for a bundle that is older than that. */
+  /** Adds the machine's calibration results. Older bundles have none. */
   private static void calibration(JsonNode found, boolean onHosts, List<Fact> facts) {
     if (!found.isObject()) {
       return;

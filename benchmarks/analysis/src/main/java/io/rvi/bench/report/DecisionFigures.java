@@ -11,7 +11,7 @@ import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every number of the decision table under the id by which it is cited. */
+/** Lists every number of the decision table with the id by which it is cited. */
 public final class DecisionFigures {
   private DecisionFigures() {}
 
@@ -21,9 +21,9 @@ public final class DecisionFigures {
   }
 
   /**
-   * The figures, those of outages among them.
+   * The figures, including those of outages.
    *
-   * @param outages how long writes stopped after each class of events; may be empty
+   * @param outages how long writes stopped after each event type; may be empty
    */
   public static List<CitedFigure> of(DecisionTable table, OutageTable outages) {
     List<CitedFigure> figures = new ArrayList<>();

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that follows from a run's plan, findings and raw files.
+ * Everything that is derived from a run's plan, findings and raw files.
  *
- * @param figures its numbers under their ids
- * @param curves the other figures, which drawings are made of
- * @param tables further files of {@code derived/} by their names: {@link DerivedTables}
+ * @param figures the run's numbers with their ids
+ * @param curves further figures, from which the charts are drawn
+ * @param tables the other files of {@code derived/}, by name; see {@link DerivedTables}
  */
 public record Derived(
     DecisionTable table,
@@ -37,10 +37,10 @@ public record Derived(
   }
 
   /**
-   * Derives.
+   * Derives the data of a run.
    *
-   * @param directory of the bundle, whose raw files are there
-   * @throws IOException when a raw file cannot be read or is of another form
+   * @param directory the bundle directory that holds the raw files
+   * @throws IOException if a raw file cannot be read or is malformed
    */
   public static Derived of(Path directory, Plan plan, Findings findings) throws IOException {
     return new RunReport(new RunData(plan, findings, directory)).derive();
@@ -49,8 +49,8 @@ public record Derived(
   /**
    * Writes the files of {@code derived/}.
    *
-   * @param writer the bundle, sealed
-   * @throws BundleException when one cannot be written
+   * @param writer the writer of a sealed bundle
+   * @throws BundleException if a file cannot be written
    */
   public void write(BundleWriter writer) throws BundleException {
     writer.add(Section.DERIVED, "decision-table.json", RunFiles.write(table));

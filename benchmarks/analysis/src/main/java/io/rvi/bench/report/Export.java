@@ -27,13 +27,13 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
-/** A bundle in the formats of other tools. */
+/** Exports a bundle in the formats of other tools. */
 public final class Export {
-  /** A format. */
+  /** An export format. */
   public enum Format {
     /** The OpenMessaging Benchmark's result JSON, a file for each load of each repetition. */
     OMB,
-    /** HdrHistogram's percentile distribution in milliseconds, likewise. */
+    /** HdrHistogram's percentile distribution in milliseconds, also one file per load. */
     HGRM,
     /** Every figure as CSV, one file. */
     CSV,
@@ -53,11 +53,11 @@ public final class Export {
   private Export() {}
 
   /**
-   * Exports.
+   * Exports a bundle.
    *
    * @param bundle if it is incomplete or invalid, every file says so after the bundle's name
-   * @return the files' texts by name; empty where the bundle recorded nothing of the kind
-   * @throws BundleException when a raw file cannot be read
+   * @return the files' texts by name; empty if the bundle has no data for this format
+   * @throws BundleException if a raw file cannot be read
    */
   public static Map<String, String> of(Bundle bundle, Format format) throws BundleException {
     return switch (format) {

@@ -12,34 +12,34 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The fault trials of a run in its bundle: what each recorded and its history are raw; verdicts,
- * table and CSV follow from these.
+ * The files of a run's fault trials. Each trial's record and history are raw data, from which the
+ * verdicts, the table and the CSV are derived.
  */
 public final class FaultFiles {
-  /** The trials of a run before it is run, beside its plan. */
+  /** The planned trials, written before the run starts. */
   public static final String PLAN_PATH = "config/faults.json";
 
   /** Every trial with its verdict. */
   public static final String JSON_PATH = "derived/faults.json";
 
-  /** Every fault that was done, a row each. */
+  /** One row per injected fault. */
   public static final String CSV_PATH = "derived/faults.csv";
 
   private static final String RECORD = "faults.json";
 
   private FaultFiles() {}
 
-  /** Where a file of a trial lies, below {@code raw/}. */
+  /** The path of one of a trial's files, relative to {@code raw/}. */
   public static String rawPath(FaultStep step, String name) {
     return RunData.place(step.cell(), step.fork()) + name;
   }
 
-  /** Where the record of a trial lies, below {@code raw/}. */
+  /** The path of a trial's record, relative to {@code raw/}. */
   public static String recordPath(FaultStep step) {
     return rawPath(step, RECORD);
   }
 
-  /** The trials of a run as JSON, written before the first begins. */
+  /** The planned trials as JSON, to be written before the first one starts. */
   public static String plan(List<FaultStep> steps) {
     return RunFiles.write(new Planned(steps.stream().map(PlannedTrial::of).toList()));
   }
@@ -54,7 +54,7 @@ public final class FaultFiles {
   }
 
   /**
-   * The decision table as JSON, with the trials below the name {@code faults} when there are any.
+   * The decision table as JSON, with the trials, if any, in the field {@code faults}.
    *
    * @param findings in the order of the plan
    */
@@ -76,19 +76,17 @@ public final class FaultFiles {
     return FaultsReporter.csv(findings);
   }
 
-  /** The trials of a run before it is run. */
+  /** The planned trials of a run. */
   record Planned(List<PlannedTrial> trials) {}
 
   /**
-   * A trial before it is run.
+   * One planned trial.
    *
    * @param cell the name of its cell
-   * @param fork repetition, from 0
-   * @param seed decides whom faults aim at among equals
-   * @param faults a line each: when, for how long, what
-   * @param lengthMs of the load
-   * @param ratePerSecond of the load
-   * @param recordBytes of the load
+   * @param fork the repetition, from 0
+   * @param seed picks a fault's target when several nodes qualify
+   * @param faults one line per fault, with its start, duration and kind
+   * @param lengthMs the duration of the load
    */
   record PlannedTrial(
       String cell,

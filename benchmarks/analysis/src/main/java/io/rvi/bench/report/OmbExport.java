@@ -19,18 +19,18 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The latency part of one repetition under the field names of the OpenMessaging Benchmark's result
- * files, for the tools that read them.
+ * Exports one repetition's latency results in the format of the OpenMessaging Benchmark (OMB), for
+ * the tools that read it.
  *
- * <p>As there: {@code publishLatency*} is the time from the actual send, in milliseconds; {@code
- * publishDelayLatency*} how much later than intended a record was sent, in microseconds; lists have
- * one entry for each {@value #INTERVAL_S} s. Without consumers their fields are 0, because the
- * chart script fails on empty lists. Warm-up is left out. Records that were not committed are in
- * {@code publishErrorRate} and in no latency: the headline figures of a bundle count them, this
- * format cannot.
+ * <p>As in OMB, {@code publishLatency*} is the time from the actual send in milliseconds, {@code
+ * publishDelayLatency*} is the delay from the intended to the actual send in microseconds, and
+ * lists have one entry per {@value #INTERVAL_S} s. Without consumers, the consumer fields are 0,
+ * because OMB's chart script fails on empty lists. The warm-up is left out. Records that were not
+ * committed appear only in {@code publishErrorRate}: a bundle's own percentiles count them, but
+ * this format cannot.
  */
 final class OmbExport {
-  /** Of a sample, as in the original. */
+  /** The length of a sample, the same as in OMB. */
   static final int INTERVAL_S = 10;
 
   private static final long INTERVAL_NS = INTERVAL_S * 1_000_000_000L;
@@ -39,12 +39,12 @@ final class OmbExport {
   private OmbExport() {}
 
   /**
-   * What a file is about.
+   * Describes the load that is exported.
    *
    * @param driver the backend
    * @param recordBytes payload bytes of a record
-   * @param warmUpNs what was meant to start before this is left out
-   * @param measuredNs how long the part after it is
+   * @param warmUpNs operations scheduled before this time are left out
+   * @param measuredNs the length of the phase after the warm-up
    * @param group the appends in each operation
    */
   record Subject(
@@ -55,7 +55,7 @@ final class OmbExport {
       long warmUpNs,
       long measuredNs,
       int group) {
-    /** Seconds of a sample: the last one may be short. */
+    /** The length of a sample in seconds. The last one may be short. */
     double seconds(long sample) {
       return Math.min(INTERVAL_NS, Math.max(1, measuredNs - sample * INTERVAL_NS)) / 1e9;
     }
@@ -83,11 +83,11 @@ final class OmbExport {
   }
 
   /**
-   * The JSON text.
+   * Returns the export as JSON text.
    *
    * @param file gzipped CSV of operations
    * @param receipts the same operations timed to their receipt; read only if there are consumers
-   * @throws IOException when it cannot be read or a line is of another form
+   * @throws IOException if a file cannot be read or a line is malformed
    */
   static String json(Path file, Path receipts, Subject subject, boolean isStrict)
       throws IOException {
@@ -180,8 +180,8 @@ final class OmbExport {
   }
 
   /**
-   * What a histogram with these buckets would give, without a scan of its 262,144 or more buckets
-   * for each value.
+   * Computes the statistics that a histogram with these buckets would give, without scanning its
+   * 262,144 or more buckets for each value.
    */
   private static ObjectNode statistics(long[] sortedUs, Histogram buckets, boolean isMs) {
     double mean = LongStream.of(sortedUs).map(buckets::medianEquivalentValue).average().orElse(0);

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Where a figure comes from.
+ * The files that a figure comes from.
  *
  * @param derived the file of the bundle that holds its value
- * @param raw the files that the value follows from: what the steps showed, and what was recorded;
- *     for theory the plan alone
+ * @param raw the findings and raw samples that the value is derived from; only the plan for a
+ *     theoretical value
  */
 public record Provenance(String derived, List<String> raw) {
 

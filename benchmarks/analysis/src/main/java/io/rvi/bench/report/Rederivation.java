@@ -28,16 +28,16 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Derives a bundle's percentiles once more from every recorded operation, and its decision table
- * and figures from its plan and findings, and compares them with what the bundle holds. A figure or
- * column that this version derives but the bundle lacks is no failure. Its report may be worded by
- * another version; {@link ReportFiles} words it anew.
+ * Recomputes a bundle's results and compares them with the stored ones. Percentiles are recomputed
+ * from the recorded operations, and the decision table and figures from the plan and findings. It
+ * is not a failure if this version derives a figure or column that the bundle lacks. The report is
+ * not compared, because another version may have worded it; {@link ReportFiles} regenerates it.
  */
 public final class Rederivation {
-  /** Where the report lies in a bundle, as Markdown. */
+  /** The path of the Markdown report in a bundle. */
   public static final String MARKDOWN_PATH = "report/report.md";
 
-  /** Where the report lies in a bundle, as a page. */
+  /** The path of the HTML report in a bundle. */
   public static final String HTML_PATH = "report/report.html";
 
   private static final String DOES_NOT_FOLLOW = ": does not follow from plan and raw files";
@@ -45,18 +45,18 @@ public final class Rederivation {
   private final Bundle bundle;
 
   /**
-   * A bundle to derive again.
+   * Creates a check of one bundle.
    *
-   * @param bundle complete, and as it was written
+   * @param bundle a complete and unmodified bundle
    */
   public Rederivation(Bundle bundle) {
     this.bundle = bundle;
   }
 
   /**
-   * What differs, each naming its file. A bundle that never held findings has nothing to derive.
+   * Returns the differences, each naming its file. A bundle without findings has none.
    *
-   * @throws BundleException when a file cannot be read
+   * @throws BundleException if a file cannot be read
    */
   public List<String> verify() throws BundleException {
     List<String> complaints = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class Rederivation {
     return List.copyOf(complaints);
   }
 
-  /** Compares what was measured and what follows from it, not the words around it. */
+  /** Compares the measured and derived values, ignoring their wording. */
   private List<String> compare(Derived derived) throws BundleException {
     List<String> complaints = new ArrayList<>();
     if (!StoredValues.match(
@@ -92,7 +92,7 @@ public final class Rederivation {
       complaints.add(RunJson.TABLE_PATH + DOES_NOT_FOLLOW);
     }
     compare(FigureFiles.JSON_PATH, FigureFiles.CSV_PATH, derived.figures(), complaints);
-    // Files that a bundle older than them lacks are not missed.
+    // An older bundle may lack some of these files, which is not a failure.
     for (Map.Entry<String, String> file : derived.tables().entrySet()) {
       String path = "derived/" + file.getKey();
       if (bundle.has(path) && !isSame(file.getKey(), bundle.read(path), file.getValue())) {
@@ -163,11 +163,12 @@ public final class Rederivation {
   }
 
   /**
-   * Whether all that a bundle claims is judged so again. What it did not judge may be judged by
-   * now, and why not may be worded otherwise: its version knew fewer experiments.
+   * Whether every stored verdict is derived again. Claims that the bundle did not judge are
+   * skipped: the version that wrote it may have known fewer experiments, or worded the reason
+   * differently.
    *
    * @param held the bundle's claims, as JSON
-   * @param derived claims of the same run, as JSON
+   * @param derived the recomputed claims, as JSON
    */
   static boolean areClaimsUpheld(String held, String derived) {
     Map<String, JsonNode> now =

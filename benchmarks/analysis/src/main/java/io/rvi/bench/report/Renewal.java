@@ -13,20 +13,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Derives the tables, figures, verdicts and report of a finished bundle anew, in place, when a
- * later version judges the same data better. What was measured stays as it is, and so do its
- * digest, the ids that cite it, and its validity, which was decided under the rules that its plan
- * records.
+ * Regenerates the tables, figures, verdicts and report of a finished bundle in place, so that it
+ * benefits from a later version's analysis. The raw data, the digest and the result ids do not
+ * change. Neither does the validity, which was decided under the rules that the plan records.
  */
 public final class Renewal {
   private Renewal() {}
 
   /**
-   * Renews a bundle.
+   * Regenerates a bundle's derived files and report.
    *
-   * @param bundle complete, and every byte as it was written
-   * @throws BundleException when it is not, or has no findings; it is left as it was
-   * @throws IOException when a raw file cannot be read; likewise
+   * @param bundle a complete and unmodified bundle
+   * @throws BundleException if it is incomplete, modified or has no findings; it is left unchanged
+   * @throws IOException if a raw file cannot be read; the bundle is left unchanged
    */
   public static void of(Bundle bundle) throws IOException {
     List<String> complaints = bundle.verify();
@@ -43,7 +42,7 @@ public final class Renewal {
     RunReport run = RunReport.of(bundle);
     Derived derived = run.derive();
     Conditions.Standing standing = StoredReport.standing(bundle);
-    // A bundle from before stored bases keeps the inferred ones, which know its version's defects.
+    // A bundle without basis.json keeps inferred bases, which allow for its version's defects.
     boolean hasBases = bundle.has(MeaningFiles.BASIS);
     Meanings meanings =
         hasBases

@@ -20,12 +20,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The files of a report, by their paths under {@code report/}: the page, the same as Markdown, each
- * drawing with its data, and a draft of a decision record. A function of configuration, plan,
- * environment and derived data: the same bundle gives the same bytes, in every locale.
+ * Renders the files under {@code report/}: the HTML page, its Markdown version, each chart with its
+ * data, and a draft decision record. The output depends only on the configuration, plan,
+ * environment and derived data, so the same bundle gives the same bytes in every locale.
  */
 public final class ReportFiles {
-  /** The page. */
+  /** The report as HTML. */
   public static final String HTML = ReportDocument.HTML;
 
   /** The report as Markdown. */
@@ -37,13 +37,11 @@ public final class ReportFiles {
   private ReportFiles() {}
 
   /**
-   * The report of a run that is being written.
+   * Renders the report of a run whose bundle is still being written.
    *
-   * @param derived what it showed
-   * @param conditions what stands under it
    * @param plan the text of {@code plan.json}
    * @param parity the text of {@code config/parity.json}
-   * @param sideTables what else the run showed
+   * @param sideTables the tables to show in addition to the decision table
    * @return the files' texts by path
    */
   public static Map<String, String> of(
@@ -68,11 +66,11 @@ public final class ReportFiles {
   }
 
   /**
-   * The report of a bundle, made again from what it holds.
+   * Renders the report of a complete bundle again from its stored data.
    *
-   * @param bundle a complete one
    * @return the files' texts by path
-   * @throws BundleException when it has none, or a file cannot be read
+   * @throws BundleException if the bundle is incomplete or has no decision table, or a file cannot
+   *     be read
    */
   public static Map<String, String> of(Bundle bundle) throws BundleException {
     if (!bundle.isComplete() || !bundle.has(RunJson.TABLE_PATH)) {
@@ -87,25 +85,25 @@ public final class ReportFiles {
   }
 
   /**
-   * The tables of a bundle's experiments that have one of their own.
+   * The experiment-specific tables of a complete bundle.
    *
-   * @param bundle a complete one
-   * @throws BundleException when a file cannot be read
+   * @throws BundleException if a file cannot be read
    */
   public static List<SideTable> sideTables(Bundle bundle) throws BundleException {
     return SideTable.of(StoredReport.sections(bundle));
   }
 
   /**
-   * What keeps latencies of the run from being compared.
+   * The reasons why the run's latencies cannot be compared.
    *
-   * @return a reason for each cell and percentile that differs from itself; mostly empty
+   * @return one reason for each cell and percentile whose repetitions differ too much; usually
+   *     empty
    */
   public static List<String> doubts(Plan plan, Findings findings) {
     return new LatencyVerdicts(plan, findings).problems().stream().map(Problem::text).toList();
   }
 
-  /** The tables of experiments that have one of their own. */
+  /** The experiment-specific tables of a run. */
   public static List<SideTable> sideTables(Plan plan, Findings findings) {
     return SideTable.of(new RunReport(new RunData(plan, findings, null)).tables());
   }

@@ -7,53 +7,46 @@ import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.result.Json;
 
-/** Plan, findings and decision table as the JSON files of a bundle, and back. */
+/** Converts the plan, findings and decision table to and from their JSON files in a bundle. */
 public final class RunJson {
-  /** Where the plan lies in a bundle. */
+  /** The path of the plan in a bundle. */
   public static final String PLAN_PATH = RunFiles.PLAN;
 
-  /** Where what each step showed lies in a bundle. */
+  /** The path of the findings, which hold each step's results, in a bundle. */
   public static final String FINDINGS_PATH = RunFiles.FINDINGS;
 
-  /** Where the decision table lies in a bundle. */
+  /** The path of the decision table in a bundle. */
   public static final String TABLE_PATH = RunFiles.TABLE;
 
   private RunJson() {}
 
-  /**
-   * Plain data as JSON.
-   *
-   * @param data a plan, findings or a decision table
-   */
+  /** Serialises a plan, findings or a decision table to JSON. */
   public static String write(Record data) {
     return RunFiles.write(data);
   }
 
   /**
-   * Reads a decision table.
+   * Parses a decision table that {@link #write} wrote.
    *
-   * @param text as {@link #write} made it
-   * @throws IllegalArgumentException when it is not that
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static DecisionTable table(String text) {
     return read(text, DecisionTable.class);
   }
 
   /**
-   * Reads findings.
+   * Parses findings that {@link #write} wrote.
    *
-   * @param text as {@link #write} made it
-   * @throws IllegalArgumentException when it is not that
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Findings findings(String text) {
     return read(text, Findings.class);
   }
 
   /**
-   * Reads a plan. Its steps are planned again, from the same seed.
+   * Parses a plan that {@link #write} wrote. Its steps are recomputed from the same seed.
    *
-   * @param text as {@link #write} made it
-   * @throws IllegalArgumentException when it is not that
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static Plan plan(String text) {
     Plan stored = RunFiles.plan(text);
@@ -64,9 +57,9 @@ public final class RunJson {
   }
 
   /**
-   * Reads plain data.
+   * Parses JSON into a value of the given type.
    *
-   * @throws IllegalArgumentException when it is not that
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static <T> T read(String text, Class<T> type) {
     return RunFiles.read(text, type);

@@ -14,16 +14,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A table of texts that stands beside the decision table, in every form of the report.
+ * A table of text that every format of the report shows in addition to the decision table.
  *
- * @param title what it shows
- * @param finding what it comes to, in a sentence
- * @param header the columns' titles
- * @param rows as many cells each as there are columns
- * @param narrow the numbers of the columns that a terminal shows, from 0
- * @param notes what stands below it, one sentence or verdict each
- * @param ids for each row as many ids of figures as it has cells, empty ones where a cell is none;
- *     no rows where the table has no figures
+ * @param finding the table's conclusion, in one sentence
+ * @param header the column titles
+ * @param rows the rows, each with one cell per column
+ * @param narrow the indexes of the columns that a terminal shows, from 0
+ * @param notes the notes below the table, one sentence or verdict each
+ * @param ids the figure id of each cell, or an empty string for a cell that is not a figure; an
+ *     empty list if the table has no figures
  */
 public record SideTable(
     String title,
@@ -48,9 +47,9 @@ public record SideTable(
   }
 
   /**
-   * As lines of a terminal.
+   * Renders the table as lines for a terminal.
    *
-   * @param width characters of a line of the notes
+   * @param width the column at which the notes are wrapped
    */
   public List<String> text(int width) {
     Columns<List<String>> columns = new Columns<>();

@@ -4,16 +4,16 @@ import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines up cells in columns, set flush left or right, two spaces apart. */
+/** Lays out cells in left- or right-aligned columns, two spaces apart. */
 public final class TextTable {
 
   private final List<Boolean> flushRight;
   private final List<List<String>> rows = new ArrayList<>();
 
   /**
-   * A table without rows.
+   * Creates an empty table.
    *
-   * @param flushRight for each column, whether its cells stand at the right
+   * @param flushRight for each column, whether it is right-aligned
    */
   public TextTable(List<Boolean> flushRight) {
     this.flushRight = List.copyOf(flushRight);
@@ -22,8 +22,8 @@ public final class TextTable {
   /**
    * Adds a row.
    *
-   * @param cells as many as there are columns; control characters become spaces
-   * @throws IllegalArgumentException for another number of cells
+   * @param cells one per column; control characters become spaces
+   * @throws IllegalArgumentException if the number of cells is wrong
    */
   public void add(List<String> cells) {
     if (cells.size() != flushRight.size()) {
@@ -32,7 +32,7 @@ public final class TextTable {
     rows.add(List.copyOf(cells));
   }
 
-  /** The lines, without spaces at their ends. */
+  /** The rendered lines, without trailing spaces. */
   public List<String> lines() {
     return TextRenderer.align(rows, flushRight);
   }
