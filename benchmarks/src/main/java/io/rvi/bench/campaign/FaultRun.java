@@ -8,28 +8,23 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Runs the fault trials of a run, one after the other, each on a cluster of its own. */
+/** Runs the fault trials of a run one at a time, each on a fresh cluster. */
 public final class FaultRun {
-  /** The file of a trial's history. */
+  /** The name of a trial's history file. */
   public static final String HISTORY = RunFiles.FAULT_HISTORY;
 
   private final Lab lab;
 
-  /**
-   * A run.
-   *
-   * @param lab where clusters run
-   */
+  /** Creates a runner that starts its clusters in the given lab. */
   public FaultRun(Lab lab) {
     this.lab = lab;
   }
 
   /**
-   * Runs one trial. Whatever keeps it from taking place is in the finding, so that others go on.
+   * Runs one trial. A failure is returned in the finding rather than thrown, so that the remaining
+   * trials can run.
    *
-   * @param step the trial
-   * @param history the file that its history is written to; its directory exists
-   * @throws InterruptedException when the thread is interrupted
+   * @param history the file to write the history to; its directory must exist
    */
   public FaultFinding run(FaultStep step, Path history) throws InterruptedException {
     try {

@@ -33,13 +33,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs one trial: load, faults, and the verdict on what the log then holds. */
+/** Runs one fault trial: applies a load, injects the faults, and checks the resulting log. */
 public final class FaultTrial {
   private static final System.Logger LOGGER = System.getLogger(FaultTrial.class.getName());
   private static final String TOPIC = "trial";
   private static final int PARTITION = 0;
 
-  /** What a cluster may take to be whole after its last fault, with a restart among them. */
+  /** How long a cluster may take to become healthy after its last fault, including a restart. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final int PRODUCERS = 2;
@@ -49,10 +49,9 @@ public final class FaultTrial {
   private final Path history;
 
   /**
-   * A trial.
+   * Creates a trial.
    *
-   * @param plan what to do
-   * @param history the file that its history is written to
+   * @param history the file to write the history to
    */
   public FaultTrial(FaultTrialPlan plan, Path history) {
     this.plan = plan;
@@ -61,12 +60,10 @@ public final class FaultTrial {
   }
 
   /**
-   * Runs it on a fresh cluster, which is gone when this returns.
+   * Runs the trial on a fresh cluster, which is shut down before this method returns.
    *
-   * @throws StartException when the cluster does not start, or a fault of the plan is not available
-   *     on it
-   * @throws IOException when the history cannot be written
-   * @throws InterruptedException when the thread is interrupted
+   * @throws StartException if the cluster does not start or does not support a planned fault
+   * @throws IOException if the history cannot be written
    */
   public FaultTrialFinding run(Lab lab) throws StartException, IOException, InterruptedException {
     FaultOutcome outcome;
@@ -96,7 +93,9 @@ public final class FaultTrial {
     }
   }
 
-  /** The load's time is for its faults, not for replicas that still join. */
+  /**
+   * Waits until the cluster is healthy, so that no load time is spent on replicas still joining.
+   */
   private static void awaitWhole(Cluster cluster) {
     Optional<String> sick = new Health(cluster, TOPIC).await(PATIENCE);
     if (sick.isPresent()) {
@@ -104,7 +103,7 @@ public final class FaultTrial {
     }
   }
 
-  /** For what is no part of the load and may take its time. */
+  /** A client with a long deadline, for requests that are not part of the load. */
   private static LogClient patientClient(Cluster cluster, String clientId) throws StartException {
     return cluster.connect(
         clientId, Map.of(CommonSettings.REQUEST_DEADLINE.key(), PATIENCE.toMillis() + "ms"));
@@ -126,7 +125,8 @@ public final class FaultTrial {
   }
 
   /**
-   * The load lasts for its length and until the faults are over, so none meets a cluster at rest.
+   * The load runs for its planned length and until the last fault ends, so none hits an idle
+   * cluster.
    */
   private FaultOutcome injectFaults(Cluster cluster, FaultRunner runner, CheckedLoad load)
       throws StartException, InterruptedException {
@@ -152,7 +152,9 @@ public final class FaultTrial {
     return outcome;
   }
 
-  /** What the cluster serves, and then what each stopped replica holds. */
+  /**
+   * Reads the log through a client, then kills the nodes and reads each replica's log from disk.
+   */
   private void scan(Cluster cluster, CheckedLoad load)
       throws StartException, IOException, InterruptedException {
     LogScan scan =
@@ -162,7 +164,7 @@ public final class FaultTrial {
     }
     for (NodeId node : cluster.nodes()) {
       if (cluster.status(node).state() != NodeStatus.State.STOPPED) {
-        // No quorum is left for the last of them, so an orderly stop could take its time.
+        // The last nodes have no quorum, so a graceful shutdown could be slow.
         cluster.kill(node);
       }
     }
@@ -171,7 +173,7 @@ public final class FaultTrial {
           cluster.backend().readOffline(cluster.dataDir(node), TOPIC, PARTITION)) {
         scan.offline(node.toString(), log);
       } catch (RequestFailedException | IOException e) {
-        // Its disk has nothing of the log, or cannot be read: the history has no scan of it.
+        // The node's log is missing or unreadable, so the history gets no scan of this node.
         LOGGER.log(System.Logger.Level.WARNING, "{0}: {1}", node, e.getMessage());
       }
     }

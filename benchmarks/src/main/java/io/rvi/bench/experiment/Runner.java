@@ -26,7 +26,7 @@ public final class Runner {
     this.progress = progress;
   }
 
-  /** Runs a plan, once. A failed step leaves a finding, and the others go on. */
+  /** Runs a plan, once. A failed step is recorded as a finding, and the others still run. */
   public Findings run(Plan plan) throws InterruptedException {
     int number = 0;
     for (Step step : plan.steps()) {

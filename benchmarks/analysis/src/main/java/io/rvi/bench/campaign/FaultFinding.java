@@ -6,11 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a trial of a run showed.
+ * The result of one fault trial of a run.
  *
- * @param trial what it recorded
- * @param verdict what the checker says of its history; null when the trial failed. It stands
- *     whether the trial is void or not: a broken promise is broken either way
+ * @param trial what the trial recorded
+ * @param verdict the checker's verdict on the history; null if the trial failed. It applies even to
+ *     a void trial, because a violated guarantee is a violation either way
  * @param atRisk records acknowledged before the last fault; null without a verdict, and in bundles
  *     older than rules version 5
  */
@@ -20,12 +20,12 @@ public record FaultFinding(FaultRecord trial, @Nullable Verdict verdict, @Nullab
     this(trial, verdict, null);
   }
 
-  /** Whether a promise was seen broken. */
+  /** Whether the checker found a violated guarantee. */
   public boolean violated() {
     return verdict != null && verdict.status() == Verdict.Status.VIOLATED;
   }
 
-  /** Whether the trial says what it was run for: it took place, counts, and could be judged. */
+  /** Whether the trial ran, is not void, and could be judged. */
   public boolean conclusive() {
     return trial.failure() == null
         && trial.voidBecause() == null
@@ -33,7 +33,9 @@ public record FaultFinding(FaultRecord trial, @Nullable Verdict verdict, @Nullab
         && verdict.status() != Verdict.Status.UNAVAILABLE;
   }
 
-  /** In a word or two: {@code SAFE}, {@code VIOLATED}, {@code VOID, SAFE}, {@code FAILED}. */
+  /**
+   * A short status, such as {@code SAFE}, {@code VIOLATED}, {@code VOID, SAFE} or {@code FAILED}.
+   */
   public String word() {
     if (verdict == null) {
       return "FAILED";
@@ -41,7 +43,7 @@ public record FaultFinding(FaultRecord trial, @Nullable Verdict verdict, @Nullab
     return (trial.voidBecause() == null ? "" : "VOID, ") + verdict.status();
   }
 
-  /** What is wrong with it and what the checker says, in lines. */
+  /** Lines of text that say why the trial failed or is void, followed by the checker's verdict. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     if (trial.failure() != null) {

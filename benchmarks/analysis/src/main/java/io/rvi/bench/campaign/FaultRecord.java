@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a trial recorded beside its history; plain data that serialises to JSON.
+ * What a fault trial recorded in addition to its history. It serialises to JSON.
  *
- * @param cell the name of the cell that it belongs to
- * @param fork repetition, from 0
- * @param events the faults that were done, in order
- * @param voidBecause why the trial does not count; null when it does, or failed
- * @param failure why there was no trial: a cluster that did not start; null when there was one
+ * @param cell the name of the trial's cell
+ * @param fork the repetition, from 0
+ * @param events the injected faults, in order
+ * @param voidBecause why the trial does not count; null if it counts or if it failed
+ * @param failure why the trial could not run, such as a cluster that did not start; null if it ran
  */
 public record FaultRecord(
     String cell,

@@ -1,10 +1,9 @@
 package io.rvi.bench.campaign;
 
 /**
- * A trial with its place in a run.
+ * A fault trial and its place in a run.
  *
- * @param cell the name of the cell that it belongs to
- * @param fork repetition, from 0
- * @param plan what to do
+ * @param cell the name of the trial's cell
+ * @param fork the repetition, from 0
  */
 public record FaultStep(String cell, int fork, FaultTrialPlan plan) {}

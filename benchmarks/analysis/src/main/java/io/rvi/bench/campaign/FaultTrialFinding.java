@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a trial found.
+ * The result of a fault trial.
  *
- * @param faults what became of the faults
- * @param verdict what the checker says of the history; it stands whether the trial is void or not
+ * @param faults the outcome of each injected fault
+ * @param verdict the checker's verdict on the history, which applies even to a void trial
  */
 public record FaultTrialFinding(FaultOutcome faults, Verdict verdict) {
-  /** In lines of text: each fault, why the trial is void if it is, and the verdict. */
+  /** Lines of text with each fault, the reason if the trial is void, and the verdict. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     for (FaultOutcome.Event event : faults.events()) {

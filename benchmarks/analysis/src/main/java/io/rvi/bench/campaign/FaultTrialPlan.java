@@ -5,14 +5,14 @@ import io.rvi.bench.lab.fault.FaultSchedule;
 import java.time.Duration;
 
 /**
- * A trial to run.
+ * The plan of one fault trial.
  *
- * @param cluster the cluster, started afresh
- * @param faults what happens to it
- * @param length of the load, from its start; it lasts longer where faults come late, as on a busy
- *     machine, so that none meets a cluster at rest
- * @param ratePerSecond appends begun in a second, by all producers together
- * @param recordBytes the size of records
+ * @param cluster the cluster to start for the trial
+ * @param faults the faults to inject
+ * @param length the minimum duration of the load. It is extended if faults are delayed, for example
+ *     on a busy machine, so that no fault hits an idle cluster
+ * @param ratePerSecond appends started per second, by all producers together
+ * @param recordBytes the payload size of a record
  */
 public record FaultTrialPlan(
     ClusterSpec cluster,

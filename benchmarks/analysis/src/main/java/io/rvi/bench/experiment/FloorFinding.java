@@ -35,7 +35,7 @@ public record FloorFinding(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Slices slices,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SlowestTimes slowest) {
 
-  /** A finding without single times. */
+  /** A finding without its slowest times. */
   public FloorFinding(
       String floor,
       int fork,

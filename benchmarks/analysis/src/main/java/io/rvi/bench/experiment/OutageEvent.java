@@ -2,13 +2,13 @@ package io.rvi.bench.experiment;
 
 import java.util.Locale;
 
-/** A class of events that may stop writes for a while. */
+/** A type of event that may stop writes for a while. */
 public enum OutageEvent {
   /** The control, which measures the longest gap without any fault. */
   NONE,
   /** SIGKILL of the leader. */
   LEADER_KILL,
-  /** SIGKILL of a follower, which stalls whoever waits for it. */
+  /** SIGKILL of a follower, which stalls a leader that waits for it. */
   FOLLOWER_KILL,
   /** SIGKILL of the controller, which may be the leader too. */
   CONTROLLER_KILL,

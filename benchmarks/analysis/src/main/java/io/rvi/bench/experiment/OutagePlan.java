@@ -16,7 +16,7 @@ public record OutagePlan(
     events = events == null ? null : List.copyOf(events);
   }
 
-  /** Outages of every class. */
+  /** A plan with every type of event. */
   public OutagePlan(List<Scope> cells, double ratePerSecond) {
     this(cells, ratePerSecond, null);
   }

@@ -5,10 +5,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long writes stopped after each kind of event, over all trials of a cell. Intervals resample
+ * How long writes stopped after each type of event, over all trials of a cell. Intervals resample
  * clusters first and then their trials. It is derived only from the plan and the findings.
  *
- * @param rows by cell, then by class of events
+ * @param rows by cell, then by event type
  */
 public record OutageTable(List<Row> rows) {
 

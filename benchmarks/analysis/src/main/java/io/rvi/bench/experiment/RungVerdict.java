@@ -2,11 +2,11 @@ package io.rvi.bench.experiment;
 
 /** Whether a cluster sustained a rate. */
 public enum RungVerdict {
-  /** It kept the rate, and the p99 was within its bound. */
+  /** The cluster kept up with the rate, and the p99 was within its bound. */
   HELD,
-  /** It kept the rate with a p99 above the bound: too many appends were late, or failed. */
+  /** The cluster kept up, but too many appends were slow or failed for the p99 bound. */
   ABOVE_BOUND,
-  /** It missed the rate, or its consumers fell behind. */
+  /** The cluster did not keep up with the rate, or the consumers fell behind. */
   MISSED;
 
   /**

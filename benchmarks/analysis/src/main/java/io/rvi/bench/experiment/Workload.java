@@ -7,7 +7,7 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
   /** Evenly spaced appends. */
   public static final Workload APPENDS = new Workload(Kind.APPEND, Rhythm.CONSTANT);
 
-  /** Older plans have no layout. Only appends can be spread. */
+  /** Older plans have no layout. Only appends support a layout other than the single one. */
   public Workload {
     layout = Objects.requireNonNullElse(layout, Layout.SINGLE);
     if (kind != Kind.APPEND && !layout.equals(Layout.SINGLE)) {
@@ -16,7 +16,7 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
     }
   }
 
-  /** On one partition, from one producer. */
+  /** A workload with one partition and one producer. */
   public Workload(Kind kind, Rhythm rhythm) {
     this(kind, rhythm, Layout.SINGLE);
   }
@@ -40,7 +40,7 @@ public record Workload(Kind kind, Rhythm rhythm, Layout layout) {
     }
   }
 
-  /** Operations. */
+  /** The operation that is timed. */
   public enum Kind {
     /** An append, until it is acknowledged. */
     APPEND,

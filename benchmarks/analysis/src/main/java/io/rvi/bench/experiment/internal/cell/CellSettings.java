@@ -12,22 +12,22 @@ public final class CellSettings {
 
   private CellSettings() {}
 
-  /** Within which an operation of a cell's client ends. */
+  /** The request deadline of the cell's client. */
   public static Duration deadline(Cell cell) {
     return get(cell, CommonSettings.REQUEST_DEADLINE);
   }
 
-  /** The mean time from a crash to its detection that a cell's backend is set to. */
+  /** The configured mean time from a crash to its detection. */
   public static Duration failureDetection(Cell cell) {
     return get(cell, CommonSettings.FAILURE_DETECTION);
   }
 
-  /** How long a cell's client waits for company for an append. */
+  /** How long the cell's client waits for more appends to fill a batch. */
   public static Duration linger(Cell cell) {
     return get(cell, CommonSettings.LINGER);
   }
 
-  /** Does not load the backend, which may be absent when a bundle is read. */
+  /** Reads a setting without loading the backend, which may be absent when a bundle is read. */
   public static <T> T get(Cell cell, Setting<T> setting) {
     return setting.parse(cell.settings().getOrDefault(setting.key(), setting.defaultText()));
   }
@@ -37,7 +37,7 @@ public final class CellSettings {
     return duration(cell, "replica.recovery.wait.max").orElse(Duration.ZERO);
   }
 
-  /** The value of a backend's own key; empty if it has no such key. */
+  /** The value of a backend-specific setting; empty if the backend has no such key. */
   private static Optional<Duration> duration(Cell cell, String key) {
     return Lab.backends().stream()
         .filter(backend -> backend.name().equals(cell.backend()))

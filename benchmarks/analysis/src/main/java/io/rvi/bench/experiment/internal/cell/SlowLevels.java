@@ -9,20 +9,20 @@ import java.time.Duration;
 
 /** The timing of slow-follower levels, shared by their trials and baselines. */
 public final class SlowLevels {
-  /** From the begin of a pause to that of the next. */
+  /** The time from the start of one pause to the start of the next. */
   public static final long PAUSE_EVERY_NS = 1_000_000_000;
 
-  /** A cut link leaves both of its ends a way to somebody else. */
+  /** With this many replicas, both ends of a cut link can still reach a third node. */
   private static final int CUT_REPLICAS_MIN = 3;
 
   private SlowLevels() {}
 
-  /** Milliseconds that a round trip between a slow follower and another node gets longer by. */
+  /** The milliseconds added to a round trip between a slow follower and another node. */
   public static long addedRoundTripMs(SlowLevel level) {
     return level.kind() == Kind.DELAY ? 2 * level.millis() : 0;
   }
 
-  /** Whether it can happen to a cell's cluster. */
+  /** Whether the level can be applied to a cell's cluster. */
   public static boolean appliesTo(SlowLevel level, Cell cell) {
     return cell.replicas() > level.followers()
         && (level.kind() == Kind.PAUSES || !cell.has(Cell.Trait.NO_LINK_FAULTS))
@@ -35,7 +35,7 @@ public final class SlowLevels {
     return level.kind() == Kind.LINK_CUT ? Duration.ofMillis(level.millis()) : plan.length();
   }
 
-  /** How long the cluster is watched before a level. */
+  /** How long the cluster is measured before a level is applied. */
   public static Duration before(SlowPlan plan) {
     return plan.length().dividedBy(2);
   }

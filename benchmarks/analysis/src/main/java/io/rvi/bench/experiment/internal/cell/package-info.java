@@ -1,4 +1,7 @@
-/** What a cell's backend supports, which services it needs, and how it can be slowed. */
+/**
+ * Describes what a cell's backend supports, which services it needs, and how it can be slowed down.
+ * Start with {@code BackendSupport}.
+ */
 @NullMarked
 package io.rvi.bench.experiment.internal.cell;
 

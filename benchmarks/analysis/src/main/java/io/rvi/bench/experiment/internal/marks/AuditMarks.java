@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the audits of a load leave on its figures. A load that was not audited has no marks. */
+/** Derives marks from the audits of a load. A load that was not audited has no marks. */
 public final class AuditMarks {
   private AuditMarks() {}
 
@@ -46,7 +46,7 @@ public final class AuditMarks {
     return warnings;
   }
 
-  /** The marks on the figures of the audited load. A broken promise marks its whole cell. */
+  /** The marks on the audited load's figures. A violated guarantee marks the whole cell instead. */
   public static List<Mark> ofFigures(LoadFinding.@Nullable Audit audit) {
     return warnings(audit, "").stream()
         .map(Warning::mark)

@@ -27,7 +27,7 @@ public final class ConditionMarks {
    */
   private static final double STOLEN_OF_BUSY_MAX = 0.20;
 
-  /** The kernel counts in ticks of 10 ms, so fewer say little. */
+  /** The kernel counts in ticks of 10 ms, so fewer ticks than this are too coarse to judge. */
   private static final long STOLEN_TICKS_MIN = 5;
 
   private static final long TICK_NS = 10_000_000;

@@ -19,7 +19,7 @@ import org.apache.commons.math3.stat.StatUtils;
 
 /** Summarizes the slices of a load, and finds the marks that follow from them. */
 public final class SliceMarks {
-  /** Two repetitions agree in sign half of the time. */
+  /** A trend needs three repetitions, because two agree in sign by chance half of the time. */
   public static final int TREND_REPETITIONS_MIN = 3;
 
   /** One-sided, so noise alone passes for a trend in at most 2% of the loads. */
@@ -32,7 +32,7 @@ public final class SliceMarks {
 
   private static final int FEW = 2;
 
-  /** Among fewer slices, two are no exception. */
+  /** With fewer slices than this, two slices are too large a share to count as outliers. */
   private static final int SLICES_MIN = 6;
 
   /** How far a percentile must fall without its worst slices. */
@@ -102,9 +102,7 @@ public final class SliceMarks {
             >= SAME_SIGN_SHARE * count;
   }
 
-  /**
-   * From the first slice to the last, by the median of all pairs' slopes, which stalls do not move.
-   */
+  /** The log change from first to last slice, by the Theil-Sen slope, which is robust to stalls. */
   private static double logChange(Slices slices) {
     double[] logs =
         slices.each().stream()
