@@ -26,11 +26,11 @@ final class Appends {
   private long unsent;
 
   /**
-   * What became of the appends of all partitions.
+   * The outcomes of the appends to all partitions.
    *
-   * @param failed those that the cluster rejected or let time out
-   * @param unsent those that rvi's own producer refused
-   * @param p99 of those since the disturbance began
+   * @param failed the appends that the cluster rejected or that timed out
+   * @param unsent the appends that rvi's own producer rejected
+   * @param p99 the p99 of the appends since the disturbance began
    */
   record Totals(long failed, long unsent, Figure p99) {}
 
@@ -62,7 +62,7 @@ final class Appends {
     }
   }
 
-  /** Each partition's longest. */
+  /** The longest gap of each partition. */
   List<Gap> gaps(long fromNs, long untilNs) {
     return gaps(fromNs, untilNs, ns -> ns);
   }
@@ -79,7 +79,9 @@ final class Appends {
         .toList();
   }
 
-  /** One leader's backlog can fill the shared buffer, so what did not fit begins no stall. */
+  /**
+   * One leader's backlog can fill the shared buffer, so overflowed appends do not start a stall.
+   */
   private long[] of(int partition, long[] timesNs, LongUnaryOperator clock) {
     return IntStream.iterate(partition, i -> i < size, i -> i + partitions)
         .filter(i -> !overflowed.get(i))

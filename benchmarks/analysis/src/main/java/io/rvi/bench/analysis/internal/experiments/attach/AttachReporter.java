@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reports what existing clusters say of themselves, and what was measured on them. */
+/** Reports the configuration of existing clusters, and what was measured on them. */
 final class AttachReporter implements ExperimentReport {
   static final String LOST = "records.lost";
   static final String UNREAD = "records.unread";

@@ -76,7 +76,7 @@ public record Disturbance(
   }
 
   /**
-   * What became of the user's commands.
+   * The outcome of the user's fault and heal commands.
    *
    * @param resumed whether every partition acknowledged again before the heal
    * @param absentReplicas the most replicas that a partition lacked at that time
@@ -89,7 +89,7 @@ public record Disturbance(
       int absentReplicas,
       boolean recovered) {}
 
-  /** Starts its figures' metrics, and names its file of operations. */
+  /** The prefix of its metric names, which is also the name of its file of operations. */
   public String label() {
     return commands == null ? "watch" : "fault";
   }

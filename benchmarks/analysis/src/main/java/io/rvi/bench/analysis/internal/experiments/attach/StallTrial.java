@@ -51,7 +51,7 @@ record StallTrial(
     }
 
     /**
-     * The longest that ends after {@code fromNs}, of one partition's appends.
+     * The longest gap in one partition's appends that ends after {@code fromNs}.
      *
      * @param ackedNs {@link Long#MAX_VALUE} for an append that failed
      */
@@ -76,7 +76,7 @@ record StallTrial(
 
   private record All(List<StallTrial> trials) {}
 
-  /** Those of all targets. */
+  /** The trials of all targets. */
   static List<StallTrial> of(RunData run) {
     List<Measured> targets = Measured.of(run);
     return run.derived(

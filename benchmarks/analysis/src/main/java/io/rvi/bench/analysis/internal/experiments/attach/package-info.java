@@ -1,4 +1,7 @@
-/** The stored data, figures and report of {@code rvi attach}. */
+/**
+ * Defines the data that {@code rvi attach} stores, and derives its figures and report. Start with
+ * {@code AttachAnalysis}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.experiments.attach;
 

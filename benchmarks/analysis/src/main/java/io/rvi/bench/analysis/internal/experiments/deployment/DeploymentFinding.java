@@ -61,7 +61,7 @@ public record DeploymentFinding(
     }
   }
 
-  /** Bytes between zones, in both directions, while so many payload bytes were appended. */
+  /** The bytes sent between zones, in both directions, while the payload bytes were appended. */
   public record CrossZoneBytes(long servers, long clients, long payload) {}
 
   /**
@@ -75,7 +75,7 @@ public record DeploymentFinding(
     }
   }
 
-  /** A period in which one node was paused again and again. */
+  /** A period in which one node was paused repeatedly. */
   public record Pauses(Victim victim, long fromNs, long untilNs, boolean leaderMoved) {}
 
   /** One failure, which took effect at {@code injectedNs} and lasted until {@code healedNs}. */

@@ -1,4 +1,7 @@
-/** Figures, tables, charts and raw-data checks of the deployment experiment. */
+/**
+ * Derives the figures, tables and charts of the deployment experiment, and checks its raw data.
+ * Start with {@code DeploymentAnalysis}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.experiments.deployment;
 

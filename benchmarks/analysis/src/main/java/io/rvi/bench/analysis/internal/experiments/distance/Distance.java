@@ -19,18 +19,18 @@ public record Distance(long roundTripMicros, Links links) {
   /** The configuration key of the round trip to one follower. */
   public static final String FOLLOWER_KEY = "distanceFollower";
 
-  /** Those between all nodes first, and shorter before longer. */
+  /** Distances between all nodes come first, and shorter ones before longer ones. */
   static final Comparator<Distance> ORDER =
       Comparator.comparing(Distance::links).thenComparingLong(Distance::roundTripMicros);
 
-  /** Of the logarithm of a one-way delay: one in twenty is over 1.6 times the median. */
+  /** The sigma of the lognormal one-way delay: one delay in twenty exceeds 1.6 times the median. */
   static final double SIGMA = 0.3;
 
   /** Which links are delayed. */
   public enum Links {
-    /** All of them. The round trip is a median, and each way varies on its own. */
+    /** All links. The round trip is a median, and each direction varies independently. */
     ALL,
-    /** Those of one follower, without jitter, as in the slow experiment. */
+    /** The links of one follower, without jitter, as in the slow experiment. */
     ONE_FOLLOWER
   }
 
@@ -39,12 +39,12 @@ public record Distance(long roundTripMicros, Links links) {
     links = links == null ? Links.ALL : links;
   }
 
-  /** Between all nodes, rounded down to microseconds. */
+  /** A distance between all nodes, rounded down to microseconds. */
   public static Distance of(Duration roundTrip) {
     return new Distance(roundTrip.toNanos() / 1_000, Links.ALL);
   }
 
-  /** Between one follower and the other nodes, rounded down to microseconds. */
+  /** A distance between one follower and the other nodes, rounded down to microseconds. */
   public static Distance ofFollower(Duration roundTrip) {
     return new Distance(roundTrip.toNanos() / 1_000, Links.ONE_FOLLOWER);
   }
@@ -58,7 +58,7 @@ public record Distance(long roundTripMicros, Links links) {
         .toList();
   }
 
-  /** Whether it lies between all nodes. Only such a distance has baselines. */
+  /** Whether all links are delayed. Only such a distance has baselines. */
   public boolean delaysAll() {
     return links == Links.ALL;
   }

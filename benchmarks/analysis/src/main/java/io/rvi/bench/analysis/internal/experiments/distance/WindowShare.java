@@ -80,7 +80,9 @@ record WindowShare(DistanceFigures behind, DistanceFigures ahead, Figure figure)
         .toList();
   }
 
-  /** Differences are formed within each round, where all three loads meet the same host. */
+  /**
+   * Differences are taken within each round, where all three loads see the same host conditions.
+   */
   private record Repetition(Series behind, Series matched, Series ahead) {
     boolean showsLead() {
       boolean hasEveryMedian =

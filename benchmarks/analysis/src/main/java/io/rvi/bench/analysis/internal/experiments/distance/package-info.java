@@ -1,4 +1,7 @@
-/** Figures, tables, the chart and raw-data checks of the distance experiment. */
+/**
+ * Derives the figures, tables and chart of the distance experiment, and checks its raw data. Start
+ * with {@code DistanceAnalysis}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.experiments.distance;
 

@@ -13,16 +13,16 @@ import java.util.Set;
 
 /** Reads the file in which a durability trial lists its acknowledged records. */
 public final class AckFile {
-  /** The header of its file. */
+  /** The header line of the file. */
   public static final String HEADER = "sequence,served,on_disk";
 
   private AckFile() {}
 
   /**
-   * Counts again from a file that {@code AckLedger} made.
+   * Recounts the lost records from a file that {@code AckLedger} wrote.
    *
-   * @return the acknowledged records that are lost
-   * @throws IOException when it cannot be read, or is no such file
+   * @return the number of acknowledged records that were lost
+   * @throws IOException if the file cannot be read or is malformed
    */
   public static long lostOf(Path file) throws IOException {
     return lostSequences(file).size();
@@ -31,8 +31,8 @@ public final class AckFile {
   /**
    * The seconds of writes lost: from sending the first lost record to acknowledging the last.
    *
-   * @param file that {@code AckLedger} made
-   * @param history of the same trial
+   * @param file the file that {@code AckLedger} wrote
+   * @param history the history of the same trial
    */
   public static double lostSeconds(Path file, Path history) throws IOException {
     Set<String> lost = lostSequences(file);

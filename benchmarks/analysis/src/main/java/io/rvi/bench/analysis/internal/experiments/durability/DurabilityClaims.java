@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The claims C08 to C12, from power losses and unclean elections. */
+/** Judges claims C08 to C12 from the power-loss and unclean-election trials. */
 final class DurabilityClaims {
   private static final List<String> DATA =
       List.of("derived/durability.csv", "derived/durability-trials.csv");
@@ -68,7 +68,7 @@ final class DurabilityClaims {
         .collect(Collectors.joining("; "));
   }
 
-  /** A claim with its rows in words, and after them what else is to be said. */
+  /** Builds a claim whose observation describes the rows, followed by {@code more}. */
   private static Claim claim(
       String id,
       String claim,
@@ -90,7 +90,7 @@ final class DurabilityClaims {
     return seen.stream().allMatch(row -> row.lost() == 0 && row.countedLost() == 0);
   }
 
-  /** By both counts: a loss is not believed from one alone. */
+  /** A loss counts only if the checker and the independent count by payload agree on it. */
   private static boolean isLost(DurabilityTable.Row row) {
     return row.lost() > 0 && row.countsAgree();
   }
@@ -121,7 +121,7 @@ final class DurabilityClaims {
                             ? "nothing"
                             : row.nodesCountLost() + " to " + row.nodesCountCut() + " are lost"))
             .collect(Collectors.joining("; "));
-    // Each trial has to show both: theory leaves nothing to chance here.
+    // Theory predicts both effects deterministically, so every trial must show both.
     return claim(
         id,
         claim,
@@ -135,8 +135,8 @@ final class DurabilityClaims {
   }
 
   /**
-   * A claim of a loss that can happen without an fsync, and of none with it. Theory does not say
-   * that records are lost each time, so that trials without a loss refute nothing.
+   * Judges a claim that records can be lost without fsync but not with it. Theory does not predict
+   * a loss in every trial, so trials without a loss do not refute the claim.
    */
   private static Claim losesWithoutFsync(
       String id, String claim, String expected, List<DurabilityTable.Row> seen) {

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reports which acknowledged records power losses and unsafe settings took. */
+/** Reports the acknowledged records that were lost to power losses and unsafe settings. */
 public final class DurabilityReporter implements ExperimentReport {
   private static final List<String> LEGEND =
       List.of(

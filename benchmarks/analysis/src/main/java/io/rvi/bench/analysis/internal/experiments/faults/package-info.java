@@ -1,4 +1,7 @@
-/** Builds the results table and the derived data files of the fault-injection trials. */
+/**
+ * Builds the results table and the derived data files of the fault-injection trials. Start with
+ * {@code FaultsAnalysis}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.experiments.faults;
 

@@ -27,19 +27,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The claims C15, C16 and C18, from latencies over delayed links. They are of single appends, so
- * that there is no verdict where appends are not a round trip apart.
+ * Judges claims C15, C16 and C18 from latencies over delayed links. The claims are about one append
+ * at a time, so there is no verdict if the rate is high enough for appends to overlap.
  */
 record LinkClaims(Plan plan, Findings findings) {
   private static final List<String> DATA = List.of("derived/figures.csv", "plan.json");
 
-  /** Fewer repetitions than this decide nothing about latencies. */
+  /** With fewer repetitions than this, a latency claim is inconclusive. */
   private static final int REPETITIONS_MIN = 3;
 
-  /** How far a p99 may be from what theory predicts. */
+  /** The largest relative deviation of a p99 from its prediction. */
   private static final double TOLERANCE = 0.15;
 
-  /** How far equal latencies may be apart. */
+  /** The largest relative difference between two latencies that count as equal. */
   private static final double BAND = Comparison.DEFAULT_BAND;
 
   private static final String NOT_BOTH = "no cell of three replicas, flush none, of each protocol";
@@ -57,7 +57,7 @@ record LinkClaims(Plan plan, Findings findings) {
         .findFirst();
   }
 
-  /** Of each protocol that has one. */
+  /** The cell with this replica count, for each protocol that has one. */
   private List<Cell> cells(int replicas) {
     return Arrays.stream(Replication.values())
         .flatMap(replication -> cell(replication, replicas).stream())
@@ -71,7 +71,7 @@ record LinkClaims(Plan plan, Findings findings) {
         .findFirst();
   }
 
-  /** Why nothing can be said of single appends; empty when something can. */
+  /** Why the run does not measure one append at a time over delayed links; empty if it does. */
   private Optional<String> unfit() {
     if (Loads.delay(plan.shape()).isEmpty()) {
       return Optional.of("links were not delayed (linkDelay)");
@@ -116,7 +116,8 @@ record LinkClaims(Plan plan, Findings findings) {
       return Verdicts.notRun(id, claim, noFigure(disturbed));
     }
     int repetitions = all.stream().mapToInt(one -> one.ms().size()).min().orElseThrow();
-    // Here both protocols do the same: a difference is their implementations', and refutes nothing.
+    // With two replicas both protocols do the same work. Any difference comes from the
+    // implementations and does not refute the claim.
     boolean isEqual = areEqual(p50) && areEqual(p99);
     return new Claim(
         id,
@@ -136,7 +137,7 @@ record LinkClaims(Plan plan, Findings findings) {
         .toList();
   }
 
-  /** Whether two figures are within the band of each other, whichever repetitions are compared. */
+  /** Whether the two percentiles are within the band for every pair of repetitions. */
   private static boolean areEqual(List<UndisturbedPercentile> two) {
     return two.get(0).least() / two.get(1).most() >= 1 - BAND
         && two.get(0).most() / two.get(1).least() <= 1 + BAND;
@@ -204,10 +205,11 @@ record LinkClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * The median of what a cell's clusters took before links were delayed, in milliseconds: the
-   * implementation's own time. Its tail is left out, as disks still write what the warm-up left.
+   * The median latency of the cell's clusters before their links were delayed, in milliseconds.
+   * This is the implementation's overhead. The tail is not used, because the disks are still
+   * writing back the warm-up's data at that point.
    *
-   * @return 0 where it was not taken
+   * @return 0 if it was not measured
    */
   private double ownTime(Cell cell) {
     long[] ownNs =
@@ -220,7 +222,7 @@ record LinkClaims(Plan plan, Findings findings) {
     return ownNs.length == 0 ? 0 : ownNs[ownNs.length / 2] / NS_PER_MS;
   }
 
-  /** Every repetition has to say the same. */
+  /** Confirms or refutes only if all repetitions agree. */
   private static Status isWithin(List<Double> ms, double expected) {
     long within = ms.stream().filter(m -> Math.abs(m / expected - 1) <= TOLERANCE).count();
     return within == ms.size()
@@ -269,7 +271,7 @@ record LinkClaims(Plan plan, Findings findings) {
         DATA);
   }
 
-  /** Confirmed or refuted only where no two repetitions say different things. */
+  /** Confirms or refutes only if the two ranges of repetitions do not overlap. */
   private static Status isAbove(UndisturbedPercentile one, UndisturbedPercentile other) {
     return one.least() > other.most()
         ? Status.CONFIRMED

@@ -10,7 +10,7 @@ import io.rvi.bench.experiment.ProcessorTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The bytes and CPU time that appends took. */
+/** The report sections on the bytes and CPU time that appends used. */
 final class ResourceSections {
   private static final List<String> BYTES =
       List.of(

@@ -96,7 +96,7 @@ public final class ResourceTables {
         figures.median(loads, load -> (double) load.nodesWaitedNs / load.nodesRanNs, "x"));
   }
 
-  /** One repetition; without operations where the kernel counted nothing. */
+  /** One repetition. It has zero operations if the kernel counted no CPU time. */
   private record Load(
       double perSecond, double operations, long nodesRanNs, long nodesWaitedNs, long clientRanNs) {
     static Load of(Plan plan, LoadFinding load) {

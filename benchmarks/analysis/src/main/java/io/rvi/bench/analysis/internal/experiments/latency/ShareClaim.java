@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Claim C40, that within one data centre replication is not what an append waits for. It is about
- * the share of replication at a low rate and near full speed. A run has one rate, and shows what
- * two more replicas on the same host add there, the processors that they take among it: that is
- * said, and decides nothing.
+ * Judges claim C40: within one data centre, replication does not dominate append latency. The claim
+ * covers both a low rate and a rate near saturation. A run has only one rate, and the latency that
+ * two more replicas add on the same host includes their contention for CPU. The measured share is
+ * therefore reported, but the verdict is at best inconclusive.
  */
 record ShareClaim(Plan plan, Findings findings) {
   private static final String ID = "C40";
@@ -27,7 +27,7 @@ record ShareClaim(Plan plan, Findings findings) {
       "within one data centre, replication does not dominate append latency";
   private static final List<String> DATA = List.of("derived/figures.csv", "plan.json");
 
-  /** A mean round trip above this is not one within a data centre. */
+  /** The longest mean round trip that counts as within one data centre. */
   private static final double TRIP_MAX_NS = 1e6;
 
   private static final double PERCENT = 100;
@@ -40,7 +40,7 @@ record ShareClaim(Plan plan, Findings findings) {
     }
     List<Added> added = added();
     List<Added> seen = added.stream().filter(Added::isSeen).toList();
-    // A p99 takes more appends than short loads have: that is no disturbance.
+    // Short loads have too few appends for a p99, which is not worth listing as a disturbance.
     List<String> disturbed =
         added.stream()
             .filter(one -> one.three().metric().equals("p50"))
@@ -75,7 +75,7 @@ record ShareClaim(Plan plan, Findings findings) {
         DATA);
   }
 
-  /** Of each backend that has both cells, its p50 and its p99. */
+  /** The p50 and p99 of each backend that has cells with both one and three replicas. */
   private List<Added> added() {
     List<Added> added = new ArrayList<>();
     for (Cell three : plan.cells()) {
@@ -118,7 +118,7 @@ record ShareClaim(Plan plan, Findings findings) {
       return Math.min(one.ms().size(), three.ms().size());
     }
 
-    /** The share with the repetitions that speak for the least and the most of it in brackets. */
+    /** Describes replication's share of the latency, with its range over the repetitions. */
     String words() {
       return String.format(
           Locale.ROOT,

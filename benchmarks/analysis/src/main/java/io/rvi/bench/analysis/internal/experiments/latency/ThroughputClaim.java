@@ -17,9 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Claim C28, that both protocols bear as much at equal replica counts, where their leaders have as
- * many messages. All nodes of a run share the processors of one host: at full speed it is the host
- * that is full and no leader, so that the ratios are shown and decide nothing.
+ * Judges claim C28: at equal replica counts both protocols reach the same throughput, because their
+ * leaders handle the same number of messages. At saturation the bottleneck is the host's shared
+ * CPUs (or, on separate hosts, possibly the single client) rather than the leader. The ratios are
+ * therefore reported, but the verdict is at best inconclusive.
  */
 record ThroughputClaim(Plan plan, Findings findings) {
   private static final String ID = "C28";

@@ -21,11 +21,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A percentile of a cell under load, in the repetitions that nothing disturbed.
+ * One latency percentile of a cell, taken only from the undisturbed repetitions.
  *
  * @param metric such as {@code p50}
- * @param ms in milliseconds, one for each of them
- * @param disturbed what was wrong with the others, each naming its repetition
+ * @param ms the value in each undisturbed repetition, in milliseconds
+ * @param disturbed for each other repetition, its number and why it was left out
  */
 public record UndisturbedPercentile(
     Cell cell, String metric, List<Double> ms, List<String> disturbed) {
@@ -37,9 +37,9 @@ public record UndisturbedPercentile(
   }
 
   /**
-   * Of a run.
+   * Collects a cell's percentile from the findings of a run.
    *
-   * @param plan whose rules decide what disturbs a percentile
+   * @param plan its rules decide what counts as a disturbance
    */
   public static UndisturbedPercentile of(
       Plan plan,
@@ -52,7 +52,7 @@ public record UndisturbedPercentile(
     boolean hasTrend = !SliceMarks.ofTrend(Loads.found(findings, cell.name())).isEmpty();
     for (CellFinding finding : findings.cells()) {
       LoadFinding load = finding.load();
-      // Some repetitions have no part under load, and nothing is wrong with them.
+      // A repetition that has no load phase is not a disturbed one.
       boolean isLoaded = load != null || finding.failure() != null;
       if (finding.cell().equals(cell.name()) && isLoaded) {
         String why = load == null ? "failed" : disturbance(plan, load, which.apply(load));
@@ -69,7 +69,7 @@ public record UndisturbedPercentile(
     return new UndisturbedPercentile(cell, metric, ms, disturbed);
   }
 
-  /** Why a repetition does not show what appends take; empty when it does. */
+  /** Why the repetition's percentile cannot be trusted; empty if it can. */
   private static String disturbance(Plan plan, LoadFinding load, Percentile percentile) {
     if (!percentile.carried()) {
       return percentile.samples() + " appends do not carry the percentile";
@@ -99,7 +99,7 @@ public record UndisturbedPercentile(
             .collect(Collectors.joining("; "));
   }
 
-  /** Whether any repetition shows it. */
+  /** Whether at least one repetition was undisturbed. */
   public boolean isSeen() {
     return !ms.isEmpty();
   }

@@ -1,4 +1,7 @@
-/** Figures, tables, charts and raw-data checks of the latency experiment. */
+/**
+ * Derives the figures, tables and charts of the latency experiment, judges its claims and checks
+ * its raw data. Start with {@code LatencyAnalysis}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.experiments.latency;
 

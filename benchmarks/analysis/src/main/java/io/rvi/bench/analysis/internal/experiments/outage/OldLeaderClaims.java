@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The claims C13 and C14, of what a leader acknowledges that is none any more. The checker judges
- * all of a cluster's appends at once, so that a lost record speaks against a class of events only
- * where nothing else was done to the cluster.
+ * Judges claims C13 and C14, which are about what a deposed leader acknowledges. The checker judges
+ * all of a cluster's appends together, so a lost record is attributed to an event type only if no
+ * other type of fault was injected into that cluster.
  */
 record OldLeaderClaims(Plan plan, Findings findings) {
   private static final List<String> DATA =
@@ -30,20 +30,19 @@ record OldLeaderClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * One cluster with a class of events.
+   * A cluster that had trials of the event type in question.
    *
-   * @param protocol of the cluster
-   * @param trials of that class
-   * @param hasOthers whether other things were done to it too
-   * @param audit the verdict on all its appends
+   * @param trials the number of those trials
+   * @param hasOthers whether other types of fault were injected too
+   * @param audit the verdict on all of the cluster's appends
    */
   private record Affected(Replication protocol, int trials, boolean hasOthers, AckAudit audit) {
-    /** Lost records that nothing but the class of events explains. */
+    /** Lost records that only this event type can explain. */
     long lost() {
       return hasOthers ? 0 : audit.lost();
     }
 
-    /** Records that may be lost, or by something else. */
+    /** Records that could not be read, or whose loss another event type may have caused. */
     long open() {
       return audit.unavailable() + audit.lost() - lost();
     }
@@ -75,7 +74,7 @@ record OldLeaderClaims(Plan plan, Findings findings) {
     return affected;
   }
 
-  /** Where one lost a record it is refuted, and where that is open it is not confirmed. */
+  /** An attributable loss refutes the claim, and any undecided record makes it inconclusive. */
   private static Status status(List<Affected> affected, Status otherwise) {
     if (affected.stream().anyMatch(one -> one.lost() > 0)) {
       return Status.REFUTED;

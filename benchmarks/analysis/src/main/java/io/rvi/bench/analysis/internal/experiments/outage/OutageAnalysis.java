@@ -33,10 +33,10 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   public static final Set<OutageEvent> BESIDES_KILLS =
       Set.of(OutageEvent.LEADER_PAUSED, OutageEvent.LEADER_STOP, OutageEvent.ROLLING_RESTART);
 
-  /** The name in key {@code experiment}. */
+  /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "outage";
 
-  /** Trials of what stops writes until it is undone: each takes all the time there is. */
+  /** The most trials of a fault that blocks writes until it heals, as each runs to its timeout. */
   private static final int OF_WHAT_DOES_NOT_RESUME = 3;
 
   @Override
@@ -100,7 +100,7 @@ public final class OutageAnalysis implements ExperimentAnalysis {
         });
   }
 
-  /** A cell's clusters are numbered through all of its scopes. */
+  /** The first cluster number of a scope. Numbering continues across all scopes of a cell. */
   private static int firstFork(OutagePlan plan, OutagePlan.Scope scope) {
     return plan.cells().subList(0, plan.cells().indexOf(scope)).stream()
         .filter(earlier -> earlier.cell().equals(scope.cell()))
@@ -145,9 +145,10 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * How many trials of it there are where there are so many of most classes: the control, and what
-   * is made for its verdict more than for its time, need fewer (one ZooKeeper server of three is
-   * not missed); a rolling restart is one stop of each replica.
+   * The number of trials of an event type, given the usual number. Fewer are needed for the control
+   * and for events whose verdict matters more than their duration (losing one of three ZooKeeper
+   * servers has no visible effect). A rolling restart needs fewer too, because each one stops every
+   * replica.
    */
   private static int trialsOf(OutageEvent event, int trials) {
     return switch (event) {

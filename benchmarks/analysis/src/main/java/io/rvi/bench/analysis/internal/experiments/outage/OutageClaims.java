@@ -30,21 +30,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The claims C33 to C38, from outages. */
+/** Judges claims C33 to C38 from the outage trials. */
 final class OutageClaims {
   private static final List<String> DATA =
       List.of("derived/outages.csv", "derived/outage-trials.csv");
 
-  /** The claims of failover are about three replicas. */
+  /** The failover claims are about three replicas. */
   private static final int REPLICAS = 3;
 
-  /** Fewer trials than this decide nothing about times. */
+  /** The fewest trials that can decide a claim about durations. */
   private static final int TRIALS_MIN = 10;
 
-  /** What a failover may take at the most, in detection times. */
+  /** The longest failover that the claims allow, as a multiple of the failure detection time. */
   private static final double FAILOVER_DETECTIONS = 2;
 
-  /** What an orderly stop may take. */
+  /** The longest outage that the claim allows for a graceful leader shutdown. */
   private static final double ORDERLY_MS = 100;
 
   private static final double NS_PER_MS = 1e6;
@@ -72,7 +72,7 @@ final class OutageClaims {
         withoutQuorum());
   }
 
-  /** A claim in detection times says nothing where the backends have different ones. */
+  /** A claim that is stated in detection times is not judged if the backends' times differ. */
   private Claim ofDetection(Claim claim) {
     return !detectsUnequally
         ? claim
@@ -80,7 +80,7 @@ final class OutageClaims {
             claim.id(), claim.claim(), "the backends detect failures in unequal times");
   }
 
-  /** The claims compare outages, so they leave out a backend with a timer of its own. */
+  /** The claims compare outages, so they leave out backends whose detection time cannot be set. */
   private List<Cell> cells(Predicate<Cell> which) {
     return plan.outages() == null
         ? List.of()
@@ -96,7 +96,7 @@ final class OutageClaims {
     return Replication.of(cell) == Replication.IN_SYNC_SET;
   }
 
-  /** The row of one backend at three replicas, with trials enough; null where there is none. */
+  /** A protocol's row for three replicas; null if there is none with enough trials. */
   private OutageTable.@Nullable Row row(boolean inSync, OutageEvent event) {
     return cells(cell -> cell.replicas() == REPLICAS && isInSync(cell) == inSync).stream()
         .map(cell -> table.row(cell.name(), event))
@@ -115,7 +115,7 @@ final class OutageClaims {
         row -> within(row.detections(), 0, FAILOVER_DETECTIONS));
   }
 
-  /** A claim about each backend's median after one class of events. */
+  /** Judges a claim about the median outage of both protocols after one event type. */
   private Claim ofBoth(
       String id,
       String claim,
@@ -138,7 +138,7 @@ final class OutageClaims {
     return new Claim(id, claim, status, expected, String.join("; ", seen), trials, DATA);
   }
 
-  /** Whether a figure with its interval lies within bounds. */
+  /** Judges whether a figure's whole interval lies within the bounds. */
   private static Status within(Figure figure, double min, double max) {
     double value = Objects.requireNonNull(figure.value());
     double low = Objects.requireNonNullElse(figure.low(), value);
@@ -204,8 +204,8 @@ final class OutageClaims {
   }
 
   /**
-   * How long kills of the leader stopped one backend at three replicas, for each cluster that had
-   * any; one that did not end is as long as was watched.
+   * The outages after leader kills for one protocol with three replicas, in milliseconds, grouped
+   * by cluster. An outage that never ended counts as the time for which it was observed.
    */
   private double[][] killsMs(boolean inSync, Predicate<OutageFinding.Trial> which) {
     List<String> names =
@@ -261,7 +261,7 @@ final class OutageClaims {
                 + control.longest().text(),
             set.trials() + majority.trials(),
             DATA);
-    // A stall stands out from the majority's gap and from ISR's own without an event.
+    // To count as a stall, the gap must be twice both the majority's gap and ISR's fault-free gap.
     double twice =
         2
             * Stream.of(majority, Objects.requireNonNullElse(row(true, OutageEvent.NONE), control))

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class OutageColumns {
   private OutageColumns() {}
 
-  /** One row per cell and class of events, without comparing any with its control. */
+  /** One row per cell and event type, without comparing any with its control. */
   public static Columns<Row> events() {
     return events(new Control(List.of()));
   }
 
-  /** One row per cell and class of events. */
+  /** One row per cell and event type. */
   static Columns<Row> events(Control control) {
     Columns<Row> c = new Columns<>(OutageColumns::prefix);
     c.about(row -> Scenarios.describe(row.event()));
@@ -76,7 +76,7 @@ public final class OutageColumns {
     return c;
   }
 
-  /** One row per cell and class of events, with the mean outage and its two parts. */
+  /** One row per cell and event type, with the mean outage and its two parts. */
   static Columns<Overheads.Row> overheads() {
     Columns<Overheads.Row> c = new Columns<>(row -> prefix(row.cell(), row.event()));
     c.about(row -> Scenarios.describe(row.event()));
@@ -125,12 +125,14 @@ public final class OutageColumns {
     return "outage/" + cell + "/" + event.label() + ".";
   }
 
-  /** What a class of events has no figure of is no gap in the measurement. */
+  /**
+   * Shows a dash for a figure that does not apply to the event, so that it does not look missing.
+   */
   private static String orDash(Figure figure) {
     return figure.value() == null ? "-" : figure.text();
   }
 
-  /** One row per event. */
+  /** One row per trial. */
   static String trialsCsv(List<OutageFinding> clusters) {
     Csv<TrialRow<OutageFinding, Trial>> csv =
         new Csv<TrialRow<OutageFinding, Trial>>()

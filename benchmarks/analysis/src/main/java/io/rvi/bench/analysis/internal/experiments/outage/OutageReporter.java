@@ -27,7 +27,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 
-/** Reports how long writes stopped after each class of events. */
+/** Reports how long writes stopped after each type of event. */
 public final class OutageReporter implements ExperimentReport {
   private static final List<String> LEGEND =
       List.of(
@@ -171,7 +171,7 @@ public final class OutageReporter implements ExperimentReport {
     }
   }
 
-  /** Complains of each trial whose outage does not follow from the acknowledgements. */
+  /** One complaint for each trial whose outage does not follow from the acknowledgements. */
   public static List<String> checkGaps(long[] acksNs, List<OutageFinding.Trial> trials) {
     List<String> complaints = new ArrayList<>();
     for (OutageFinding.Trial trial : trials) {
@@ -187,8 +187,8 @@ public final class OutageReporter implements ExperimentReport {
   }
 
   /**
-   * The longest time between two acknowledgements, from the last one before an event on; a pause
-   * that lasts to the end counts as far as it was seen, if it is the longest.
+   * The longest gap between acknowledgements, starting from the last one before the event. A gap
+   * that is still open counts up to {@code untilNs}.
    */
   public static long longestGapNs(long[] acksNs, long eventNs, long untilNs) {
     long[] seen = Arrays.stream(acksNs).filter(ack -> ack <= untilNs).toArray();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutageTables {
   private static final double NS_PER_MS = 1e6;
 
-  /** Outages above so many detection times are counted. */
+  /** An outage counts as long above this many failure detection times. */
   private static final int LONG_DETECTIONS = 3;
 
   private OutageTables() {}
@@ -53,14 +53,14 @@ public final class OutageTables {
     return split(made, seed, trial -> trial.gap() == null ? null : ms(trial.gap().backNs()));
   }
 
-  /** A single slow append leaves the band, so a time within the control's is noise. */
+  /** One slow append exceeds the latency band, so a recovery time within the control's is noise. */
   private static Figure withoutNoise(Figure back, Figure control) {
     return back.value() != null && control.value() != null && control.value() >= back.value()
         ? Figure.missing("ms", "no longer than without an event")
         : back;
   }
 
-  /** A trial and the cluster that it was made on. */
+  /** A trial and the cluster that it ran on. */
   private record Made(int fork, OutageFinding.Trial trial) {}
 
   private static Row row(

@@ -67,7 +67,7 @@ record RateCheck(Plan run, RatePlan plan, RawCheck check) {
         "which percentiles " + FINDINGS + " has is not by this");
   }
 
-  /** Whether it is that quantile, and is carried exactly if there are operations enough. */
+  /** Whether the percentile has this quantile, and its sample-size flag matches the operations. */
   private static boolean isAt(double quantile, Percentile percentile, OperationTimes times) {
     return percentile.quantile() == quantile
         && percentile.carried() == SampleSize.carries(quantile, times.intended());

@@ -11,30 +11,31 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rates are offered to one cluster: those of the ladder, from the lowest up to the first that
- * is missed; then, some steps long, the geometric middle between the highest rate that held and the
- * next higher one tried, which did not. Decides from verdicts alone.
+ * Chooses the rates to offer to one cluster. It first climbs the ladder of planned rates until one
+ * is missed. It then bisects for a limited number of steps, offering the geometric mean of the
+ * highest rate that held and the next higher rate that was tried. The choice depends only on the
+ * verdicts so far.
  */
 public final class RateClimb {
   private final List<Integer> ladder;
   private final int steps;
-  // Grows only. Rates that are not of the ladder are the steps taken so far.
+  // Entries are never removed. Rates that are not on the ladder are the bisection steps so far.
   private final NavigableMap<Integer, RungVerdict> tried = new TreeMap<>();
 
-  /** A climb before its first rate. */
+  /** Creates a search that has not offered any rate yet. */
   public RateClimb(List<Integer> ladder, int steps) {
     this.ladder = List.copyOf(ladder);
     this.steps = steps;
   }
 
-  /** The rate to offer next; empty when the climb is over. */
+  /** The rate to offer next; empty when the search is over. */
   public OptionalInt next() {
     return tried.containsValue(RungVerdict.MISSED) || tried.size() >= ladder.size()
         ? between()
         : OptionalInt.of(ladder.get(tried.size()));
   }
 
-  /** Halves what is left between held and not held, by ratio, as the ladder's rates stand. */
+  /** The next bisection step. It uses the geometric mean because the ladder is geometric too. */
   private OptionalInt between() {
     Integer held = highestHeld(tried);
     Integer above = held == null ? null : tried.higherKey(held);
@@ -49,12 +50,12 @@ public final class RateClimb {
     return tried.keySet().stream().filter(this::isStep).count();
   }
 
-  /** Whether a rate is a step between two others. */
+  /** Whether a rate is a bisection step rather than a rate of the ladder. */
   public boolean isStep(int rate) {
     return !ladder.contains(rate);
   }
 
-  /** Notes what became of a rate. */
+  /** Records the verdict on an offered rate. */
   public void took(int rate, RungVerdict verdict) {
     if (tried.put(rate, verdict) != null) {
       throw new IllegalStateException(rate + "/s was offered twice");
@@ -62,10 +63,10 @@ public final class RateClimb {
   }
 
   /**
-   * The highest rate that held, whatever became of lower ones: one of these that did not is chance,
-   * as the cluster was offered more later and bore it.
+   * The highest rate that held, regardless of lower ones. A lower rate that did not hold is treated
+   * as noise, because the cluster also sustained a higher one.
    *
-   * @return null where none held
+   * @return null if no rate held
    */
   public static @Nullable Integer highestHeld(NavigableMap<Integer, RungVerdict> verdicts) {
     return verdicts.descendingMap().entrySet().stream()
@@ -83,8 +84,9 @@ public final class RateClimb {
   }
 
   /**
-   * Whether these rates are a climb: each the one that the verdicts before it ask for and, where
-   * nothing failed, up to its end. A rate left out could make a higher one look sustained.
+   * Whether the recorded rates are exactly those that this search would have offered, given their
+   * verdicts. Unless the trial failed, the search must also be complete. An omitted rate could make
+   * a higher one look sustained.
    */
   public static boolean isClimb(RateFinding found, RatePlan plan) {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());

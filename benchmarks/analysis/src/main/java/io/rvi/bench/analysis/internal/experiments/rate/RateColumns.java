@@ -160,7 +160,7 @@ final class RateColumns {
     return csv.text(TrialRow.of(clusters, RateFinding::rungs));
   }
 
-  /** The lowest percentile that lies among failed appends, and so do all above it. */
+  /** The lowest percentile that falls among the failed appends; empty if none does. */
   private static String atLeast(LoadFinding load) {
     return load.p50().atLeast()
         ? "p50"

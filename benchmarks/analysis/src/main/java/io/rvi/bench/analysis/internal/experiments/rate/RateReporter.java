@@ -36,16 +36,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports latency against offered rate, and the highest rate sustained. */
 public final class RateReporter implements ExperimentReport {
-  /** The metric of the highest rate sustained. */
+  /** The metric name of the highest sustained rate. */
   static final String SUSTAINED = "sustained";
 
-  /** The metric of the next higher rate that was tried. */
+  /** The metric name of the next higher rate that was tried. */
   static final String NEXT = SUSTAINED + ".next";
 
-  /** The metric of the median over the clusters' own highest rates. */
+  /** The metric name of the median of each cluster's highest sustained rate. */
   static final String MEDIAN = SUSTAINED + ".median";
 
-  /** The metric of the p99 that it may have, at the most. */
+  /** The metric name of the highest p99 that a sustained rate may have. */
   static final String BOUND = "sustained.bound";
 
   private static final String TITLE = "Rates under a bound on p99";

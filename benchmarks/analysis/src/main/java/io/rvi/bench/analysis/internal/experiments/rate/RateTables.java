@@ -61,7 +61,7 @@ public final class RateTables {
     return new RateTable(rate.latencyMax().toNanos() / NS_PER_MS, rows, sustained);
   }
 
-  /** What a cell's clusters showed. */
+  /** Summarizes the findings of one cell's clusters. */
   private record OfCell(
       Plan run, RatePlan plan, Cell cell, List<RateFinding> found, LoadFigures figures) {
     List<Row> rows() {
@@ -82,7 +82,7 @@ public final class RateTables {
       List<LoadFinding> loads = loadsAt(rate);
       String remark = remark(rate, loads.size());
       int group = RateGroups.size(run, rate);
-      // Where nobody was offered the rate, its figures say why.
+      // If no cluster was offered the rate, each of its figures carries the reason.
       UnaryOperator<Figure> said = one -> loads.isEmpty() ? one.withRemark(remark) : one;
       return new Row(
           cell.name(),
@@ -101,7 +101,7 @@ public final class RateTables {
           remark);
     }
 
-    /** A load that missed its rate is never steady, and says so by that. */
+    /** A load that missed its rate is never steady, so it is not also marked as unsteady. */
     private List<String> marks(List<LoadFinding> loads, String what) {
       boolean areComparable =
           loads.stream().map(LoadFinding::targetPerSecond).distinct().count() == 1
@@ -183,7 +183,10 @@ public final class RateTables {
           marks);
     }
 
-    /** Each cluster's load that shows that a rate held. Earlier rules took only that very rate. */
+    /**
+     * For each cluster, the load with the lowest rate that held and is at least {@code rate}. Older
+     * rules versions use only the loads at exactly that rate.
+     */
     private List<LoadFinding> showing(int rate) {
       if (!Rules.of(run).groupsHighRates()) {
         return loadsAt(rate);
@@ -234,7 +237,7 @@ public final class RateTables {
           .orElse(null);
     }
 
-    /** A climb that has no step at a rate holds it when it holds a higher one. */
+    /** A cluster that was not offered a rate counts as holding it if it held a higher one. */
     private static boolean holds(NavigableMap<Integer, RungVerdict> climb, int rate) {
       RungVerdict verdict = climb.get(rate);
       return verdict == null
@@ -246,7 +249,7 @@ public final class RateTables {
       return loadsAt(rate).stream().allMatch(load -> load.p99().carried());
     }
 
-    /** The lowest rate above that which all climbs hold, that one of them did not hold. */
+    /** The lowest rate that some cluster did not hold, above the highest rate that all held. */
     private Figure next(List<NavigableMap<Integer, RungVerdict>> climbs) {
       Integer held = heldByAll(climbs);
       return climbs.stream()

@@ -27,42 +27,42 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The claims C19 to C21, from slow followers. */
+/** Judges claims C19 to C21 from the slow-follower trials. */
 final class SlowClaims {
   private static final List<String> DATA = List.of("derived/slow.csv", "derived/slow-trials.csv");
 
-  /** Fewer clusters than this decide nothing about latencies. */
+  /** With fewer clusters than this, a latency claim is inconclusive. */
   private static final int TRIALS_MIN = 3;
 
-  /** Of fewer delays than this nobody can say that it is the delay that counts. */
+  /** The fewest different delays that can show that latency depends on the delay. */
   private static final int DELAYS_MIN = 2;
 
   /**
-   * What of an added round trip an in-sync set's median gets longer by: one, and half of one more
-   * where a record waits for a fetch under way; a tenth each for what else there is.
+   * The expected growth of ISR's median, in added round trips: 1, or up to 1.5 if a record has to
+   * wait for a fetch in flight. Each bound has a tolerance of 0.1.
    */
   private static final Bounds WHOLE = new Bounds(0.9, 1.6);
 
-  /** An append waits for the slow ones. */
+  /** Appends wait for the slow followers. */
   private static final Bounds WAITS = new Bounds(0.5, Double.POSITIVE_INFINITY);
 
-  /** It does not wait, though it may be slower for losing a fast follower. */
+  /** Appends do not wait for them, but may slow down because a fast follower became slow. */
   private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAITS.low());
 
-  /** It is not measurably slower. */
+  /** Appends are not measurably slower. */
   private static final Bounds HIDDEN = new Bounds(Double.NEGATIVE_INFINITY, 0.05);
 
   /**
-   * A delay tells where its round trip is so many medians long. The median of a steady load moves
-   * by a quarter of itself, and a majority's by about as much when it loses the quicker follower:
-   * below five medians that is more than the part that shows a slow follower to be hidden.
+   * A delay is used only if its added round trip is at least this many times the median latency.
+   * The median of a steady load varies by a quarter, and a majority's median moves about as much
+   * when its faster follower is slowed. Below five medians, that noise exceeds {@link #HIDDEN}.
    */
   private static final int MEDIANS_MIN = 5;
 
-  /** For so long nobody may be evicted, in seconds: ten minutes. */
+  /** How long the trials must run without an eviction to confirm C20, in seconds. */
   private static final double NEVER_S = 600;
 
-  /** A follower is near half of the lag limit from this part of the limit on. */
+  /** An added round trip of at least this share of the lag limit counts as near half the limit. */
   private static final double NEAR_HALF = 0.4;
 
   private static final double NS_PER_MS = 1e6;
@@ -83,7 +83,7 @@ final class SlowClaims {
     return List.of(slope(), neverEvicted(), twoSlowOfFive());
   }
 
-  /** Rows of delays, of cells of one protocol and replica count. */
+  /** The rows with a link delay, for the cells of one protocol and replica count. */
   private List<SlowTable.Row> delays(boolean inSync, int replicas, Predicate<SlowTable.Row> which) {
     List<String> names =
         slow == null
@@ -100,10 +100,10 @@ final class SlowClaims {
         .toList();
   }
 
-  /** What part of an added round trip may be added to a median, both ends included. */
+  /** Inclusive bounds on the growth of a median, as a share of the added round trip. */
   private record Bounds(double low, double high) {}
 
-  /** Delays of so many followers that are long enough to tell. */
+  /** Accepts rows with this many slow followers and a delay that stands out from the noise. */
   private static Predicate<SlowTable.Row> slowFollowers(int followers) {
     return row -> {
       Double beforeMs = row.p50Before().value();
@@ -113,7 +113,7 @@ final class SlowClaims {
     };
   }
 
-  /** For each repetition, what its median got longer by, in parts of the added round trip. */
+  /** The growth of the median in each repetition, as a share of the added round trip. */
   private double[] added(SlowTable.Row row) {
     return findings.stream()
         .filter(found -> found.cell().equals(row.cell()))
@@ -124,7 +124,7 @@ final class SlowClaims {
         .toArray();
   }
 
-  /** Nothing where a median lies among appends that were not acknowledged. */
+  /** Empty if either median falls among the appends that were not acknowledged. */
   private static DoubleStream addedMs(SlowFinding.Level level) {
     Long before = level.before().p50Ns();
     Long settled = level.settled().p50Ns();
@@ -133,7 +133,7 @@ final class SlowClaims {
         : DoubleStream.of((settled - before) / NS_PER_MS);
   }
 
-  /** The median over repetitions, with its interval or, where they are few, all of them. */
+  /** The median over the repetitions, with its interval, or with their range if they are few. */
   private Figure median(double[] added) {
     Figure median = LoadFigures.medianOf(added, plan.seed(), "x");
     return median.value() == null || median.low() != null
@@ -149,7 +149,7 @@ final class SlowClaims {
             .withIntervalKind(IntervalKind.RANGE);
   }
 
-  /** Every delay has to keep to the bounds by itself, as a long one would outweigh all others. */
+  /** Judges each delay separately, because a long delay would dominate a combined figure. */
   private Status judge(List<SlowTable.Row> rows, Bounds bounds) {
     return Verdicts.ofAll(rows.stream().map(row -> judge(row, bounds)).toList());
   }
@@ -201,7 +201,7 @@ final class SlowClaims {
     String claim =
         "with three replicas, a slow in-sync follower adds its delay to ISR's median"
             + " but not to a majority's";
-    // An evicted follower is not waited for any more, which is another matter.
+    // The leader stops waiting for an evicted follower, so rows with evictions are left out.
     List<SlowTable.Row> set = delays(true, 3, slowFollowers(1).and(row -> row.evictions() == 0));
     List<SlowTable.Row> majority = delays(false, 3, slowFollowers(1));
     if (set.size() < DELAYS_MIN || majority.size() < DELAYS_MIN) {
@@ -247,7 +247,7 @@ final class SlowClaims {
   private Claim neverEvicted() {
     String id = "C20";
     String claim = "a slow follower that stays within the lag limit is never evicted";
-    // Twice the round trip may pass until a follower is seen to have caught up.
+    // The leader may need two round trips to see that a follower has caught up.
     List<SlowTable.Row> within = delays(true, 3, row -> 2 * row.addedRoundTripMs() <= lagLimitMs());
     if (within.isEmpty()) {
       return Verdicts.notRun(id, claim, "no delay within the lag limit");

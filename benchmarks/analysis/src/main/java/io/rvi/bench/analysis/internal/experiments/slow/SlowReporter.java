@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reports what slow followers, pauses and a cut link did. */
+/** Reports the effects of slow followers, pauses and a cut link. */
 public final class SlowReporter implements ExperimentReport {
   static final String SLOW = "slow";
 

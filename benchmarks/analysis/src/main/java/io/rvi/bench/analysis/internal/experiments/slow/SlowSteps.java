@@ -15,7 +15,7 @@ import java.util.List;
 public final class SlowSteps {
   private SlowSteps() {}
 
-  /** Those of these levels that a cell can have, in their order. */
+  /** A step with the given levels that apply to the cell, in their order. */
   public static Step.SlowStep step(Cell cell, int fork, List<SlowLevel> levels) {
     return new Step.SlowStep(
         cell, fork, levels.stream().filter(one -> SlowLevels.appliesTo(one, cell)).toList());

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** The copies that each protocol stores and sends to survive crashes. All of it is theory. */
 final class CopyCost {
-  /** Crashes that the table of costs goes up to. */
+  /** The highest number of crashes in the table of costs. */
   private static final int CRASHES_MAX = 3;
 
   /** The metric, under {@code cost}, of the copies that a healthy cluster waits for. */

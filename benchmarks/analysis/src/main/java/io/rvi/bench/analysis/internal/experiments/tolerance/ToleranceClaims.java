@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The claims C01 to C07, from crashes and losses. Each trial is asked by itself whether it bears a
- * claim out, as one without is enough to refute it; one that could not have told does not count.
+ * Judges claims C01 to C07 from the crash and disk-loss trials. Each trial is checked separately,
+ * because one counterexample refutes a claim. A trial that could not have contradicted the claim
+ * does not count.
  */
 record ToleranceClaims(Plan plan, Findings findings) {
   private static final List<String> DATA =
@@ -72,19 +73,19 @@ record ToleranceClaims(Plan plan, Findings findings) {
   }
 
   /**
-   * What a trial shows of a claim.
+   * One trial's evidence on a claim.
    *
-   * @param figure in words
-   * @param holds whether the claim does
+   * @param figure the observed value, as text
+   * @param holds whether that value agrees with the claim
    */
   private record Shown(String figure, boolean holds) {}
 
-  /** Reads a claim off a repetition of a cell; empty where that could not have contradicted it. */
+  /** Checks a claim against one repetition; empty if the repetition could not contradict it. */
   private interface Reading {
     Optional<Shown> of(Cell cell, CellFinding found);
   }
 
-  /** A claim about each trial of some protocols. */
+  /** Judges a claim that must hold in every trial of the given protocols. */
   private Claim ofEach(
       String id, String claim, String expected, Reading reading, Replication... about) {
     ClaimTally tally = new ClaimTally(about);
@@ -117,7 +118,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
             DATA);
   }
 
-  /** A single replica has no other to lose, so that its trials say nothing of any claim here. */
+  /** Leaves out single-replica cells, which say nothing about any of these claims. */
   private List<Cell> cellsOfSeveral(Replication... protocols) {
     return plan.cells().stream()
         .filter(cell -> cell.replicas() > 1)
@@ -160,7 +161,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
     if (loss == null) {
       return Optional.empty();
     }
-    // Those left after m - 1 losses hold every record, and may still not serve it.
+    // The survivors of m - 1 disk losses may have every record on disk and still not serve it.
     LossFinding.Revival left = loss.revived();
     boolean isLost = left != null && left.lost() > 0;
     int survived = loss.permanentLoss();
@@ -181,7 +182,7 @@ record ToleranceClaims(Plan plan, Findings findings) {
                 "W " + crash.writesResume(), crash.writesResume() == (cell.replicas() - 1) / 2));
   }
 
-  /** What a repetition survived, where it shows both. */
+  /** The W and L of a repetition that decided both. */
   private record Survived(int crashes, int losses) {
     static Optional<Survived> of(CellFinding found) {
       CrashFinding crash = found.crash();
@@ -223,12 +224,12 @@ record ToleranceClaims(Plan plan, Findings findings) {
             refusal.append().equals(REFUSED) && refusal.read().isEmpty()));
   }
 
-  /** One repetition of a set beside one of a majority is a trial. */
+  /** Judges C05. Each pair of one ISR repetition and one majority repetition is a trial. */
   private Claim equalAtMajority() {
     ClaimTally tally = new ClaimTally(Replication.IN_SYNC_SET);
     List<String> seen = new ArrayList<>();
     for (Cell set : cellsOfSeveral(Replication.IN_SYNC_SET)) {
-      // Of two, a majority is both: there nothing is left to compare.
+      // With two replicas a majority is all of them, so the comparison would be trivial.
       if (set.replicas() < 3 || set.minInSync() != set.replicas() / 2 + 1) {
         continue;
       }

@@ -1,4 +1,7 @@
-/** Figures, tables, charts and raw-data checks of the tolerance experiment. */
+/**
+ * Derives the figures, tables and charts of the failure tolerance experiment, judges its claims and
+ * checks its raw data. Start with {@code ToleranceAnalysis}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.experiments.tolerance;
 

@@ -1,4 +1,7 @@
-/** Findings, figures, tables and raw-data checks of the detection experiment. */
+/**
+ * Defines the findings of the {@code detection} experiment, derives its figures and tables, and
+ * checks its raw data. Start with {@code DetectionAnalysis}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.experiments.outage.sweep;
 
