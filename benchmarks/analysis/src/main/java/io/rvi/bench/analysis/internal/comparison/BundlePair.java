@@ -80,9 +80,7 @@ public final class BundlePair {
     return rows;
   }
 
-  /**
-   * Those with the same minimum in sync if there are any; a majority protocol has no such setting.
-   */
+  /** Prefers the counterparts with the same min ISR. A majority protocol has no such setting. */
   private static List<Cell> counterparts(Cell cell, Collection<Cell> others) {
     List<Cell> all = others.stream().filter(one -> Pairing.areCounterparts(cell, one)).toList();
     List<Cell> closest = all.stream().filter(one -> one.minInSync() == cell.minInSync()).toList();

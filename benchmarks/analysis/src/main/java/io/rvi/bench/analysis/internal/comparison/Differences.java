@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 final class Differences {
   private Differences() {}
 
-  /** One line for each. */
+  /** One line for each condition that differs. */
   static List<String> of(Bundle a, Bundle b) throws BundleException {
     return differences(conditions(a), conditions(b));
   }
@@ -39,7 +39,9 @@ final class Differences {
     return differences;
   }
 
-  /** What figures depend on, by name; what changes from run to run by itself is left out. */
+  /**
+   * The conditions that figures depend on, by name, without those that vary from run to run anyway.
+   */
   private static Map<String, String> conditions(Bundle bundle) throws BundleException {
     Map<String, String> conditions = new TreeMap<>();
     // Bundles that predate these keys had their defaults.

@@ -1,4 +1,7 @@
-/** The data, tables and conditions that reports and reviews share. */
+/**
+ * Defines the data, tables and conditions that reports and design reviews share. Start with {@code
+ * ExperimentReport}, the interface through which an experiment contributes to a report.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.documents;
 

@@ -10,11 +10,11 @@ import io.rvi.bench.lab.Topology;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What all figures of a run are measured under. */
+/** Describes the conditions that apply to all figures of a run. */
 public final class RunConditions {
   private RunConditions() {}
 
-  /** One phrase for each. */
+  /** One phrase for each condition. */
   public static List<String> of(Plan plan) {
     Shape shape = plan.shape();
     boolean inOneJvm =

@@ -174,7 +174,7 @@ public final class RunReport {
     return all;
   }
 
-  /** What the table and the notes of these figures say in words, as values. */
+  /** The marks and caveats of the table and of these figures, as structured values. */
   public Qualifiers qualifiers(Predicate<FigureId> figures) throws IOException {
     Map<String, List<Mark>> marks = new HashMap<>();
     CellWarnings.of(run.plan(), run.findings())

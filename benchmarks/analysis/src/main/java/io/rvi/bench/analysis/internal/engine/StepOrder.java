@@ -24,8 +24,9 @@ import java.util.Random;
 import java.util.function.BiFunction;
 
 /**
- * Puts cells and floors in an order drawn from a seed: floors, cells, floors for each group of
- * cells that share them, so that a drift of the machine meets both.
+ * Orders the steps of a plan, shuffled by its seed. Baselines run before and after the cells that
+ * share them, or interleaved with them in a paired plan, so that a drift in the machine's speed
+ * affects both.
  */
 public final class StepOrder {
 
@@ -95,7 +96,7 @@ public final class StepOrder {
         }
       }
       if (isPaired) {
-        // One step has all clusters, and runs the baselines among them.
+        // One step runs all clusters, with the baselines interleaved.
         List<Cell> all = clusters.values().stream().flatMap(List::stream).toList();
         if (!all.isEmpty()) {
           addFloors(floors, fork, steps);
@@ -145,19 +146,19 @@ public final class StepOrder {
     return steps;
   }
 
-  /** Each different floor once, on this side of the cells: a drift of the machine meets both. */
+  /** Adds one step for each distinct baseline. */
   private static void addFloors(List<FloorSpec> floors, int fork, List<Step> steps) {
     floors.stream().distinct().forEach(floor -> steps.add(new Step.FloorStep(floor, fork)));
   }
 
-  /** A copy in the next order that the seed gives. */
+  /** A shuffled copy. Each call advances the seeded generator. */
   public <T> List<T> shuffled(Collection<T> items) {
     List<T> copy = new ArrayList<>(items);
     Collections.shuffle(copy, random);
     return copy;
   }
 
-  /** What cells share that share their floors. */
+  /** The properties that determine a baseline. Cells in the same group share their baselines. */
   private record Group(int replicas, Flush flush, int recordBytes) {
     static Group of(Cell cell) {
       return new Group(cell.replicas(), cell.flush(), cell.recordBytes());

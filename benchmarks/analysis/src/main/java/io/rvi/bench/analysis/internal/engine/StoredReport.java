@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads what a report is made of from a complete bundle. */
+/** Reads the input of a report from a complete bundle. */
 public final class StoredReport {
   private static final String CLAIMS_PATH = "derived/" + DerivedTables.CLAIMS;
 
@@ -91,15 +91,17 @@ public final class StoredReport {
         : data;
   }
 
-  /** A bundle's figures for display, with the limits that its rules may not have stored. */
+  /**
+   * A bundle's figures for display, with the {@link SampleLimits} that older rules did not store.
+   */
   public static List<CitedFigure> figures(Bundle bundle) throws BundleException {
     List<CitedFigure> stored = bundle.figures();
     return derive(bundle, forLimits(bundle), run -> run.shown(stored), stored);
   }
 
   /**
-   * The same for commands that need no raw files, and so must work without them. If one is damaged,
-   * the figures are as the bundle stores them.
+   * Like {@link #figures(Bundle)}, for commands that must work without the raw files. If a file is
+   * damaged, returns the figures as stored.
    */
   public static List<CitedFigure> figuresOrStored(Bundle bundle) throws BundleException {
     List<CitedFigure> stored = bundle.figures();
@@ -113,12 +115,12 @@ public final class StoredReport {
     }
   }
 
-  /** The same for one of its figures, which is faster. */
+  /** Like {@link #figures(Bundle)} for a single figure, which is faster. */
   public static CitedFigure figure(Bundle bundle, CitedFigure stored) throws BundleException {
     return derive(bundle, forLimits(bundle), run -> run.shown(stored), stored);
   }
 
-  /** The same for a few of its figures. */
+  /** Like {@link #figures(Bundle)} for a few figures. */
   public static List<CitedFigure> figures(Bundle bundle, List<CitedFigure> stored)
       throws BundleException {
     Derivation<List<CitedFigure>> each =
@@ -160,14 +162,14 @@ public final class StoredReport {
         : Optional.empty();
   }
 
-  /** For results that come without qualifiers. */
+  /** Infers the qualifiers of results that do not store them. */
   public static Qualifiers inferred(
       DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
     return LegacyQualifiers.of(
         table, figures, conditions.value("optimizingCompiler").equals(Optional.of("false")));
   }
 
-  /** What a bundle says of its validity. */
+  /** The bundle's identity and validity. */
   public static Conditions.Standing standing(Bundle bundle) throws BundleException {
     return new Conditions.Standing(
         bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());

@@ -137,7 +137,7 @@ public final class CellFilter {
     return only(all.cells(), found -> found.cell().equals(name));
   }
 
-  /** The cells of all trials that come after the cells, in their order; a cell may come twice. */
+  /** The cells of the experiments that have their own trials, in order. A cell may appear twice. */
   public static Stream<Cell> trialCells(Plan plan) {
     Stream.Builder<List<Cell>> cells = Stream.builder();
     if (plan.outages() != null) {

@@ -9,14 +9,15 @@ import java.util.OptionalInt;
 
 /** Combines the repetitions of a crash trial. */
 public final class CrashCounts {
-  /** Stands wherever a count would. */
+  /** The text that is shown in place of a count. */
   public static final String UNDECIDED = "undecided";
 
   private CrashCounts() {}
 
   /**
-   * The least count: a failure that is survived only sometimes is not tolerated. An undecided
-   * repetition could have been the least, so only a count below theory stands in spite of one.
+   * The minimum count, because a failure that is survived only sometimes is not tolerated. An
+   * undecided repetition could have had the minimum, so if there is one, only a count below theory
+   * is reported.
    *
    * @param absent the remark if there is no repetition
    */

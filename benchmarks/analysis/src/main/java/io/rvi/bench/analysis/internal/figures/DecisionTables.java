@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** Makes the decision table of a run from its plan and findings, and from nothing else. */
+/** Builds a run's decision table from its plan and findings alone. */
 public final class DecisionTables {
   private static final double NS_PER_MS = 1e6;
 
@@ -69,7 +69,7 @@ public final class DecisionTables {
     return new DecisionTable(tables.stamp(), tables.notes(rows), rows);
   }
 
-  /** A sentence on the method of these rows' p99; empty unless one is pooled. */
+  /** A sentence on how the p99 of these rows was computed; empty unless one of them is pooled. */
   public static Optional<String> pooling(Findings findings, List<DecisionTable.Row> rows) {
     return PooledPercentile.inWords(
             rows.stream()
@@ -80,8 +80,8 @@ public final class DecisionTables {
   }
 
   /**
-   * Each cell that a plan has a step for, of whatever kind: a run of outages alone has no cells of
-   * its own, and its outages are read by cell all the same.
+   * Every cell for which the plan has a step of any kind. This includes the cells of other
+   * experiments, because a run of only outages, for example, still reports its results by cell.
    */
   public static Collection<Cell> tabled(Plan plan) {
     Map<String, Cell> cells = new LinkedHashMap<>();
@@ -91,7 +91,7 @@ public final class DecisionTables {
     return cells.values();
   }
 
-  /** Whether a plan has a step for it: a run of latencies alone leaves some replica counts out. */
+  /** Whether the plan has a step for the cell. A latency-only run skips some replica counts. */
   public static boolean isMeasured(Plan plan, Cell cell) {
     return plan.cells().contains(cell) && Repetitions.of(plan).has(cell, 0);
   }
@@ -220,7 +220,9 @@ public final class DecisionTables {
     return found.pacedP50Ns() / NS_PER_MS;
   }
 
-  /** The median over the floor's; with an interval where both medians have one. */
+  /**
+   * The ratio of the p50 to the baseline's p50, with an interval if both have enough repetitions.
+   */
   private Figure floorRatio(
       List<LoadFinding> loads, Figure p50, List<FloorFinding> floors, Figure floor) {
     Double over = p50.value();
@@ -269,8 +271,8 @@ public final class DecisionTables {
   }
 
   /**
-   * The least over the trials: a tolerance holds each time or it does not hold. A trial that
-   * brought replicas back ended at theory's limit and can only show less.
+   * The minimum over the trials, because a tolerance must hold every time. A trial that did not go
+   * on to a lost record or to the last replica gives only a lower bound, and is left out.
    */
   private static DecisionTable.Tolerance permanentLoss(
       int theory, List<LossFinding> losses, ToIntFunction<LossFinding> measure) {

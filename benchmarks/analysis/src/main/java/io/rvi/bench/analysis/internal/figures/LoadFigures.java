@@ -19,21 +19,24 @@ import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Figures of one load over its repetitions: medians, with an interval where there are enough of
- * them, and refused where one repetition does not show what the figure would say.
+ * Summarizes one load over its repetitions. Each figure is a median, with an interval if there are
+ * enough repetitions. A percentile is reported as missing if any repetition missed its rate or has
+ * too few samples.
  *
- * @param seed of the intervals' resampling
- * @param marksFigures {@link Plan#marksFigures}
+ * @param seed the seed of the bootstrap resampling
+ * @param marksFigures see {@link Plan#marksFigures}
  * @param forksNeeded the fewest repetitions that give a median an interval
  */
 public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   /** The fewest repetitions whose range holds their median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
 
-  /** Fewer trials than this carry no interval. */
+  /** The fewest trials that give an interval. */
   private static final int TRIALS_FOR_INTERVAL = 5;
 
-  /** Nor do trials on fewer clusters: what these differ by would not be in it. */
+  /**
+   * The fewest clusters that give an interval, which must reflect the variation between clusters.
+   */
   private static final int CLUSTERS_FOR_INTERVAL = 2;
 
   /** Fewer clusters than this do not show how much clusters differ. */
@@ -44,7 +47,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
 
   private static final double NS_PER_MS = 1e6;
 
-  /** With a plan's seed and rules. */
+  /** Uses a plan's seed and rules. */
   public LoadFigures(Plan plan) {
     this(plan.seed(), plan.marksFigures(), forksNeeded(plan));
   }
@@ -109,7 +112,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
         .withMarks(SliceMarks.ofTrend(loads));
   }
 
-  /** The median over forks, with an interval where there are enough of them. */
+  /** The median over repetitions, with an interval if there are enough of them. */
   public <T> Figure median(List<T> forks, ToDoubleFunction<T> value, String unit) {
     if (forks.isEmpty()) {
       return Figure.missing(unit, "no repetition succeeded");
@@ -125,7 +128,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
     return withInterval(interval, unit, values, IntervalKind.CONFIDENCE);
   }
 
-  /** The median of trials, with an interval where there are enough of them. */
+  /** The median of trials, with an interval if there are enough of them. */
   public static Figure medianOf(double[] values, long seed, String unit) {
     if (values.length == 0) {
       return Figure.missing(unit, "not seen in any trial");
@@ -168,9 +171,9 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   }
 
   /**
-   * The median of trials that share clusters, with an interval where there are enough of both.
+   * The median of trials that share clusters, with an interval if there are enough of both.
    *
-   * @param clusters the trials of each cluster, finite, in any order; none empty
+   * @param clusters the finite values of each cluster's trials, in any order; none may be empty
    */
   public static Figure medianOfTrials(double[][] clusters, long seed, String unit) {
     double[] trials = Arrays.stream(clusters).flatMapToDouble(Arrays::stream).toArray();

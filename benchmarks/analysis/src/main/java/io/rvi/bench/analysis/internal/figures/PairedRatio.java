@@ -14,18 +14,18 @@ import org.apache.commons.math3.stat.StatUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ratio of two loads that took turns. It is formed within each round, where both meet the same
- * host, then within each repetition. Fresh clusters differ by more than rounds do, so only the
- * spread across repetitions is its uncertainty. A {@linkplain #difference difference} is formed in
- * the same way.
+ * The ratio of two interleaved loads. It is computed for each round, in which both loads see the
+ * same host conditions, and then averaged within each repetition. Fresh clusters differ more than
+ * rounds do, so its uncertainty is taken only from the spread across repetitions. A {@linkplain
+ * #difference difference} is computed in the same way.
  *
- * @param isWithinRun whether the figure's interval is that of one repetition's rounds
+ * @param isWithinRun whether the figure's interval comes from the rounds of a single repetition
  */
 public record PairedRatio(Figure figure, boolean isWithinRun) {
   /** Fewer repetitions, or rounds, give no interval. */
   public static final int REPETITIONS_MIN = 5;
 
-  /** This part of the rounds is left out at each end, so that a stall does not decide. */
+  /** One in this many rounds is trimmed at each end, so that a stall does not decide the mean. */
   private static final int TRIMMED_PART = 5;
 
   private static final double NS_PER_MS = 1e6;
@@ -142,7 +142,7 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
             true));
   }
 
-  /** Sorted. */
+  /** The ratio or difference of each round, sorted. */
   private static double[] rounds(Series over, Series under, Scale scale) {
     return IntStream.range(0, Math.min(over.values().size(), under.values().size()))
         .filter(i -> over.values().get(i) > 0 && under.values().get(i) > 0)
@@ -160,7 +160,7 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
     return StatUtils.mean(sorted, trimmed(sorted), sorted.length - 2 * trimmed(sorted));
   }
 
-  /** Of a trimmed mean, from the variance with the trimmed values moved to the nearest kept one. */
+  /** The standard error of a trimmed mean, from the winsorized variance. */
   private static double standardError(double[] sorted, int kept) {
     double least = sorted[trimmed(sorted)];
     double most = sorted[sorted.length - 1 - trimmed(sorted)];
@@ -182,7 +182,7 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
         "");
   }
 
-  /** Rounded like every result of logarithms. */
+  /** The exponential, {@linkplain #rounded rounded} like every value computed from logarithms. */
   static double exp(double log) {
     return rounded(Math.exp(log));
   }

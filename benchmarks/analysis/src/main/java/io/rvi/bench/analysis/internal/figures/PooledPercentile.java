@@ -77,8 +77,8 @@ public final class PooledPercentile {
     Ranking services = new Ranking(quantile, times, SlowestTimes::serviceNs);
     long valueNs = responses.at(once);
     String remark = remark(operations);
-    // Lateness and slices are judged on the pooled times, so this percentile has no service time
-    // and no single load carries it.
+    // Lateness and slices are judged on the pooled times below. This placeholder has no service
+    // time and counts as having too few samples, so that no single load adds those marks.
     Percentile punctual = new Percentile(quantile, valueNs, false, false, operations);
     List<Mark> marks =
         Mark.union(

@@ -70,8 +70,7 @@ public record SharedClusters(Plan plan) {
   }
 
   /**
-   * Whether its nodes run beside others: a JVM costs minutes of warm-up, a second node next to
-   * nothing.
+   * Whether its nodes share JVMs. A new JVM costs minutes of warm-up, a second node almost none.
    */
   public boolean sharesJvms(Cell cell) {
     return Rules.of(plan).sharesJvms()

@@ -97,7 +97,9 @@ public final class SlowTables {
     return levels.stream().mapToInt(found -> what.applyAsInt(found.rolesDuring())).sum();
   }
 
-  /** Nothing acknowledged before gives no share. */
+  /**
+   * The acknowledgement rate during a level, relative to the rate before; null if that was zero.
+   */
   private static @Nullable Double kept(Level level) {
     SlowFinding.Times times = level.times();
     double before = level.before().ackedWithin() / (double) (times.injectedNs() - times.fromNs());
@@ -115,7 +117,9 @@ public final class SlowTables {
         .orElse(null);
   }
 
-  /** The median over clusters; where a cluster's lies among what failed, at least the others'. */
+  /**
+   * The median over clusters. It is a lower bound if some percentile falls among failed appends.
+   */
   private static Figure percentile(
       List<Level> levels,
       Function<Level, Window> window,

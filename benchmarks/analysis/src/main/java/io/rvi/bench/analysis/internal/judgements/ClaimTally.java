@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Trials that could each have contradicted a claim of what always or never happens, and the verdict
- * that they carry by the rule of {@code Claims}. Those of all cells of a protocol count together,
- * as such a claim is about each of them; those of one protocol say nothing of the other.
+ * Counts the trials that could have contradicted an "always" or "never" claim, and gives the
+ * verdict by the rule in {@code Claims}. Trials of all cells of a protocol are added up, because
+ * the claim covers each of them. Trials of one protocol are no evidence for the other.
  */
 public final class ClaimTally {
-  /** So many trials confirm: with no contradiction they exclude more than 9.5 %. */
+  /**
+   * This many trials without a contradiction confirm a claim. They exclude a failure rate above
+   * 9.5% with 95% confidence.
+   */
   static final int CONFIRMING = 30;
 
   private static final double PERCENT = 100;
@@ -24,7 +27,7 @@ public final class ClaimTally {
   private int against;
 
   /**
-   * No trials yet.
+   * Creates an empty tally.
    *
    * @param about the protocols that the claim is about, one or both
    */
@@ -40,16 +43,16 @@ public final class ClaimTally {
   }
 
   /**
-   * Adds trials.
+   * Adds several trials.
    *
-   * @param decided that could have contradicted the claim
+   * @param decided the number of trials that could have contradicted the claim
    */
   public void add(Replication protocol, int decided, int contradicting) {
     trials.merge(protocol, decided, Integer::sum);
     against += contradicting;
   }
 
-  /** All that could have contradicted the claim. */
+  /** The number of trials that could have contradicted the claim. */
   public int trials() {
     return trials.values().stream().mapToInt(Integer::intValue).sum();
   }
@@ -81,7 +84,7 @@ public final class ClaimTally {
   }
 
   /**
-   * What trials without an event say of it.
+   * Describes the failure rate that this many trials without a failure exclude.
    *
    * @param trials 1 or more
    */
@@ -90,7 +93,7 @@ public final class ClaimTally {
     return "which excludes more than " + Figure.of(most, "%", trials).text() + " (95 % confidence)";
   }
 
-  /** Such as {@code 3 trials}. */
+  /** Formats a count, such as {@code 3 trials}. */
   public static String trials(int count) {
     return count + (count == 1 ? " trial" : " trials");
   }

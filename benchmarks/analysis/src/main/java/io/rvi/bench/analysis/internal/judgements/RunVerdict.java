@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a finished run is good for. Severities decide; the reasons are only displayed. */
+/**
+ * Collects the problems of a finished run and derives its validity. Only their severities decide;
+ * the reasons are for display.
+ */
 public final class RunVerdict {
 
   private final Set<Problem> problems = new LinkedHashSet<>();
@@ -97,12 +100,12 @@ public final class RunVerdict {
     return new CellVerdict(this, new Problem.Scope(experiment, cell, "", false), where);
   }
 
-  /** All problems, gravest first. */
+  /** All problems, most severe first. */
   public List<Problem> problems() {
     return problems.stream().sorted(Comparator.comparing(Problem::severity)).toList();
   }
 
-  /** The gravest problem that fails the run; empty if it passed. */
+  /** The severity of the worst problem that fails the run; empty if it passed. */
   public Optional<Severity> failure() {
     return problems().stream()
         .map(Problem::severity)
@@ -121,7 +124,7 @@ public final class RunVerdict {
     return reasons().isEmpty() ? Validity.VALID : Validity.DEGRADED;
   }
 
-  /** Why the bundle is not valid, gravest first. */
+  /** Why the bundle is not valid, most severe reason first. */
   public List<String> reasons() {
     return Problem.reasons(problems());
   }

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** Builds and combines verdicts on claims. */
 public final class Verdicts {
-  /** Their wording names a size, so the right direction alone does not confirm them. */
+  /** These claims state a magnitude, so the right direction alone does not confirm them. */
   private static final Set<String> STATE_A_SIZE = Set.of("C16", "C34", "C36");
 
   private Verdicts() {}
@@ -21,7 +21,7 @@ public final class Verdicts {
     return new Claim(id, claim, Status.NOT_RUN, "", why, 0, List.of());
   }
 
-  /** What parts that all have to hold make of a whole. */
+  /** Combines the verdicts on several parts that must all hold. */
   public static Status ofAll(Collection<Status> parts) {
     if (parts.contains(Status.REFUTED)) {
       return Status.REFUTED;

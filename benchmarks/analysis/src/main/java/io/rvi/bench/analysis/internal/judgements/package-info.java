@@ -1,4 +1,7 @@
-/** Judges a run's validity and claims, and whether its stored values follow from its raw files. */
+/**
+ * Judges a run's validity and claims, and whether its stored values follow from its raw files.
+ * Start with {@code RunVerdict}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.judgements;
 

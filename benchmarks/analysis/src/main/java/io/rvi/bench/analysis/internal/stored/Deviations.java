@@ -22,9 +22,9 @@ public record Deviations(
   /** Those of a bundle without the file. */
   public static final Deviations NONE = new Deviations(List.of(), List.of());
 
-  /** What became of a setting. */
+  /** Why a setting did not take effect as written. */
   public enum Kind {
-    /** A stronger source, or a later option, set the same key. */
+    /** A source with higher precedence, or a later option, set the same key. */
     OVERRIDDEN,
     /** It was lowered to a limit. */
     REDUCED,

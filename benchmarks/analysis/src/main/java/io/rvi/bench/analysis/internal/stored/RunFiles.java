@@ -54,9 +54,9 @@ public final class RunFiles {
   }
 
   /**
-   * Reads plain data.
+   * Parses JSON into a value of the given type.
    *
-   * @throws IllegalArgumentException when it is not that
+   * @throws IllegalArgumentException if the text is malformed
    */
   public static <T> T read(String text, Class<T> type) {
     return convert(Json.parse(text), type);

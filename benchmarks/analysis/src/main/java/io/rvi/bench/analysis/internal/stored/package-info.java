@@ -1,4 +1,7 @@
-/** The JSON files that a run stores in its bundle. */
+/**
+ * Reads and writes the JSON files that a run stores in its bundle, and locates bundles. Start with
+ * {@code RunFiles}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.stored;
 

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * One pair of axes with its curves. A value stands nearer to its own point than to any other curve.
+ * One pair of axes with its curves. A value label is placed nearer to its own curve than to any
+ * other.
  */
 final class Panel {
   /** Keeps the outermost points, and their labels, away from the edges. */
@@ -23,7 +24,7 @@ final class Panel {
   /** How much farther than its own curve every other must be from a label, in pixels. */
   private static final int CLEARANCE = 4;
 
-  /** Where a value may stand, in order of preference: label widths across, pixels down. */
+  /** Candidate label offsets in order of preference: x in label widths, y in pixels. */
   private static final double[][] PLACES = {
     {0, -13},
     {-0.3, -13},
@@ -79,7 +80,7 @@ final class Panel {
   void curves(List<LinePlot.Curve> curves) {
     List<Label> labels = new ArrayList<>();
     for (LinePlot.Curve curve : curves) {
-      // Values on a linear scale often coincide, so their curves stand slightly apart.
+      // Values on a linear scale often coincide, so their curves are shifted slightly apart.
       double shift = up.isLog() ? 0 : 5 * (curves.indexOf(curve) - (curves.size() - 1) / 2.0);
       join(curve, shift);
       for (Point point : curve.points()) {
@@ -88,7 +89,7 @@ final class Panel {
       }
     }
 
-    // Marks must be visible, so they choose their places first.
+    // Marks must be visible, so labels with marks are placed first.
     labels.sort(Comparator.comparing(label -> label.figure().marks().isEmpty()));
     labels.forEach(this::place);
   }

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Maps values of an axis to 0 to 1, with the ticks that a reader is to see.
+ * A chart axis: maps values to positions from 0 to 1 and holds the ticks to draw.
  *
- * @param low the value at 0
- * @param high the value at 1, above {@code low}
- * @param isLog whether equal ratios have equal lengths; both ends are then above 0
- * @param ticks where lines and labels stand
+ * @param low the value at position 0
+ * @param high the value at position 1, above {@code low}
+ * @param isLog whether the axis is logarithmic, in which case both ends are above 0
+ * @param ticks the positions of the grid lines and their labels
  */
 record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
-  /** A labelled place. */
+  /** A labelled value on the axis. */
   record Tick(double value, String label) {
     /** Large numbers are shortened to fit beside a vertical axis. */
     static Tick of(double value) {
@@ -29,7 +29,10 @@ record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
     }
   }
 
-  /** Around the positive values, with ticks at 1, 2 and 5, or at decades if the range is wide. */
+  /**
+   * A logarithmic axis that covers the positive values. It has ticks at 1, 2 and 5 times each power
+   * of ten, or only at the powers of ten if the range is wide.
+   */
   static Scale log(Collection<Double> values) {
     double low = values.stream().filter(one -> one > 0).min(Double::compare).orElse(1.0) / 1.8;
     double high = Collections.max(values) * 1.5;
@@ -43,7 +46,7 @@ record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
     return new Scale(low, high, true, ticks);
   }
 
-  /** From 0 to at least a value, in steps of 1, 2 or 5 times a power of ten. */
+  /** A linear axis from 0 to at least {@code most}, in steps of 1, 2 or 5 times a power of ten. */
   static Scale linear(double most, boolean isCount, int stepsMax) {
     double step = step(Math.max(most / stepsMax, isCount ? 1 : 1e-9));
     int count = Math.max(1, (int) Math.ceil(most / step - 1e-9));
@@ -54,7 +57,7 @@ record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
         IntStream.rangeClosed(0, count).mapToObj(i -> Tick.of(i * step)).toList());
   }
 
-  /** From the first of at least two different places to the last. */
+  /** An axis from the lowest to the highest tick. At least two ticks must differ in value. */
   static Scale of(List<Tick> places, boolean isLog) {
     List<Tick> ticks =
         places.stream().distinct().sorted(Comparator.comparingDouble(Tick::value)).toList();
@@ -71,7 +74,7 @@ record Scale(double low, double high, boolean isLog, List<Tick> ticks) {
     return 10 * power;
   }
 
-  /** The share of the axis at which a value stands; outside values are drawn at the end. */
+  /** The position of a value, from 0 to 1. Values outside the axis are clamped to its ends. */
   double at(double value) {
     double share =
         isLog

@@ -92,7 +92,7 @@ record Design(
             + ")";
   }
 
-  /** What tells it from the others, apart from the replica count. */
+  /** What distinguishes it from the other designs, apart from the replica count. */
   String name(List<Design> all) {
     return ConditionsText.join(backend, minIsr(all), storage(all));
   }

@@ -37,7 +37,7 @@ record Reading(
     return companion().filter(other -> Figures.value(other) != value()).isPresent();
   }
 
-  /** The figures whose values its text has. */
+  /** The figures whose values appear in its text. */
   List<CitedFigure> figures() {
     return Stream.concat(Stream.of(figure), companion().stream()).toList();
   }

@@ -144,7 +144,7 @@ final class Readings {
         .flatMap(known -> readings.stream().map(one -> known.meanings().basis(one.figure())))
         .flatMap(basis -> Stream.ofNullable(basis.sample()))
 
-        // A released entry point has no findings, from which the trials made would follow.
+        // Released entry points pass no findings, so their count of trials run can be too low.
         .filter(sample -> sample.size() <= sample.outOf())
         .map(Sample::words)
         .distinct()

@@ -1,4 +1,7 @@
-/** A run's summary, charts and report, which are built from the table of metrics. */
+/**
+ * Builds a run's summary, charts and report. Start with {@code Metrics}, the table of figures that
+ * drives all three, and then read {@code ReportDocument}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.documents.report;
 

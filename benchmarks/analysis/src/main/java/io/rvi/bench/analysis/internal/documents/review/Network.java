@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 /**
  * The links over which one experiment of a bundle measured times.
  *
- * @param prefix of its latency metrics, before the percentile
- * @param roundTripMs including what the harness added
+ * @param prefix the start of its latency metric names, before the percentile
+ * @param roundTripMs the round trip, including any delay that the harness added
  */
 record Network(Source source, Subject subject, String prefix, double roundTripMs) {
   /** From this round trip on, replicas count as distant. Zones of one region are closer. */
   static final double DISTANT_MS = 5;
 
-  /** A measurement stands for hardware whose times differ from its own by at most this factor. */
+  /** A measurement represents hardware whose times differ from its own by at most this factor. */
   private static final double TOLERANCE = 1.25;
 
   /** A round trip is usually shorter than this on one site, and about this between zones. */
   private static final double ZONES_MS = 1;
 
-  /** Those over which a bundle measured latency. */
+  /** The networks over which a bundle measured latency. */
   static List<Network> of(Source source) {
     double ownMs = source.millis(Conditions.ROUND_TRIP);
     // The overhead includes the machine's own round trip. Not every bundle has measured it.
@@ -75,7 +75,7 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return source.read(subject, "high-rate." + prefix + "p99");
   }
 
-  /** How unlike the reader's links these are; 0 if they can stand for them. */
+  /** How much these links differ from the reader's; 0 if they can represent them. */
   double distance(Requirements wanted) {
     if (wanted.roundTripMs() > 0) {
       double ratio = Words.rough(roundTripMs) / wanted.roundTripMs();

@@ -94,7 +94,7 @@ record Timers(double writeMs, List<Measured> stalls) {
                         .append(seen.between("; ", ""))
                         .say("."))));
     if (stalls.stream().anyMatch(one -> one.figure().atLeast())) {
-      return steps; // No limit is ample for a stall whose end was not seen.
+      return steps; // If a stall never ended, no limit can be assumed to cover it.
     }
     double ampleMs =
         stalls.stream()

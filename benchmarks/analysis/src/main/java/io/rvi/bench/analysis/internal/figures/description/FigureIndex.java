@@ -20,7 +20,7 @@ public final class FigureIndex {
   private final Map<FigureId, CitedFigure> byId = new LinkedHashMap<>();
   private final Map<String, Long> pooled;
 
-  /** Of two figures with one id, the later one counts. */
+  /** Indexes figures. If two have the same id, the later one wins. */
   public FigureIndex(Collection<CitedFigure> figures) {
     this(figures, Map.of());
   }
@@ -32,21 +32,19 @@ public final class FigureIndex {
   }
 
   /**
-   * Whether a figure is what one trial showed, or one moment of it, such as {@code
-   * f00.kill1-leader}: there are thousands, so a report does not list them.
+   * Whether a figure describes a single trial, such as {@code f00.kill1-leader}. There are
+   * thousands of these, so a report does not list them.
    */
   public static boolean isOfOneTrial(CitedFigure figure) {
     return OF_ONE_TRIAL.matcher(figure.id().metric()).find();
   }
 
-  /**
-   * All others, in the order of the bundle: those of a cell, a class of events, a level, a rate.
-   */
+  /** The figures that summarize a cell, event type, level or rate, in the order of the bundle. */
   public List<CitedFigure> ofSeveralTrials() {
     return byId.values().stream().filter(figure -> !isOfOneTrial(figure)).toList();
   }
 
-  /** All, in the order of the bundle. */
+  /** All figures, in the order of the bundle. */
   public List<CitedFigure> all() {
     return List.copyOf(byId.values());
   }

@@ -100,27 +100,25 @@ public final class Figures {
     return figure.low() != null && figure.high() != null;
   }
 
-  /** The value; 0 where there is none. */
+  /** The value; 0 if there is none. */
   public static double value(CitedFigure figure) {
     Double value = figure.value();
     return value == null ? 0 : value;
   }
 
-  /** The lower end of the interval; the value where there is none. */
+  /** The lower end of the interval, or the value if there is no interval. */
   public static double low(CitedFigure figure) {
     Double low = figure.low();
     return low == null ? value(figure) : low;
   }
 
-  /** The upper end of the interval; the value where there is none. */
+  /** The upper end of the interval, or the value if there is no interval. */
   public static double high(CitedFigure figure) {
     Double high = figure.high();
     return high == null ? value(figure) : high;
   }
 
-  /**
-   * How many fresh runs are behind figures, such as {@code 1 cluster} or {@code 2 to 3 clusters}.
-   */
+  /** The sample sizes of some figures, such as {@code 1 cluster} or {@code 2 to 3 clusters}. */
   public static String sample(Collection<CitedFigure> figures, String noun) {
     int least = figures.stream().mapToInt(CitedFigure::forks).min().orElse(0);
     int most = figures.stream().mapToInt(CitedFigure::forks).max().orElse(0);
@@ -173,7 +171,9 @@ public final class Figures {
     };
   }
 
-  /** The same for a value of {@code fsyncDelay}, which older bundles lack. */
+  /**
+   * Describes a value of {@code fsyncDelay}; empty for a real disk or an older bundle without one.
+   */
   public static String simulatedDisk(String delay) {
     return !delay.isEmpty() && FsyncDelay.delays(delay)
         ? "simulated disk (fsync delayed by " + delay + ")"

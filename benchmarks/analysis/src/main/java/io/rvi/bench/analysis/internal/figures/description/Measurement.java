@@ -18,8 +18,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an experiment measured some figures of one cell. Its methods change and return it, so make
- * one for each use.
+ * Describes how an experiment measured some figures of one cell. It is a mutable builder, so create
+ * a new one for each use.
  */
 public final class Measurement {
   final String experiment;
@@ -33,7 +33,7 @@ public final class Measurement {
   Function<RunData, String> load = run -> "";
   String part = "";
 
-  /** The trials or repetitions that were made; a total is over all of them. */
+  /** The number of trials or repetitions that were run. A total covers all of them. */
   final long made;
 
   /** Null if each observation had a cluster of its own. */
@@ -42,7 +42,7 @@ public final class Measurement {
   /** The operations that its percentile is pooled over; 0 if it is not pooled. */
   long pooled;
 
-  /** Whether a sample says how many of the trials made entered a figure. */
+  /** Whether a sample says how many of the trials that were run contributed to a figure. */
   boolean showsShare;
 
   /** What its figures count, in words; null if their unit says so. */
@@ -60,7 +60,7 @@ public final class Measurement {
     WORKLOAD,
     LINK_DELAY,
     FAILURE_DETECTION,
-    /** On remote hosts, each stood for a zone. */
+    /** On remote hosts, each host represented a zone. */
     ZONES,
     /** The plan may have put the nodes into the client's JVM. */
     GRID_LOAD,

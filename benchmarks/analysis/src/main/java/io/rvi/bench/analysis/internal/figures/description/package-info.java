@@ -1,4 +1,4 @@
-/** Gives each figure its id, meaning, sample and conditions. */
+/** Gives each figure its id, meaning, sample and conditions. Start with {@code Measurement}. */
 @NullMarked
 package io.rvi.bench.analysis.internal.figures.description;
 

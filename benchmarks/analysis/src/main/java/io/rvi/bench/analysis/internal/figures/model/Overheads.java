@@ -61,7 +61,7 @@ record Overheads(Plan plan, JsonNode parity) {
     return set > 0 ? set : stated(ParityItem.REPLICATION_WINDOW, cell).orElse(usual);
   }
 
-  /** Another product may serve a connection's requests one after the other, as Kafka does. */
+  /** Another product may serve a connection's requests serially, as Kafka does. */
   private int inFlight(Cell cell) {
     return cell.has(Cell.Trait.EXTERNAL) ? 1 : stated(ParityItem.IN_FLIGHT, cell).orElse(1);
   }

@@ -1,4 +1,7 @@
-/** The model of {@code rvi predict}, fitted to a bundle so that it applies to other hardware. */
+/**
+ * Fits the latency model of {@code rvi predict} to a bundle, so that its measurements can be
+ * applied to other hardware. Start with {@code LatencyModel}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.figures.model;
 

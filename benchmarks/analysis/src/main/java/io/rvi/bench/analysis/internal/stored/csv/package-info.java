@@ -1,4 +1,4 @@
-/** The CSV writer used for every derived and exported table. */
+/** Writes every derived and exported CSV table. The only class is {@code Csv}. */
 @NullMarked
 package io.rvi.bench.analysis.internal.stored.csv;
 

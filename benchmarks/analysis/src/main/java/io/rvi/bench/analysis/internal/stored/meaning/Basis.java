@@ -29,7 +29,7 @@ public record Basis(
     MEASURED,
     /** It describes a steady load, and not a fault. */
     UNDER_LOAD,
-    /** JIT compilation decides its value. */
+    /** Its value depends on JIT compilation. */
     SPEED,
     /**
      * It carries the marks of its load itself, so those of its cell's other figures do not apply.

@@ -18,7 +18,7 @@ public final class Meanings {
   private final List<Problem> problems;
   private final Map<CitedFigure, Basis> known = new ConcurrentHashMap<>();
 
-  /** A result that contradicts theory is no caveat, so such problems are left out. */
+  /** A result that contradicts theory is not a caveat, so such problems are left out. */
   public Meanings(Function<CitedFigure, Basis> bases, List<Problem> problems) {
     this.source = bases;
     this.problems =
@@ -30,7 +30,7 @@ public final class Meanings {
     return known.computeIfAbsent(figure, source);
   }
 
-  /** Why the bundle is not valid, gravest first. */
+  /** Why the bundle is not valid, most severe problem first. */
   public List<Problem> problems() {
     return problems;
   }

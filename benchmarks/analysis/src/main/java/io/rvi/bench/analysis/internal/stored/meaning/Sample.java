@@ -5,9 +5,9 @@ import java.util.Locale;
 /**
  * The observations behind a figure.
  *
- * @param size how many entered it
- * @param outOf how many were made; at least {@code size}
- * @param clusters on how many fresh clusters; 0 for a baseline, which has none
+ * @param size how many contributed to it
+ * @param outOf how many were run; at least {@code size}
+ * @param clusters the number of fresh clusters; 0 for a baseline, which has none
  */
 public record Sample(Unit unit, long size, long outOf, long clusters) {
   /** What one observation is. Trials on one cluster are not independent. */

@@ -1,6 +1,6 @@
 package io.rvi.bench.analysis.internal.stored.meaning;
 
-/** Kinds of problem, gravest first. */
+/** The kinds of problem, most severe first. */
 public enum Severity {
   /** A safety guarantee was violated. */
   UNSAFE,

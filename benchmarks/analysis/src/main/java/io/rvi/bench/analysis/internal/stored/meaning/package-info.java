@@ -1,6 +1,6 @@
 /**
- * What a bundle's figures mean and what limits them, as records. Decisions use their fields; their
- * words are only displayed.
+ * Defines the records that say what a bundle's figures mean and what limits them. Code decides on
+ * their structured fields; their text is only for display. Start with {@code Meanings}.
  */
 @NullMarked
 package io.rvi.bench.analysis.internal.stored.meaning;

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which floor lies under which cell. */
+/** Maps cells to their baselines, and names the baselines' findings. */
 public final class Floors {
   /**
-   * The links of the second protocol comparison, each way. Waiting for all costs more only where
-   * followers differ.
+   * The one-way link delay of the second protocol comparison. Waiting for all followers costs more
+   * than waiting for a majority only if their delays differ.
    */
   public static final String JITTER = "lognormal(0.5ms, 0.3)";
 
@@ -29,7 +29,7 @@ public final class Floors {
 
   private Floors() {}
 
-  /** The floor under a cell. */
+  /** The baseline of a cell. */
   public static FloorSpec under(Cell cell) {
     return of(Replication.of(cell), cell.replicas(), cell.flush(), cell.recordBytes());
   }
@@ -86,7 +86,7 @@ public final class Floors {
         .toList();
   }
 
-  /** The floor of a kind of replication. */
+  /** The baseline with the acknowledgement rule of a replication protocol. */
   public static FloorSpec of(Replication replication, int replicas, Flush flush, int recordBytes) {
     int acks = replication == Replication.IN_SYNC_SET ? replicas - 1 : replicas / 2;
     return new FloorSpec(replicas, acks, flush, recordBytes);

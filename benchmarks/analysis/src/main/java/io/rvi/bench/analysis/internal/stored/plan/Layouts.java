@@ -7,13 +7,13 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import java.util.Map;
 
-/** What follows from the partitions and clients of a load. */
+/** Helpers for the layout of a load: its partitions, producers and consumers. */
 public final class Layouts {
   /** Why the baseline, the predictions and the claims about latency do not apply to a layout. */
   public static final String SINGLE_ONLY =
       "applies only to one partition with one producer and no consumer";
 
-  /** How the name of the file of a load's operations, timed to their receipt, ends. */
+  /** The suffix of the file that times a load's operations until a consumer received them. */
   public static final String END_TO_END_FILE = ".end-to-end.csv.gz";
 
   /** The number of zones that a deployment spans. */

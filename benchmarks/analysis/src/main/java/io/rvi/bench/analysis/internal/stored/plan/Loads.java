@@ -15,36 +15,40 @@ import org.jspecify.annotations.Nullable;
 
 /** Interprets a {@link Shape}, whose optional components are null in older plans. */
 public final class Loads {
-  /** From so many appends a round trip on, one waits for another often enough to show. */
+  /** At this many appends per round trip or more, queueing between appends becomes visible. */
   public static final double APART_BELOW = 0.2;
 
-  /** The implementation's own time is taken for such a part of the measured time. */
+  /** The measured time is divided by this to get {@link #ownTime}. */
   private static final int OWN_PART = 6;
 
   /** Operations that start at once in {@link Workload.Rhythm#BURSTS}. */
   private static final int BURST = 10;
 
-  /** A full pipeline needs time to fill, so its rounds are never shorter than a third. */
+  /**
+   * A pipeline needs time to fill, so the time at saturation is split into at most three rounds.
+   */
   private static final int THROUGHPUT_ROUNDS_MAX = 3;
 
   private Loads() {}
 
-  /** How long the implementation's own time is taken before links are delayed. */
+  /**
+   * How long latency is measured before links are delayed, to find the implementation's overhead.
+   */
   public static Duration ownTime(Shape shape) {
     return shape.measured().dividedBy(OWN_PART);
   }
 
-  /** The same with another length of what is counted of the load; zero for no load. */
+  /** A copy with another length of the measured phase; zero means no load. */
   public static Shape withMeasured(Shape shape, Duration length) {
     return with(shape, shape.ratePerSecond(), length, shape.rounds());
   }
 
-  /** The same at another rate. */
+  /** A copy with another rate. */
   public static Shape withRate(Shape shape, double ratePerSecond) {
     return with(shape, ratePerSecond, shape.measured(), shape.rounds());
   }
 
-  /** The same in another number of rounds. */
+  /** A copy with another number of rounds. */
   public static Shape withRounds(Shape shape, int rounds) {
     return with(shape, shape.ratePerSecond(), shape.measured(), rounds);
   }
@@ -63,7 +67,7 @@ public final class Loads {
         rounds);
   }
 
-  /** What the open loop asks for. */
+  /** The workload of the open loop. */
   public static Workload workload(Shape shape) {
     return shape.workload() == null ? Workload.APPENDS : shape.workload();
   }
@@ -73,40 +77,40 @@ public final class Loads {
     return shape.rounds() == null ? 1 : shape.rounds();
   }
 
-  /** The number of interleaved rounds at full speed. */
+  /** The number of interleaved rounds at saturation. */
   public static int throughputRounds(Shape shape) {
     return Math.min(THROUGHPUT_ROUNDS_MAX, rounds(shape));
   }
 
-  /** Records of each topic of a loss trial; 0 when permanent loss is not tried. */
+  /** The number of records in each topic of a disk-loss trial; 0 if there are no such trials. */
   public static int lossRecords(Shape shape) {
     return shape.lossRecords() == null ? 0 : shape.lossRecords();
   }
 
-  /** The delay of every link between nodes, each way; empty for links as they are. */
+  /** The one-way delay injected on every link between nodes; empty if there is none. */
   public static Optional<Delay> delay(Shape shape) {
     return Optional.ofNullable(shape.linkDelay()).map(Delay::parse);
   }
 
-  /** The same of a cell's links; empty for a single replica, which has none. */
+  /** The one-way delay on a cell's links; empty for a single replica, which has no links. */
   public static Optional<Delay> delay(Shape shape, Cell cell) {
     return cell.replicas() > 1 ? delay(shape) : Optional.empty();
   }
 
   /**
-   * Appends in a mean round trip over delayed links; 0 for links as they are. Theory of single
-   * appends holds below {@link #APART_BELOW}.
+   * The number of appends per mean injected round trip; 0 without a link delay. The model of one
+   * append at a time holds below {@link #APART_BELOW}.
    */
   public static double appendsPerRoundTrip(Shape shape) {
     return delay(shape).map(delay -> shape.ratePerSecond() * 2 * delay.meanNs() / 1e9).orElse(0.0);
   }
 
-  /** Whether there is a part under load. */
+  /** Whether there is a load phase. */
   public static boolean hasLoad(Shape shape) {
     return !shape.measured().isZero();
   }
 
-  /** What an even load of appends is not, such as {@code , bursts of 10}; else nothing. */
+  /** A phrase for the arrival pattern, such as {@code , in bursts of 10,}; empty if it is even. */
   public static String rhythmInWords(Shape shape) {
     return switch (workload(shape).rhythm()) {
       case CONSTANT -> "";

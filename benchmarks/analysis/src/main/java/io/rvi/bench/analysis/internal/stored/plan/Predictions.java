@@ -18,15 +18,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What theory expects of a cell. */
+/** Computes what theory predicts for a cell. */
 public final class Predictions {
-  /** A leader's own time where none is assumed; the model wants one above 0. */
+  /** Stands in for a leader service time of zero, because the model requires a positive one. */
   private static final double NO_TIME_S = 1e-9;
 
-  /** Enough for a p99 that chance moves by a per cent at the most. */
+  /** Enough samples to keep the sampling error of a p99 within one percent. */
   private static final int SAMPLES = 200_000;
 
-  /** The same plan, on the same calibration, has the same predictions. */
+  /** The seed is fixed so that the same plan and calibration give the same predictions. */
   private static final long SAMPLES_SEED = 1;
 
   private Predictions() {}
@@ -41,16 +41,16 @@ public final class Predictions {
         : Tolerance.ofMajority(cell.replicas());
   }
 
-  /** The fewest replicas that may acknowledge a record, its leader among them. */
+  /** The fewest replicas that may acknowledge a record, including the leader. */
   public static int smallestAckSet(Cell cell) {
     return cell.declaresProtocol() ? tolerance(cell).permanentLoss() + 1 : NO_THEORY;
   }
 
   /**
-   * What a cell's latency would be if the implementation took no time of its own: round trips and
-   * fsyncs as they were measured right before, put together by theory. What is seen above it is the
-   * implementation's, and the processors' that nodes share. Over delayed links nothing is expected
-   * where appends are not a round trip apart: bytes that wait for those before them are no longer
+   * Predicts a cell's latency for an implementation without overhead, from the round trips and
+   * fsyncs that were calibrated just before the run. Any measured excess comes from the
+   * implementation and from nodes that share CPUs. With delayed links there is no prediction if
+   * appends overlap, because bytes then queue behind earlier ones and their delays are no longer
    * independent.
    */
   public static List<Prediction> latency(Cell cell, Shape shape, Calibration found) {
@@ -80,8 +80,8 @@ public final class Predictions {
                 isDelayed ? delayedTrip(shape, found) : found.loopback().delay(),
                 Double.MAX_VALUE,
                 found.fsync().delay(),
-                // Appends that are evenly spaced, further apart than round trips take, find a
-                // follower's fetch waiting at the leader.
+                // If appends are evenly spaced and more than a round trip apart, each one finds the
+                // follower's fetch already waiting at the leader.
                 isDelayed),
             protocol,
             cell.replicas());
@@ -97,7 +97,9 @@ public final class Predictions {
     return predictions;
   }
 
-  /** A round trip between nodes, in seconds: as calibrated, and the delay of each way on top. */
+  /**
+   * The round trip between nodes in seconds: the calibrated one plus the delay in each direction.
+   */
   private static Delay delayedTrip(Shape shape, Calibration found) {
     Delay loopback = found.loopback().delay();
     var oneWay = Loads.delay(shape).orElseThrow();
@@ -116,7 +118,7 @@ public final class Predictions {
     return Math.round(ms * 1e4) / 1e4;
   }
 
-  /** Every expectation of a cell. */
+  /** A cell's predictions for W, L, L_full and lost records. */
   public static List<Prediction> of(Cell cell) {
     Tolerance tolerance = tolerance(cell);
     List<Prediction> predictions = new ArrayList<>();

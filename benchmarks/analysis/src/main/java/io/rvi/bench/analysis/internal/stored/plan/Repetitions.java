@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each repetition of a cell consists of: load, crashes, or both.
+ * Decides what each repetition of a cell consists of: a load, crashes, or both.
  *
- * @param usual fresh clusters per cell, 1 or more
- * @param shape how each is measured
- * @param scope which cells are loaded, and how often; null for all of them, as often as usual
- * @param crashedOnce the flush classes that only the first repetition crashes
+ * @param usual the default number of fresh clusters per cell, 1 or more
+ * @param shape how each cluster is measured
+ * @param scope which cells get a load, and how often; null for all cells, {@code usual} times each
+ * @param crashedOnce the flush classes whose cells are crashed only in the first repetition
  */
 public record Repetitions(
     int usual, Shape shape, @Nullable LoadScope scope, Set<Flush> crashedOnce) {
@@ -36,17 +36,17 @@ public record Repetitions(
     return new Repetitions(plan.repetitions(), plan.shape(), plan.load(), further);
   }
 
-  /** Fresh clusters of the cell that has most. */
+  /** The highest number of repetitions that any cell has. */
   public int most() {
     return Math.max(usual, scope == null ? 0 : scope.repetitions());
   }
 
-  /** Fresh clusters of a cell that has a part under load. */
+  /** The number of repetitions with a load, for the cells that get one. */
   public int underLoad() {
     return scope == null ? usual : scope.repetitions();
   }
 
-  /** Whether a cell has a part under load at all. */
+  /** Whether any repetition puts the cell under load. */
   public boolean loads(Cell cell) {
     return Loads.hasLoad(shape) && (scope == null || scope.cells().contains(cell.name()));
   }
@@ -64,8 +64,9 @@ public record Repetitions(
   }
 
   /**
-   * Whether baselines surround this repetition's loads. Where loads are repeated more often than
-   * usual, the usual number of repetitions have them, spread evenly over the run.
+   * Whether the baseline is measured around this repetition's loads. If loads are repeated more
+   * than {@code usual} times, only that many repetitions have baselines, spread evenly over the
+   * run.
    */
   public boolean hasBaselines(int fork) {
     int loads = underLoad();
@@ -78,19 +79,22 @@ public record Repetitions(
     return cell.crashes() && fork < (crashedOnce.contains(cell.flush()) ? 1 : usual);
   }
 
-  /** Whether loads are steps of their own, in which replica counts share a cluster. */
+  /**
+   * Whether loads run as separate steps, in which cells of different replica counts share a
+   * cluster.
+   */
   public boolean sharesClusters() {
     return shape.rounds() != null;
   }
 
-  /** A step with only the crashes that this repetition has. */
+  /** A copy of the step that has crashes only if this repetition has them. */
   public Step.CellStep step(Step.CellStep step) {
     Cell cell = step.cell();
     return new Step.CellStep(withCrashes(cell, crashes(cell, step.fork())), step.fork());
   }
 
   /**
-   * How a step is measured: without load where this repetition has none, or has it in another step.
+   * The shape of a step. It has no load if this repetition has none or runs it in a separate step.
    */
   public Shape shape(Step.CellStep step) {
     return loads(step.cell(), step.fork()) && !sharesClusters()
@@ -98,7 +102,7 @@ public record Repetitions(
         : Loads.withMeasured(shape, Duration.ZERO);
   }
 
-  /** The same cell with or without replicas that are killed. */
+  /** A copy of the cell with crash trials turned on or off. */
   public static Cell withCrashes(Cell c, boolean killed) {
     return new Cell(
         c.backend(),

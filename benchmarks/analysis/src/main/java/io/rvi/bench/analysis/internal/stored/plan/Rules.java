@@ -55,7 +55,7 @@ public record Rules(int version) {
     return version >= 5;
   }
 
-  /** Whether only the first {@code repetitions} repetitions have baselines. */
+  /** Whether only {@code repetitions} of the loads' repetitions have baselines, spread evenly. */
   public boolean limitsBaselines() {
     return version >= 5;
   }

@@ -9,8 +9,8 @@ public final class Scenarios {
   private Scenarios() {}
 
   /**
-   * How many replicas acknowledge the records that count, the leader among them; the others are
-   * down meanwhile.
+   * How many replicas, including the leader, acknowledge the records at risk. The others are down
+   * at that time.
    */
   public static int acknowledging(DurabilityEvent event, Cell cell) {
     return acknowledging(event, cell.replicas(), cell.minInSync());

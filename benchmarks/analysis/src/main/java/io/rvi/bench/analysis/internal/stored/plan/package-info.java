@@ -1,4 +1,7 @@
-/** What a stored plan means under its rules version: its loads, baselines and predictions. */
+/**
+ * Interprets a stored plan's loads, baselines and predictions under the rules version that the plan
+ * records. Start with {@code Rules}.
+ */
 @NullMarked
 package io.rvi.bench.analysis.internal.stored.plan;
 

@@ -9,22 +9,22 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
-/** Reads a raw file of operations line by line: by code of its own, not by that which wrote it. */
+/** Reads a raw file of operations line by line. It deliberately shares no code with the writer. */
 public final class OperationLines {
   private static final String HEADER = "after_last_ns,late_ns,response_ns,outcome";
 
-  /** Of earlier bundles: all times since the begin of the load. */
+  /** The header in older bundles, where every time is relative to the start of the load. */
   private static final String EARLIER_HEADER = "intended_ns,sent_ns,ended_ns,outcome";
 
-  /** The end of an operation that had not ended. */
+  /** The end time of an operation that never completed. */
   static final long NOT_ENDED = -1;
 
   private OperationLines() {}
 
   /**
-   * One operation; times are nanoseconds after the begin of the load.
+   * One operation. Times are nanoseconds since the start of the load.
    *
-   * @param endedNs {@link #NOT_ENDED} where it had not
+   * @param endedNs {@link #NOT_ENDED} if the operation never completed
    */
   public record Line(long intendedNs, long sentNs, long endedNs, String outcome) {
     /** Whether it was acknowledged. */
@@ -34,9 +34,9 @@ public final class OperationLines {
   }
 
   /**
-   * Hands on every line in its order.
+   * Passes every line to the consumer, in file order.
    *
-   * @throws IOException when the file cannot be read or a line is of another form
+   * @throws IOException if the file cannot be read or a line is malformed
    */
   public static void read(Path file, Consumer<Line> each) throws IOException {
     try (BufferedReader lines =

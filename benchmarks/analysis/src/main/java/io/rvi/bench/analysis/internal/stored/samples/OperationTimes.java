@@ -29,7 +29,7 @@ public final class OperationTimes {
   private final long[] serviceNs;
   private final long[] latenessNs;
 
-  /** Hands out operations in the order of their file. */
+  /** Supplies operations in file order. */
   public interface Source {
     /** Calls the consumer once per operation. */
     void forEach(Consumer<OperationLines.Line> each) throws IOException;
@@ -72,9 +72,9 @@ public final class OperationTimes {
   }
 
   /**
-   * When operations of a file were acknowledged, ascending, nanoseconds after the load's begin.
+   * The sorted acknowledgement times in a file, in nanoseconds since the start of the load.
    *
-   * @throws IOException when it cannot be read or a line is of another form
+   * @throws IOException if the file cannot be read or a line is malformed
    */
   public static long[] acksNs(Path file) throws IOException {
     LongStream.Builder acks = LongStream.builder();
@@ -88,20 +88,20 @@ public final class OperationTimes {
     return acks.build().sorted().toArray();
   }
 
-  /** How many there are. */
+  /** The number of operations that were scheduled in the window. */
   public long intended() {
     return responsesNs.length;
   }
 
-  /** Acknowledgements that came in the window. */
+  /** The number of acknowledgements that arrived in the window. */
   public long ackedWithin() {
     return ackedWithin;
   }
 
   /**
-   * Operations of the window with an outcome.
+   * The number of the window's operations with an outcome.
    *
-   * @param outcome as the file has it
+   * @param outcome as spelled in the file
    */
   public long of(String outcome) {
     return byOutcome.getOrDefault(outcome, 0L);
@@ -132,7 +132,7 @@ public final class OperationTimes {
     return LoadResult.isSteady(responsesNs);
   }
 
-  /** All of it, as findings have it. */
+  /** The window's summary, in the form that findings store. */
   public SlowFinding.Window window() {
     return new SlowFinding.Window(
         intended(), committedNs.length, ackedWithin, valueOrNull(0.50), valueOrNull(0.99));

@@ -1,4 +1,4 @@
-/** Readers of the files that hold one line for each operation. */
+/** Reads the raw files that hold one line per operation. Start with {@code OperationLines}. */
 @NullMarked
 package io.rvi.bench.analysis.internal.stored.samples;
 
