@@ -231,7 +231,7 @@ final class DistanceCluster implements LoadTarget {
 
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
-    // A later failure must not hide a broken promise.
+    // A later failure must not hide a violated guarantee.
     loads.removeIf(load -> failure != null && !AuditMarks.hasLoss(load.found()));
     Plan.Extra place = contender.place();
     Map<String, String> matched =

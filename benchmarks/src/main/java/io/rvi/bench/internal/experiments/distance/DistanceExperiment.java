@@ -70,7 +70,7 @@ public final class DistanceExperiment implements Experiment {
 
   private static final long ROUND_TRIP_MIN_NS = 100_000;
 
-  /** With fewer round trips to a failure detection, slow links look like failures. */
+  /** Failure detection must cover this many round trips, or slow links look like failures. */
   private static final int TRIPS_A_DETECTION = 5;
 
   private static final int ROUNDS_MAX = 20;

@@ -1,5 +1,6 @@
 /**
  * Measures latency against the round trip between nodes, for the backends and both baseline rules.
+ * Start with {@code DistanceExperiment}.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments.distance;

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * Counts lost records apart from the history and its checker: what was acknowledged, by the
- * sequence in each payload, less what was found. Of one producer.
+ * Counts one producer's lost records independently of the history and its checker. It compares the
+ * sequence numbers that were acknowledged with those found in the payloads of the log.
  */
 public final class AckLedger {
 
@@ -34,17 +34,17 @@ public final class AckLedger {
   private final Set<Long> onDisks = new TreeSet<>();
   private boolean isServedToTheEnd;
 
-  /** An append of this sequence was acknowledged; from any thread. */
+  /** Records that the append with this sequence number was acknowledged. Thread-safe. */
   void acknowledged(long sequence) {
     acked.add(sequence);
   }
 
-  /** The records acknowledged so far. */
+  /** The number of records acknowledged so far. */
   long acked() {
     return acked.size();
   }
 
-  /** Reads what the cluster serves, to its high watermark. */
+  /** Reads the log through a client, up to the high watermark. */
   void readServed(ReplicatedLog log, Consistency consistency, Duration patience)
       throws InterruptedException {
     try {
@@ -89,7 +89,10 @@ public final class AckLedger {
     return here;
   }
 
-  /** Acknowledged records that are not served or, where the log was not, on no disk. */
+  /**
+   * The number of acknowledged records that are missing from the served log or, if the log could
+   * not be read to its end, from every disk.
+   */
   long lost() {
     Set<Long> found = isServedToTheEnd ? served : onDisks;
     return acked.stream().filter(sequence -> !found.contains(sequence)).count();

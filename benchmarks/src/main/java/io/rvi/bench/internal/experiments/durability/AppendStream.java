@@ -5,7 +5,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Appends one after the other, a few under way at any time, until it is closed. */
+/** Sends appends continuously, with a bounded number in flight, until it is closed. */
 final class AppendStream implements AutoCloseable {
   private static final int UNDER_WAY_MAX = 16;
   private static final long LOOK_EVERY_MS = 10;
@@ -15,9 +15,9 @@ final class AppendStream implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Begins.
+   * Starts the stream.
    *
-   * @param append begins an append; called from a thread of this stream until it is closed
+   * @param append starts one append; called on the stream's own thread
    */
   AppendStream(Supplier<CompletableFuture<?>> append) {
     this.thread = new Thread(() -> run(append), "append-stream");
@@ -38,12 +38,12 @@ final class AppendStream implements AutoCloseable {
     }
   }
 
-  /** Lets it go on for a while. */
+  /** Blocks for the given time while the stream keeps running. */
   void goOn(long millis) throws InterruptedException {
     thread.join(millis);
   }
 
-  /** Begins no further append, and returns when that is so; those under way go on. */
+  /** Returns once no further append will start. Appends in flight are not cancelled. */
   @Override
   public void close() {
     closed = true;

@@ -95,10 +95,10 @@ public final class DurabilityExperiment implements Experiment {
                   ? "must be 1ms to 1h"
                   : "");
 
-  /** Records acknowledged before the fault, and as many again by those that count. */
+  /** The records that all replicas acknowledge. The acknowledging set then gets as many again. */
   private static final int DURABILITY_RECORDS = 100;
 
-  /** Making and mounting a volume. */
+  /** The estimated time to create and mount a volume. */
   private static final double VOLUME_S = 0.3;
 
   @Override
@@ -177,7 +177,9 @@ public final class DurabilityExperiment implements Experiment {
     }
   }
 
-  /** A preset goes without power loss where it is impossible; a run that asks for it is refused. */
+  /**
+   * A preset skips power loss if it is impossible. An explicit request is kept and fails preflight.
+   */
   private static List<DurabilityEvent> events(PlanDraft draft) {
     RunConfig config = draft.config();
     List<DurabilityEvent> chosen =
@@ -273,7 +275,7 @@ public final class DurabilityExperiment implements Experiment {
             ? Estimates.seconds(shape.resumeMax())
             : 0)
         + 2 * Estimates.READ_BACK_S
-        // Where nobody may lead any more, appends and the scan are waited for in vain.
+        // If no replica can be elected, both the appends and the scan wait until they time out.
         + (mayEnd ? 2 * Estimates.seconds(shape.resumeMax()) : 0);
   }
 

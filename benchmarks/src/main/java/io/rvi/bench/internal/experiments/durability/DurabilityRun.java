@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One durability step: a fresh cluster, on volumes that can lose power where that is asked. */
+/** Runs one durability step on a fresh cluster, with loop volumes if the event is a power loss. */
 public final class DurabilityRun {
   private final TrialContext context;
   private final Step.DurabilityStep step;
@@ -37,7 +37,7 @@ public final class DurabilityRun {
     this.resumeMax = resumeMax;
   }
 
-  /** Runs the step; whatever fails is in the finding. */
+  /** Runs the step. A failure is returned in the finding rather than thrown. */
   public DurabilityFinding run() throws InterruptedException {
     String failure = StepWork.failure(() -> trial = measure());
     return new DurabilityFinding(
@@ -64,7 +64,7 @@ public final class DurabilityRun {
     }
   }
 
-  /** The settings that the event is about, over those of its cell. */
+  /** The settings that the event requires, which override those of the cell. */
   private static Map<String, String> settings(DurabilityEvent event) {
     return switch (event) {
       case UNCLEAN_ELECTION -> Map.of("unclean.leader.election.enable", "true");

@@ -57,20 +57,20 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One trial: records are acknowledged, some replicas lose power or die, all come back, and what
- * they serve and what their disks hold is compared with what was acknowledged, by the checker and
- * by a count of its own.
+ * One durability trial. Records are acknowledged, some replicas lose power or are killed, and all
+ * are restarted. The served log and the logs on disk are then compared with the acknowledged
+ * records, both by the checker and independently by {@link AckLedger}.
  */
 final class DurabilityTrial {
   private static final String TOPIC = "durability";
 
-  /** For a fresh cluster to be level, and for one to be level again if it ever is. */
+  /** How long to wait for all replicas to catch up. */
   private static final Duration LEVEL_MAX = Duration.ofSeconds(30);
 
-  /** For one append to be acknowledged, a change of the in-sync set among it. */
+  /** How long an append may take to be acknowledged, which may include an ISR change. */
   private static final Duration ACK_MAX = Duration.ofSeconds(30);
 
-  /** Appends under way before the fault, and while it is done. */
+  /** How long appends are kept in flight before the fault. They continue while it is injected. */
   private static final long UNDER_WAY_BEFORE_MS = 100;
 
   private final Cluster cluster;
@@ -92,10 +92,10 @@ final class DurabilityTrial {
   /**
    * Prepares a trial.
    *
-   * @param cluster on which; all its nodes are up
-   * @param plan how much is written before the fault
+   * @param cluster a cluster whose nodes are all running
+   * @param plan says how much is written before the fault
    * @param resumeMax see {@link RecoveryWatch}
-   * @param directory where its files are written, existing
+   * @param directory an existing directory for the trial's files
    */
   DurabilityTrial(
       Cluster cluster,
@@ -118,10 +118,10 @@ final class DurabilityTrial {
   }
 
   /**
-   * Runs it. All nodes are down afterwards.
+   * Runs the trial. All nodes are down afterwards.
    *
-   * @throws TrialException when it shows nothing: no level cluster to begin with, records that are
-   *     not acknowledged, a fault that did not land
+   * @throws TrialException if the trial is void: the replicas did not catch up beforehand, records
+   *     were not acknowledged, or a fault had no effect
    */
   DurabilityFinding.Trial run()
       throws TrialException, StartException, IOException, InterruptedException {
@@ -161,7 +161,7 @@ final class DurabilityTrial {
         seen.resumption().afterRestartMs());
   }
 
-  /** What was seen until all replicas had come back. */
+  /** The observations up to the restart of all replicas. */
   private record Seen(
       long faultNs,
       List<NodeId> acknowledging,
@@ -210,7 +210,7 @@ final class DurabilityTrial {
     }
   }
 
-  /** Keeps the last replicas down until the others have either resumed writes or shown a stop. */
+  /** Restarts the replicas, holding back {@code last} until the others resume writes or fail to. */
   private Resumption restart(RecordedProducer producer, List<NodeId> last, long faultNs)
       throws TrialException, InterruptedException {
     long restartNs = System.nanoTime();
@@ -237,13 +237,13 @@ final class DurabilityTrial {
         withoutRest, (ackNs - faultNs) / 1_000_000, (ackNs - restartNs) / 1_000_000);
   }
 
-  /** Returns when it was begun. */
+  /** Injects the fault and returns the time at which the injection began. */
   private long takeDownUnderLoad(
       RecordedProducer producer, List<NodeId> acknowledging, List<NodeId> victims)
       throws TrialException, InterruptedException {
     if (event == DurabilityEvent.UNCLEAN_ELECTION) {
-      // No flush is at stake, and nodes cannot tell an append whose answer arrived from one whose
-      // answer did not: without any under way, their count can be compared.
+      // Flushing is irrelevant here. Nodes cannot know whether an acknowledgement reached the
+      // client, so their count of lost records matches the client's only if no append is in flight.
       long faultNs = System.nanoTime();
       prove(Harm.kill(cluster, victims));
       return faultNs;
@@ -252,7 +252,7 @@ final class DurabilityTrial {
     boolean crashesFirst = event == DurabilityEvent.ACKER_LAST;
     List<NodeId> first = crashesFirst ? intact : victims;
     long faultNs;
-    // A backend may flush soon after it has acknowledged: what is under way is what is at stake.
+    // A backend may flush soon after acknowledging, so the fault must hit appends in flight.
     try (AppendStream underWay = new AppendStream(() -> appendOne(producer))) {
       underWay.goOn(UNDER_WAY_BEFORE_MS);
       faultNs = System.nanoTime();
@@ -295,7 +295,7 @@ final class DurabilityTrial {
     };
   }
 
-  /** Who stays away until it is seen what the others do without them. */
+  /** The replicas that stay down until the trial has seen what the others do without them. */
   private List<NodeId> comesLast(List<NodeId> acknowledging, List<NodeId> victims) {
     return switch (event) {
       case ACKER_WITH_LAGGARDS, ACKER_LAST ->
@@ -311,8 +311,8 @@ final class DurabilityTrial {
   }
 
   /**
-   * The order that counts is the one in which the in-sync set shrinks. A majority keeps no such
-   * record.
+   * Waits until the failed nodes have left the ISR, because what matters is the order in which the
+   * ISR shrinks. A majority protocol keeps no such state.
    */
   private void awaitRemoval(List<NodeId> failed) throws TrialException, InterruptedException {
     BooleanSupplier isRemoved =
@@ -349,7 +349,7 @@ final class DurabilityTrial {
     return cluster.describe(TOPIC).map(topic -> topic.partitions().get(0));
   }
 
-  /** Who leads tells a stop from a slow client, and shows whose log the cluster adopted. */
+  /** Records the leader, to tell an outage from a slow client and to show whose log was adopted. */
   private void remarkLeader(String when) {
     remark(
         when
@@ -384,7 +384,7 @@ final class DurabilityTrial {
     try {
       Clusters.start(cluster, nodes);
     } catch (StartException e) {
-      // A replica may rightly refuse what its disk holds; the others go on without it.
+      // A replica may rightly refuse to start from a damaged disk; the others still run.
       remark("a replica did not start: " + e.getMessage());
     }
   }
@@ -393,7 +393,7 @@ final class DurabilityTrial {
       throws StartException, TrialException, InterruptedException {
     boolean linearizable =
         cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
-            && event != DurabilityEvent.UNCLEAN_ELECTION; // Refused where such elections may be.
+            && event != DurabilityEvent.UNCLEAN_ELECTION; // It rules out linearizable reads.
     Consistency level = linearizable ? Consistency.LINEARIZABLE : Consistency.COMMITTED;
     String deadline = Recovery.RESUMED.patienceForReading().toMillis() + "ms";
     try (LogClient reader =
@@ -412,7 +412,7 @@ final class DurabilityTrial {
     }
   }
 
-  /** What each disk holds in the end tells what is lost from what is not served. */
+  /** Reads each replica's final log from disk, to tell lost records from unavailable ones. */
   private void readDisks(LogScan scan) throws IOException {
     cluster.nodes().stream().filter(node -> !isDown(node)).forEach(cluster::kill);
     for (NodeId node : cluster.nodes()) {

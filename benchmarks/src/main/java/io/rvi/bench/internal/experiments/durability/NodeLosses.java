@@ -13,19 +13,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes themselves say, in their logs, of records that they cut after an unclean election. A
- * node that led alone when it died does not remember all that was committed, but all that it had
- * was: so what it cuts is at the least what it knows to be lost, and at the most all of it.
+ * Counts the records that the nodes' own log files report as truncated after an unclean election. A
+ * node that was the only in-sync replica when it died had committed its whole log, but may not
+ * remember its latest high watermark. The truncated records that it knows were committed are
+ * therefore a lower bound on the loss, and all truncated records are an upper bound.
  */
 final class NodeLosses {
-  // Offsets, each once whoever said it.
+  // Sets of offsets, so that a record counts once even if several nodes report it.
   private final Set<Long> lost = new HashSet<>();
   private final Set<Long> cut = new HashSet<>();
 
   /**
-   * Reads what nodes said.
+   * Reads the log files of all nodes.
    *
-   * @return null when no node has a log file
+   * @return null if no node has a log file
    */
   static @Nullable NodeLosses of(Cluster cluster) throws IOException {
     NodeLosses losses = new NodeLosses();
@@ -44,7 +45,7 @@ final class NodeLosses {
     return hasLog ? losses : null;
   }
 
-  /** Adds what one line of a log says. */
+  /** Adds the truncation that a log line reports, if any. */
   void collect(String line) {
     TruncatedRecords.in(line).ifPresent(this::add);
   }
@@ -58,12 +59,12 @@ final class NodeLosses {
     }
   }
 
-  /** The records that are known to be lost. */
+  /** The lower bound: truncated records that are known to have been committed. */
   long least() {
     return lost.size();
   }
 
-  /** The records that were cut. */
+  /** The upper bound: all truncated records. */
   long most() {
     return cut.size();
   }

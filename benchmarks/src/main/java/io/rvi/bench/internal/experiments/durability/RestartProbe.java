@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds out whether restarted replicas serve. If they are too slow to tell, the trial is void. */
 record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
-  /** So that a new leader has a history of its own. */
+  /** Enough appends for a new leader to have records of its own. */
   private static final int APPENDS = 10;
 
   /**

@@ -35,9 +35,10 @@ public final class WriteBacks {
   private WriteBacks() {}
 
   /**
-   * Whether the outcome depends on write-back. Where nothing may be lost, an early power loss is
-   * the harder test, because it destroys everything that was not synced. Two events tell the
-   * protocols apart, so without fsync every design must meet them at the same moments.
+   * Whether the outcome depends on write-back. If nothing may be lost, an early power loss is the
+   * harder test, because it destroys everything that was not synced. The two events that mix
+   * failures tell the protocols apart, so without fsync every design must get them at the same
+   * moments.
    */
   public static boolean matter(Cell cell, DurabilityEvent event) {
     return Scenarios.mixesFailures(event)
@@ -45,7 +46,7 @@ public final class WriteBacks {
         : event.takesPower() && event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
   }
 
-  /** The same for one trial. The first trial of a promise is always the harder test. */
+  /** The same for one trial. If no loss is allowed, the first trial is always the harder test. */
   static boolean matter(Cell cell, DurabilityEvent event, int trial) {
     return matter(cell, event)
         && (trial > 0 || event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST);
@@ -75,8 +76,8 @@ public final class WriteBacks {
   }
 
   /**
-   * How long to go on writing after the first period. The trials are spread evenly over a second
-   * one, so that their mean is that of a random moment, and every design meets the same moments.
+   * How long to keep writing after the first period. The trials are spread evenly over a second
+   * period, so that their mean is that of a random moment, and every design gets the same moments.
    */
   static Duration phase(Duration period, int trial, int trials) {
     return period.multipliedBy(2L * trial + 1).dividedBy(2L * trials);

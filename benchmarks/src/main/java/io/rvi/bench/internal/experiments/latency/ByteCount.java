@@ -21,12 +21,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that a cluster has stored, sent and taken so far: the difference of two is {@link
- * LoadBytes}.
+ * A snapshot of a cluster's record and byte counts. The difference between two snapshots gives
+ * {@link LoadBytes}.
  *
- * @param records in the topic under load
- * @param storedBytes in the files of all nodes, without preallocated space
- * @param sentBytes between nodes; null without links that count
+ * @param records the records in the topic under load
+ * @param storedBytes the size of all nodes' files, without preallocated space
+ * @param sentBytes the bytes sent between nodes; null if the links do not count traffic
  */
 record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   static final ByteCount ZERO = new ByteCount(0, 0, 0L);
@@ -34,9 +34,9 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   /**
-   * Counts.
+   * Takes a snapshot.
    *
-   * @return null when the log does not say how long it is, as one may not that was overloaded
+   * @return null if the high watermark cannot be read, which can happen after an overload
    */
   static @Nullable ByteCount of(Cluster cluster, TopicClients clients)
       throws IOException, InterruptedException {
@@ -80,7 +80,7 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
         : new LoadBytes(records * recordBytes, storedBytes, sentBytes);
   }
 
-  /** Between the topic's replicas only, as other topics share the cluster. */
+  /** Counts only the traffic between the topic's replicas, as other topics share the cluster. */
   private static long sent(Cluster cluster, String topic, Links links) {
     List<NodeId> replicas =
         cluster

@@ -17,7 +17,7 @@ import java.util.Objects;
 
 /** One cell's topic, which takes turns with the others and counts the bytes that they add. */
 final class CellTopic {
-  /** Counting bytes lists every file, so only so many slices of a topic do it. */
+  /** Counting bytes lists every file, so only this many slices of a topic do it. */
   private static final int COUNTED_SLICES = 3;
 
   /** Fewer dirty bytes do not get a later slice throttled. */

@@ -458,7 +458,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     }
   }
 
-  /** A later failure must not hide a broken promise. */
+  /** A later failure must not hide a violated guarantee. */
   private @Nullable LoadFinding kept(Load which, @Nullable String failure) {
     LoadFinding load = loads.get(which);
     return failure == null || (load != null && AuditMarks.hasLoss(load)) ? load : null;

@@ -47,9 +47,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Open-loop latency and burst throughput of the grid, in turns with the baseline. */
+/** Measures each cell's open-loop latency and burst throughput, interleaved with the baseline. */
 public final class LatencyExperiment implements Experiment {
-  /** The text for every replica count of the run. */
+  /** The value that selects every replica count of the run. */
   public static final String EVERY = "every";
 
   public static final Setting<List<String>> REPLICAS =
@@ -89,7 +89,7 @@ public final class LatencyExperiment implements Experiment {
           "A second, higher append rate at which the latency experiment measures the same"
               + " clusters, for the same duration. 0 skips it.");
 
-  /** Of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
+  /** The names of the constants of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
   private static final Set<String> RHYTHMS = Set.of("constant", "poisson", "bursts");
 
   public static final Setting<String> ARRIVALS =
@@ -118,7 +118,7 @@ public final class LatencyExperiment implements Experiment {
               + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
           LatencyExperiment::validateDelay);
 
-  /** Delayed round trips that a failure detection has room for, at the least. */
+  /** The failure detection time must cover at least this many delayed round trips. */
   private static final int TRIPS_A_DETECTION = 4;
 
   @Override
@@ -233,7 +233,7 @@ public final class LatencyExperiment implements Experiment {
     return config.value(HIGH_RATE) > config.load().ratePerSecond();
   }
 
-  /** Links as slow as failure detection look like failures: the ISR shrinks, leaders change. */
+  /** A delay close to the failure detection time would shrink the ISR and trigger elections. */
   private static void checkDelay(RunConfig config, String name) {
     Duration most =
         config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION).dividedBy(TRIPS_A_DETECTION);
@@ -306,7 +306,7 @@ public final class LatencyExperiment implements Experiment {
   @Override
   public Optional<Task> task(Plan plan, Step step) {
     Shape shape = plan.shape();
-    // A paired plan lists its baselines, but they take their slices in the step of the loads.
+    // A paired plan lists baseline steps, but their slices run within the load steps.
     if (step instanceof Step.FloorStep own && !Pairing.applies(plan)) {
       return Optional.of(
           new Task("", Baselines.seconds(own, shape), trial -> baseline(trial, shape, own)));

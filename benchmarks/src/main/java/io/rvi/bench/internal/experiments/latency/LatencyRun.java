@@ -125,7 +125,10 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         : List.of(all);
   }
 
-  /** Backends are parted last. */
+  /**
+   * Splits the targets into sets that fit into memory. Backends are separated only as a last
+   * resort.
+   */
   private List<List<LoadTarget>> sets(List<LoadTarget> all, MemoryBudget memory) {
     return wanted(all, one -> List.of(one.replicas(), one.flush())).stream()
         .flatMap(

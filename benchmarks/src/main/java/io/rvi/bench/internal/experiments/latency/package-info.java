@@ -1,4 +1,8 @@
-/** Latency and throughput with all replicas up, compared with the bare-socket baseline. */
+/**
+ * Measures latency and throughput with all replicas up, and compares them with the bare-socket
+ * baseline. Start with {@code LatencyExperiment}, which plans the trials, and then read {@code
+ * LatencyRun}.
+ */
 @NullMarked
 package io.rvi.bench.internal.experiments.latency;
 

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a later epoch of a partition: when a replica first knows of one, and when it first has
- * a leader.
+ * Polls a partition for a new epoch. It records when any replica first reports one, and when a new
+ * epoch first has a leader.
  */
 final class LeaderWatch implements AutoCloseable {
   private static final long BETWEEN_LOOKS_MS = 10;
@@ -19,12 +19,12 @@ final class LeaderWatch implements AutoCloseable {
   private volatile @Nullable Long leaderSeenNs;
 
   /**
-   * Starts to look.
+   * Starts polling.
    *
-   * @param epochBefore the epoch that is not to be waited for
+   * @param epochBefore the epoch before the fault
    * @param clockNs the load's clock
    */
-  @SuppressWarnings("ThisEscapedInObjectConstruction") // The fields that looks use are set.
+  @SuppressWarnings("ThisEscapedInObjectConstruction") // The fields that the poller uses are set.
   LeaderWatch(Cluster cluster, String topic, long epochBefore, LongSupplier clockNs) {
     this.epochBefore = epochBefore;
     this.looks = PartitionPoller.start(cluster, topic, BETWEEN_LOOKS_MS, clockNs, this::note);

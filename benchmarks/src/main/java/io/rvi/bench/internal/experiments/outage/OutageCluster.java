@@ -41,23 +41,24 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outages on one cluster under one open loop. Each event starts from a settled cluster, at a seeded
- * random phase of its timers. Every append is in a history that is judged at the end.
+ * Runs outage trials on one cluster under one open-loop load. Each fault is injected into a settled
+ * cluster, at a seeded random phase of its timers. Every append is recorded in a history that is
+ * checked at the end.
  */
 public final class OutageCluster implements AutoCloseable {
-  /** Its ZooKeeper servers or controllers. */
+  /** The number of ZooKeeper servers or controllers. */
   public static final int COORDINATORS = 3;
 
   /** The topic under load. */
   public static final String TOPIC = "outage";
 
-  /** A load this long at most; a session ends before or is at fault. */
+  /** The maximum duration of the load. It is an error for the trials to outlast it. */
   public static final Duration LOAD_MAX = Duration.ofMinutes(60);
 
-  /** What takes no leader away is watched for so many detection times. */
+  /** A fault that spares the leader is observed for this many failure detection times. */
   private static final int DETECTIONS_WATCHED = 2;
 
-  /** After writes have resumed: enough for the band to be seen to be met. */
+  /** How long to observe after writes resume, enough to see that latency is back to normal. */
   private static final long AFTER_MS = 450;
 
   private static final Set<OutageEvent> KILL_ZOOKEEPER =
@@ -91,15 +92,14 @@ public final class OutageCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster and its load.
+   * Starts a cluster and its load. If the load cannot be started, the cluster is closed.
    *
-   * @param lab where; the cluster is closed if this does not come to an end
-   * @param tuning what is to be changed of the cluster besides its settings
-   * @param ratePerSecond of the load; an outage is resolved to its spacing
+   * @param tuning adjusts the cluster's specification, apart from its settings
+   * @param ratePerSecond the append rate, which sets the resolution of outage times
    * @param resumeMax see {@link RecoveryWatch}
-   * @throws StartException when the cluster does not start
-   * @throws TrialException when the topic can't be created
-   * @throws IOException when the history can't be written
+   * @throws StartException if the cluster does not start
+   * @throws TrialException if the topic cannot be created
+   * @throws IOException if the history cannot be written
    */
   public static OutageCluster start(
       Lab lab,
@@ -129,20 +129,20 @@ public final class OutageCluster implements AutoCloseable {
   static ClusterSpec spec(Cell cell, UnaryOperator<ClusterSpec> tuning) {
     ClusterSpec spec =
         tuning.apply(CellCluster.spec(cell)).startingOften().withWiring(Wiring.PROXIED);
-    // One server could not be lost without the quorum. An external ZooKeeper replaces no
-    // controller.
+    // Losing one server must leave a quorum, so three are needed. An external ZooKeeper does not
+    // replace a backend's own controllers.
     return spec.services().external().isEmpty() || cell.has(Cell.Trait.CONTROLLERS)
         ? spec.withServices(spec.services().withServers(COORDINATORS))
         : spec;
   }
 
   /**
-   * Lets one event happen, measures it and undoes it.
+   * Injects one event, measures the outage and heals the fault.
    *
-   * @return what it showed; void when it did not land or could not be done
-   * @throws TrialException when the cluster does not settle or catch up, or writes do not go on: no
-   *     further trial would show anything
-   * @throws StartException when a server does not start again
+   * @return the result, which is void if the fault could not be injected or had no effect
+   * @throws TrialException if the cluster does not settle or catch up, or writes do not resume, so
+   *     that further trials would be meaningless
+   * @throws StartException if a server does not restart
    */
   public OutageFinding.Trial trial(OutageEvent event)
       throws TrialException, StartException, InterruptedException {
@@ -168,7 +168,7 @@ public final class OutageCluster implements AutoCloseable {
     return phaseNs;
   }
 
-  /** The cluster and its load, for faults other than events. */
+  /** The cluster and its load, for injecting faults that are not outage events. */
   public LoadedCluster loaded() {
     return loaded;
   }
@@ -207,7 +207,7 @@ public final class OutageCluster implements AutoCloseable {
 
   private Recovery awaitRecovery(OutageEvent event, NodeId leader, long effectiveNs)
       throws TrialException, InterruptedException {
-    // A stall may come later than the event, when it is noticed.
+    // A stall may begin only when the failure is detected, well after the injection.
     long noticedNs =
         effectiveNs + (event.takesTheLeader() ? 0 : DETECTIONS_WATCHED * detection.toNanos());
     Recovery recovery =
@@ -283,7 +283,7 @@ public final class OutageCluster implements AutoCloseable {
   }
 
   private Watched watch(OutageEvent event, long epoch) {
-    // A frozen node answers a look only by its timeout, when writes have long resumed.
+    // Polling a paused node blocks until a timeout, by which time writes have long resumed.
     boolean isSeen = event.takesTheLeader() && event != OutageEvent.LEADER_PAUSED;
     if (!isSeen || cell.replicas() < 2) {
       return new Watched(null);
@@ -292,20 +292,20 @@ public final class OutageCluster implements AutoCloseable {
   }
 
   /**
-   * Ends the load, reads everything back and judges it.
+   * Stops the load, reads the log back and checks the history.
    *
    * @return the verdict and the load
-   * @throws StartException when the reader cannot be connected
-   * @throws IOException when the history can't be written or read
+   * @throws StartException if the reader cannot connect
+   * @throws IOException if the history cannot be written or read
    */
   public LoadedCluster.Ended end() throws StartException, IOException, InterruptedException {
     return loaded.end();
   }
 
   /**
-   * Ends load and cluster.
+   * Stops the load and the cluster.
    *
-   * @throws IOException when the history could not be written to its end
+   * @throws IOException if the history could not be written completely
    */
   @Override
   public void close() throws IOException {
@@ -314,7 +314,7 @@ public final class OutageCluster implements AutoCloseable {
     }
   }
 
-  /** A watch for a new leader, or none. */
+  /** An optional watch for a new leader. */
   private record Watched(@Nullable LeaderWatch watch) implements AutoCloseable {
     OutageFinding.Times times(long injectedNs, long effectiveNs, long healedNs, long levelNs) {
       return watch == null
@@ -340,7 +340,7 @@ public final class OutageCluster implements AutoCloseable {
   /**
    * Injects an event.
    *
-   * @throws LabException when it cannot be done now
+   * @throws LabException if the cluster's current state does not allow it
    */
   private static Injected inject(OutageEvent event, Scene scene) {
     return switch (event) {

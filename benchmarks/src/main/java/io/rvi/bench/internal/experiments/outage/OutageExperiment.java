@@ -113,24 +113,26 @@ public final class OutageExperiment implements Experiment {
   private static final int MINOR_TRIALS = 5;
 
   /**
-   * Trials of a class on one cluster before a fresh one is taken: a replica of the majority log
-   * that is started again reads its whole log.
+   * The trials of each event type per cluster. Clusters are replaced this often because a restarted
+   * Raft replica reads its whole log, which takes longer as the log grows.
    */
   private static final int TRIALS_A_CLUSTER = 6;
 
-  /** ZooKeeper servers beside the nodes: one for a cell, three for outages. */
+  /** Outage clusters start three ZooKeeper servers, where other trials start one. */
   private static final int OUTAGE_ZOOKEEPERS = 3;
 
-  /** Watching one event, and catching up after it. */
+  /** The estimated time to observe one event and catch up after it. */
   private static final double EVENT_S = 1.4;
 
   /** Two ticks of quiet time, and reading the sessions before and after it. */
   private static final double ZOOKEEPER_SETTLING_S = 0.4;
 
-  /** Two ZooKeeper servers start and elect, and clients that back off find them. */
+  /**
+   * The estimated time for two ZooKeeper servers to start and elect, and for clients to reconnect.
+   */
   private static final double ENSEMBLE_RESTART_S = 1.3;
 
-  /** For a node that is stopped in order, and what follows until it is started again. */
+  /** The estimated time from the start of a node's graceful shutdown to its restart. */
   private static final double ORDERLY_STOP_S = 0.1;
 
   private static final double MAJORITY_ORDERLY_STOP_S = 1.2;
@@ -218,7 +220,7 @@ public final class OutageExperiment implements Experiment {
   }
 
   private static OutagePlan.Scope scope(Cell cell, int trials, @Nullable List<OutageEvent> events) {
-    // Trials that suffice for an interval also need a second cluster.
+    // If there are enough trials for an interval, it also needs at least two clusters.
     int clusters = Math.max(LoadFigures.hasInterval(trials, 2) ? 2 : 1, trials / TRIALS_A_CLUSTER);
     return new OutagePlan.Scope(cell, clusters, trials, events);
   }

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One step of outages: a fresh cluster, its events in order, the verdict, and the raw files. */
+/**
+ * Runs one outage step: starts a fresh cluster, injects the events in order, checks the history and
+ * writes the raw files.
+ */
 final class OutageRun {
   private final TrialContext context;
   private final Step.OutageStep step;
@@ -33,7 +36,9 @@ final class OutageRun {
     this.plan = plan;
   }
 
-  /** Runs the step; whatever fails is in the finding, beside the trials made before. */
+  /**
+   * Runs the step. A failure is returned in the finding, with the trials that finished before it.
+   */
   OutageFinding run() throws InterruptedException {
     String failure = StepWork.failure(this::measure);
     return new OutageFinding(

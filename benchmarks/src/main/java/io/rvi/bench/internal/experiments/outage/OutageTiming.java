@@ -7,12 +7,15 @@ import io.rvi.bench.load.Outcome;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an event's outage off the operations of the load that ran through it. */
+/**
+ * Computes an event's outage from the operations of the load. The <em>band</em> is the limit of
+ * normal latency: twice the longest response time shortly before the event.
+ */
 final class OutageTiming {
-  /** What the band is taken from, before the event. */
+  /** The length of the window before the event from which the band is computed. */
   static final long BASE_NS = 500_000_000L;
 
-  /** For so long all appends have to meet the band for the log to be back in it. */
+  /** How long all appends must stay within the band for latency to count as recovered. */
   static final long STEADY_NS = 300_000_000L;
 
   private static final int BAND_FACTOR = 2;
@@ -54,7 +57,10 @@ final class OutageTiming {
     return longest;
   }
 
-  /** From the event until appends met the band again for a while; 0 where all of them met it. */
+  /**
+   * The time from the event until appends were steadily within the band again; 0 if they never left
+   * it, and null if they did not return before the fault was healed.
+   */
   private static @Nullable Long back(
       OperationLog operations, OutageFinding.Times times, long gapEndNs, long bandNs) {
     boolean hasLeft = false;

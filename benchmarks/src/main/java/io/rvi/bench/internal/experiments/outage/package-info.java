@@ -1,4 +1,7 @@
-/** How long writes stall after each kind of failure. */
+/**
+ * Measures how long writes stall after each kind of failure. Start with {@code OutageExperiment},
+ * which plans the trials, and then read {@code OutageCluster}.
+ */
 @NullMarked
 package io.rvi.bench.internal.experiments.outage;
 

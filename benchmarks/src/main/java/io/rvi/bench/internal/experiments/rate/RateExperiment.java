@@ -35,7 +35,7 @@ import java.util.Set;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
 public final class RateExperiment implements Experiment {
-  /** Slower ones have no percentile within a rung; faster ones are beyond a single sender. */
+  /** Lower rates give too few samples for a percentile; higher ones exceed a single sender. */
   private static final int RATE_MIN = 10;
 
   private static final int RATE_MAX = 100_000;

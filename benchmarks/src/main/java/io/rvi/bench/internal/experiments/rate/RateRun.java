@@ -41,15 +41,16 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One climb: an open loop at each rate in turn on one topic, and the raw files. After each rate the
- * queue is waited for: the next load begins, or the climb ends, when every append has ended and all
- * replicas are in sync.
+ * Runs one rate search: offers each rate in turn as an open loop on one topic, and writes the raw
+ * files. After each rate, it waits until every append has completed and all replicas are in sync.
  */
 final class RateRun {
-  /** For what a client still has in flight past its deadline, which it promises not to have. */
+  /**
+   * How long to wait for appends that are in flight past their deadline, which should not happen.
+   */
   private static final Duration END_MAX = Duration.ofSeconds(60);
 
-  /** Enough for a slope that one stall does not decide. */
+  /** Enough slices per load that a single stall does not decide the trend. */
   private static final int PARTS = 5;
 
   private final TrialContext context;
@@ -66,7 +67,8 @@ final class RateRun {
   }
 
   /**
-   * Runs the step; whatever fails is in the finding, beside the rates offered before.
+   * Runs the step. A failure is returned in the finding, with the rates that were offered before
+   * it.
    *
    * @param jvms null to start a fresh cluster
    */
@@ -97,14 +99,14 @@ final class RateRun {
     }
   }
 
-  /** JVMs that have carried bursts need a whole warm-up only for the first rate. */
+  /** JVMs that have already run throughput bursts need a full warm-up only for the first rate. */
   private void climb(FollowUp.WarmTopic topic, boolean isFresh)
       throws StartException, TrialException, IOException, InterruptedException {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
     for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
       int rate = next.getAsInt();
       climb.took(rate, offer(topic, rate, climb.isStep(rate), isFresh || rungs.isEmpty()));
-      // After the last one too: a rate at which a replica was lost for good was not sustained.
+      // Also after the last rate, which was not sustained if a replica never catches up.
       LoadedCluster.awaitLevel(topic.cluster(), topic.clients().topic(), "after " + rate + "/s");
     }
   }
@@ -137,7 +139,7 @@ final class RateRun {
       clients.spreadLeaders();
       DirtyPages.writeBack(cluster);
       OperationLog operations = trial.latencyRound();
-      // What ends late is counted as it ended, in findings and raw files alike.
+      // Late appends are recorded with their final outcome, in both findings and raw files.
       boolean ended = BoundedWait.until(() -> haveEnded(operations), END_MAX);
       LoadFinding load =
           trial.finish(

@@ -1,6 +1,7 @@
 /**
  * Measures latency as a function of the offered rate, and finds the highest rate that a cluster
- * sustains.
+ * sustains. Start with {@code RateExperiment}, which plans the trials, and then read {@code
+ * RateRun}.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments.rate;

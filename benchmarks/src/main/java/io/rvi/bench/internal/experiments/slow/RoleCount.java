@@ -8,13 +8,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what a partition's leader and in-sync set do from look to look. A look that saw no leader
- * says nothing of the set and counts as a look alone. Safe for use by several threads.
+ * Counts the leader changes and ISR changes of a partition between polls. A poll that finds no
+ * leader is counted, but its ISR is ignored. Thread-safe.
  */
 final class RoleCount {
   private @Nullable NodeId leader;
   private @Nullable Set<NodeId> inSync;
-  // The highest epoch seen, and that at the last take; -1 before the first look.
+  // The highest epoch seen so far, and its value at the last take(); -1 before the first poll.
   private long epoch = -1;
   private long epochTaken = -1;
   private int evictions;
@@ -22,7 +22,7 @@ final class RoleCount {
   private int leaderChanges;
   private int looks;
 
-  /** Takes a look. */
+  /** Records the result of one poll. */
   synchronized void look(TopicDescription.Partition partition) {
     looks++;
     if (epochTaken < 0) {
@@ -49,9 +49,9 @@ final class RoleCount {
   }
 
   /**
-   * What was seen since the last call; what the partition was like then is remembered.
+   * Returns and resets the counts. The last known leader and ISR are kept for the next poll.
    *
-   * @param lookEveryMaxNs the longest time between two looks
+   * @param lookEveryMaxNs the longest time between two polls
    */
   synchronized SlowFinding.Roles take(long lookEveryMaxNs) {
     SlowFinding.Roles roles =

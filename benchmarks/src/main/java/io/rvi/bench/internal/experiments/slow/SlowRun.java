@@ -54,11 +54,14 @@ import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** One step of levels: a fresh cluster, its levels in order, the verdict, and the raw files. */
+/**
+ * Runs one slow-follower step: starts a fresh cluster, applies each level (a link delay, repeated
+ * pauses or a cut link) in order, checks the history and writes the raw files.
+ */
 public final class SlowRun implements PairedGroup.Member {
   private static final String TOPIC = "slow";
 
-  /** Sets and leaders change by detection times; more looks would be a load of their own. */
+  /** The ISR and leader change at the pace of failure detection. Faster polling would add load. */
   private static final long BETWEEN_LOOKS_MS = 50;
 
   private final TrialContext context;
@@ -96,7 +99,7 @@ public final class SlowRun implements PairedGroup.Member {
     this.detection = CellSettings.failureDetection(step.cell());
   }
 
-  /** A level that was made; its appends are read off the load when that has ended. */
+  /** A level that has been applied. Its latencies are computed after the load has ended. */
   private record Made(
       SlowLevel level,
       String what,
@@ -121,8 +124,8 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Runs steps on clusters that are alive together. Each level is applied to one after the other,
-   * while the others are idle, so that it meets about the same host on all of them.
+   * Runs several steps on clusters that are up at the same time. Each level is applied to one
+   * cluster after another while the others are idle, so that all see similar host conditions.
    */
   public static List<SlowFinding> run(List<SlowRun> runs, MemoryBudget memory, Random order)
       throws InterruptedException {
@@ -163,7 +166,7 @@ public final class SlowRun implements PairedGroup.Member {
     return context.steadySpec(step.cell()).withWiring(Wiring.PROXIED);
   }
 
-  /** Warms on another topic, because the history must hold every record of the measured one. */
+  /** Warms up on another topic, because the history must hold every record of the measured one. */
   private void prime(SlowSet set)
       throws StartException, TrialException, IOException, InterruptedException {
     Files.writeString(context.raw().file(place, SlowSet.FILE), RunFiles.write(set));
@@ -213,7 +216,7 @@ public final class SlowRun implements PairedGroup.Member {
     }
   }
 
-  /** Judges the levels that were made, also after a failure. */
+  /** Evaluates the levels that were applied, even after a failure. */
   @Override
   public void close() throws StartException, IOException, InterruptedException {
     try {
@@ -229,7 +232,7 @@ public final class SlowRun implements PairedGroup.Member {
       throws TrialException, StartException, InterruptedException {
     loaded.awaitLevel("before " + level.label());
     OpenLoop loop = loaded.loop();
-    // Acknowledgements come in order: then none is left of what the level before held up.
+    // Acknowledgements arrive in order, so after this one no backlog from the last level remains.
     LoadedCluster.awaitAck(
         loop, loop.elapsedNs(), "no append was acknowledged before " + level.label());
     RoleCount roles = new RoleCount();
@@ -259,7 +262,7 @@ public final class SlowRun implements PairedGroup.Member {
     }
   }
 
-  /** What was done. */
+  /** The description, evidence and times of an injected fault. */
   private record Done(String what, Proof proof, long effectiveNs, long healedNs) {}
 
   private Done hold(SlowLevel level, LoadedCluster loaded, Scene scene, long injectedNs)
@@ -284,7 +287,7 @@ public final class SlowRun implements PairedGroup.Member {
     }
   }
 
-  /** Freezes the same followers each time. */
+  /** Pauses the same followers repeatedly until the level ends. */
   private static Done pauseAgainAndAgain(
       SlowLevel level, LoadedCluster loaded, Scene scene, long untilNs)
       throws StartException, InterruptedException {
@@ -325,9 +328,9 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Lets a level begin that lasts until it is healed, which pauses are not.
+   * Injects a level that lasts until it is healed, which is any kind except pauses.
    *
-   * @throws LabException when it cannot be done now
+   * @throws LabException if the cluster's current state does not allow it
    */
   private static Injected inject(SlowLevel level, Scene scene) {
     int followers = level.followers();
@@ -343,9 +346,9 @@ public final class SlowRun implements PairedGroup.Member {
   }
 
   /**
-   * Followers to freeze.
+   * Picks random followers to pause.
    *
-   * @throws LabException when there is no leader, or there are not so many
+   * @throws LabException if there is no leader or there are too few followers
    */
   private static List<NodeId> pickFollowers(int followers, Scene scene) {
     NodeId leader =
@@ -364,9 +367,9 @@ public final class SlowRun implements PairedGroup.Member {
     return picked;
   }
 
-  /** How long some levels take at the most, one after the other on one cluster. */
+  /** An upper bound on the time that these levels take in sequence on one cluster. */
   private Duration lengthMax(List<SlowLevel> some) {
-    // A cluster is waited for before each level and after it, and for an acknowledgement.
+    // Each level waits twice for the replicas to catch up, and once for an acknowledgement.
     Duration waits = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(LoadedCluster.SERVING_MAX);
     return some.stream()
         .map(level -> SlowLevels.before(plan).plus(SlowLevels.length(plan, level)).plus(waits))

@@ -6,14 +6,14 @@ import io.rvi.bench.load.Outcome;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads windows off the operations of a load. */
+/** Computes latency statistics for time windows of a load. */
 final class SlowTiming {
   private SlowTiming() {}
 
   /**
-   * The appends of a time.
+   * The counts and percentiles of the appends in one window.
    *
-   * @param operations of the load, which has ended
+   * @param operations the operations of a load that has ended
    */
   static SlowFinding.Window window(OperationLog operations, long fromNs, long untilNs) {
     long[] responsesNs = new long[operations.size()];
@@ -46,7 +46,7 @@ final class SlowTiming {
     return timeNs >= fromNs && timeNs < untilNs;
   }
 
-  /** By nearest rank; what was not acknowledged counts as longer than all that was. */
+  /** The nearest-rank quantile. Unacknowledged appends count as slower than all others. */
   private static @Nullable Long atQuantile(long[] sorted, long intended, double quantile) {
     int rank = (int) Math.max(1, (long) Math.ceil(quantile * intended));
     return rank > sorted.length ? null : (Long) sorted[rank - 1];

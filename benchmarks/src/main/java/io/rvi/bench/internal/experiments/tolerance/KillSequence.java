@@ -26,12 +26,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills every replica, one after the other, and sees after each whether writes resume. Once they
- * have stopped they cannot resume by further kills, nor after the last replica's: these kills are
- * made, but nothing is asked after them.
+ * Kills every replica in turn, and checks after each kill whether writes resume. Writes cannot
+ * resume once they have stopped or after the last replica is killed, so those kills are not
+ * followed by a check.
  */
 final class KillSequence {
-  /** For the answer that a client gets where writes have stopped. */
+  /** The request deadline for probing which error a client gets after writes have stopped. */
   private static final Duration REFUSAL_MAX = Duration.ofSeconds(2);
 
   private static final int REFUSAL_ATTEMPTS = 5;
@@ -82,9 +82,9 @@ final class KillSequence {
   }
 
   /**
-   * What an append and a read come to while too few replicas are up, the leader among them. Below
-   * min.insync.replicas the leader is expected to respond, so a timeout shows nothing, and the
-   * result is null if there is no other.
+   * Probes the responses to an append and a read while the leader is up but too few other replicas
+   * are. Below min.insync.replicas the leader is expected to respond, so a timeout proves nothing.
+   * Returns null if every attempt timed out.
    */
   private CrashFinding.@Nullable Refusal askWhatIsRefused(int down)
       throws InterruptedException, StartException {
@@ -95,7 +95,7 @@ final class KillSequence {
                 "refused",
                 Map.of(CommonSettings.REQUEST_DEADLINE.key(), REFUSAL_MAX.toMillis() + "ms"))) {
       ReplicatedLog log = client.open(CrashedCluster.TOPIC, 0);
-      // An append that times out may still commit later, so the history has to know it.
+      // An append that times out may still commit later, so it must be in the history.
       try (RecordedProducer probe = scene.loaded.probe(log, scene.cell.recordBytes())) {
         for (int attempt = 0; attempt < REFUSAL_ATTEMPTS; attempt++) {
           Answer append = answer(probe.append(HistoryClock.nowNs()));

@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One topic of a loss trial: its appends, recorded once, and what was read of it afterwards, each
- * time as a history of its own that holds the appends again. So each reading has the checker's
- * verdict by itself, and can be judged again from its file.
+ * The histories of one topic in a disk-loss trial. The appends are recorded once. Each later read
+ * of the log gets its own history file with a copy of the appends, so that it has its own verdict
+ * and can be rechecked from that file alone.
  */
 record LossHistory(Cluster cluster, String topic, Path directory) {
-  /** For one record to be acknowledged, a change of the in-sync set among it. */
+  /** How long an append may take to be acknowledged, which may include an ISR change. */
   static final Duration ACK_MAX = Duration.ofSeconds(60);
 
   private Path appendsFile() {
@@ -37,10 +37,9 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
   }
 
   /**
-   * Appends records and returns when all are acknowledged.
+   * Appends records and waits until all are acknowledged.
    *
-   * @param recordBytes of each
-   * @throws TrialException when one is not acknowledged
+   * @throws TrialException if one is not acknowledged
    */
   void append(LogClient client, int records, int recordBytes)
       throws IOException, TrialException, InterruptedException {
@@ -66,10 +65,10 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
   }
 
   /**
-   * Reads what the directories of stopped replicas hold.
+   * Reads the logs of stopped replicas from disk.
    *
-   * @param replicas whose; those that are left
-   * @return acked records that none of them has
+   * @param replicas the surviving replicas
+   * @return the number of acknowledged records that none of them has
    */
   long lostOnDisks(String name, List<NodeId> replicas) throws IOException, TrialException {
     Path file = directory.resolve(topic + "-" + name + ".history");
@@ -91,17 +90,17 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
   }
 
   /**
-   * Reads what the cluster serves.
+   * Reads the log through a client.
    *
-   * @param patience how long it may take
-   * @return the verdict; {@code unavailable} is above 0 when the log was not served to its end
+   * @param patience the time limit for reading
+   * @return the verdict; {@code unavailable} is above 0 if the log could not be read to its end
    */
   Verdict served(String name, List<NodeId> replicas, LogClient client, Duration patience)
       throws IOException, InterruptedException {
     Path file = directory.resolve(topic + "-" + name + ".history");
     try (HistoryWriter history = new HistoryWriter(file, begun(replicas))) {
       Audits.forEachAppend(appendsFile(), history::record);
-      // What stopped it is in the history, and in the verdict's remarks.
+      // A read failure is recorded in the history and appears in the verdict's remarks.
       String unused =
           new LogScan(history, HistoryClock::nowNs)
               .live(client.open(topic, 0), "reader", CheckedLoad.strongestRead(cluster), patience);

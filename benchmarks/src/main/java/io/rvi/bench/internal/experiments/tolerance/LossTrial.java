@@ -40,16 +40,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Counts permanent losses that an acknowledged record survives. Records are acknowledged while all
- * replicas are caught up, and others while all but the smallest legal set are down. Then every
- * replica is killed, directories are emptied one after the other, the acknowledging set first, and
- * after each loss the disks that are left are read.
+ * Counts the disk losses that an acknowledged record survives. One set of records is acknowledged
+ * while all replicas are in sync, and another while only the smallest allowed set of replicas is
+ * running. Then every replica is killed and the data directories are wiped one at a time, starting
+ * with the acknowledging set. After each loss, the remaining disks are read.
  *
- * <p>The others are cut off by a kill, which every topology and wiring can do; on their disks they
- * keep what they had. A replica is lost by its directory being emptied while it is down: to those
- * that run, a dead replica and a lost one are the same until it comes back, which it never does.
- * Survivors that are restarted would copy their records to each other, so the losses beyond that
- * point are counted beforehand, by leaving disks unread instead of emptying them.
+ * <p>The other replicas are excluded by killing them, which works with every topology and wiring
+ * and leaves their disks intact. A directory is wiped while its replica is down, because running
+ * nodes cannot tell a dead replica from a lost one until it restarts, and these never do. Restarted
+ * survivors would copy records to each other. If the trial restarts them, it therefore first counts
+ * the losses beyond that point, by skipping disks instead of wiping them.
  */
 public final class LossTrial {
   private static final String FULL = "loss-full";
@@ -59,7 +59,7 @@ public final class LossTrial {
   /** Shows whether writes work, without adding records to the topic that is checked. */
   private static final String PROBE = "loss-probe";
 
-  /** Kills in turn leave this many detection times for the others to take note. */
+  /** When replicas are killed one at a time, the others get this many detection times to react. */
   private static final int DETECTIONS_BETWEEN = 2;
 
   private final Cluster cluster;
@@ -76,9 +76,9 @@ public final class LossTrial {
   /**
    * Prepares a trial.
    *
-   * @param cluster on which; all its nodes are up, and none will be afterwards
-   * @param variant in which order, and how, replicas are taken
-   * @param directory where histories are written, existing
+   * @param cluster a cluster whose nodes are all running; none will be afterwards
+   * @param variant how and in which order the replicas are lost
+   * @param directory an existing directory for the histories
    */
   public LossTrial(
       Cluster cluster, Cell cell, Shape shape, LossVariant variant, Path directory, long seed) {
@@ -96,9 +96,9 @@ public final class LossTrial {
   /**
    * Runs the trial.
    *
-   * @param revives whether the replicas that are left at the predicted limit are restarted
-   * @throws TrialException when it shows nothing: no leader, records that the smallest set does not
-   *     acknowledge, a fault that did not land, a disk that cannot be read
+   * @param revives whether to restart the replicas that survive the predicted number of losses
+   * @throws TrialException if the trial is void: there is no leader, the smallest set does not
+   *     acknowledge records, a fault had no effect, or a disk cannot be read
    */
   public LossFinding run(boolean revives)
       throws TrialException, InterruptedException, StartException, IOException {
@@ -130,11 +130,11 @@ public final class LossTrial {
   }
 
   /**
-   * Instead of {@link #run}: all replicas but one follower lose their disks while they are in sync,
-   * and restart empty.
+   * An alternative to {@link #run}: all replicas but one follower lose their disks while they are
+   * in sync, and restart empty.
    *
-   * @param counted what the same repetition showed on another cluster
-   * @return that finding, with the outcome of this trial
+   * @param counted the finding of the same repetition on another cluster
+   * @return that finding, with the outcome of this trial added
    */
   LossFinding replaceDisks(LossFinding counted)
       throws TrialException, InterruptedException, StartException, IOException {
@@ -243,7 +243,7 @@ public final class LossTrial {
         losses, left, full.lostOnDisks(name, left), least.lostOnDisks(name, left));
   }
 
-  /** Starts replicas without the others, sees what they serve, and kills them again. */
+  /** Restarts only these replicas, checks what they serve, and kills them again. */
   private LossFinding.Revival revive(String name, List<NodeId> replicas, int losses)
       throws TrialException, InterruptedException, StartException, IOException {
     Clusters.start(cluster, replicas);
@@ -262,7 +262,8 @@ public final class LossTrial {
   }
 
   /**
-   * A quorum needs a majority, and an in-sync set one replica that acknowledged, or all of them.
+   * Whether theory allows these replicas to stay unavailable. A quorum needs a majority. ISR needs
+   * either a replica that acknowledged the records or all replicas.
    */
   private boolean mayStop(List<NodeId> replicas, int losses) {
     if (Replication.of(cell) == Replication.MAJORITY) {

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Kills several replicas at once, sees whether writes resume, and brings them back; begins with as
- * many as theory grants and looks for the number where writes stop, upwards while they resume, else
- * downwards.
+ * Finds the number of simultaneous crashes at which writes stop. Each round kills several replicas
+ * at once, checks whether writes resume, and restarts the replicas. The search starts at the number
+ * that theory predicts, and moves up if writes resume or down if they do not.
  */
 final class SimultaneousKills {
   private final CrashedCluster scene;
@@ -42,7 +42,7 @@ final class SimultaneousKills {
     }
   }
 
-  /** Returns whether writes resumed. */
+  /** Kills this many replicas and returns whether writes resumed. */
   private boolean kill(int size) throws TrialException, InterruptedException, StartException {
     Optional<NodeId> leader = scene.awaitReady();
     if (leader.isEmpty()) {

@@ -18,7 +18,7 @@ public final class Variants {
   }
 
   /**
-   * A group that shrinks between kills goes on until two members are left, so the count would
+   * A group that shrinks between kills keeps working until two members are left, so the count would
    * depend on the pace of the kills. Up to three replicas, that is the majority anyway.
    */
   static boolean killsInTurn(Cell cell) {

@@ -1,6 +1,6 @@
 /**
  * The {@code detection} experiment: measures outages and false failure detections for several
- * failure detection timeouts.
+ * failure detection timeouts. Start with {@code DetectionExperiment}.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments.outage.sweep;
