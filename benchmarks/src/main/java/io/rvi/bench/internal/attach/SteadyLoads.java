@@ -205,7 +205,7 @@ final class SteadyLoads {
   }
 
   /**
-   * Offers each rate to the targets in turn. A target leaves at the first that it does not hold.
+   * Offers each rate to the targets in turn. A target drops out at the first rate that it fails.
    */
   void sweep(List<LoadedTopic> topics, RatePlan sweep) throws IOException, InterruptedException {
     List<LoadedTopic> climbing = new ArrayList<>(topics);

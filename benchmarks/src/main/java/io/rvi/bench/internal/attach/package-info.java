@@ -1,4 +1,7 @@
-/** The command {@code rvi attach}, which measures clusters that somebody else runs. */
+/**
+ * Implements {@code rvi attach}, which measures existing clusters that rvi did not start. Start
+ * with {@code AttachSession}.
+ */
 @NullMarked
 package io.rvi.bench.internal.attach;
 

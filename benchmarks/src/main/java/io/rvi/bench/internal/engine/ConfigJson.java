@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Effective values with their origins, as JSON by key. */
+/** Writes the effective settings and their origins as JSON, by key. */
 public final class ConfigJson {
   private ConfigJson() {}
 
-  /** All keys, for the person who asks. */
+  /** All keys, for display to the user. */
   public static String write(List<Assignment> assignments) {
     ObjectNode root = Json.object();
     for (Assignment assignment : assignments) {
@@ -26,8 +26,8 @@ public final class ConfigJson {
   }
 
   /**
-   * The keys that a bundle holds: without the paths, which name people's directories and tell
-   * nothing of the figures; the file system is part of the environment.
+   * The keys to store in a bundle. Paths are left out, because they reveal the user's directories
+   * and do not affect the figures. The file system type is recorded with the environment.
    */
   public static String writePublic(List<Assignment> assignments) {
     List<Assignment> kept = new ArrayList<>();

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** What the harness itself adds: the open loop of every cell, on the backend that does nothing. */
+/** Measures the harness's own overhead by running the open loop against the in-memory backend. */
 public final class HarnessNoise {
   private static final String BACKEND = "memory";
 
-  /** So that half a second carries a p99. */
+  /** High enough that half a second gives enough samples for a p99. */
   private static final double RATE = 6_000;
 
   private static final Duration WARM_UP = Duration.ofMillis(200);
@@ -30,11 +30,11 @@ public final class HarnessNoise {
   private HarnessNoise() {}
 
   /**
-   * Measures it; about 1 s.
+   * Runs the measurement, which takes about 1 s.
    *
-   * @param lab where the node runs, within this JVM
-   * @param scratch an existing directory for raw files, which nobody keeps
-   * @return empty where the backend is not there or the load went wrong
+   * @param lab the lab that runs the node, which is embedded in this JVM
+   * @param scratch an existing directory for temporary raw files
+   * @return empty if the backend is not available or the load failed
    */
   public static Optional<Noise> measure(Lab lab, Path scratch, int recordBytes)
       throws InterruptedException {

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 public final class HostLimits {
   private HostLimits() {}
 
-  /** Whether each host of a run stands for a zone. */
+  /** Whether each host of a run represents a zone. */
   public static boolean spansZones(RunConfig config) {
     return Experiments.all().stream()
         .anyMatch(one -> one.spansZones() && config.value(Experiments.KEY).contains(one.name()));
   }
 
-  /** Refuses by name what cannot run on so many hosts. */
+  /** Rejects a run that these hosts cannot execute, naming the experiment or cell. */
   public static void check(RunConfig config, int hosts) {
     Plan plan = PlanDraft.plan(config).plan();
     List<String> possible =

@@ -24,12 +24,12 @@ public final class HostRoles {
 
   private final int nodes;
 
-  /** The roles among so many hosts. */
+  /** Assigns the roles of a run to the given number of hosts. */
   public HostRoles(PlannedRun run, int listed) {
     this.run = run;
     List<Cell> cells = CellFilter.cells(run.plan()).toList();
     nodes = cells.stream().mapToInt(Cell::replicas).max().orElse(0);
-    // In zones, the coordinators run beside the nodes, and spare hosts stay unused.
+    // In zones, the coordinators share the nodes' hosts, and spare hosts stay unused.
     this.listed = HostLimits.spansZones(run.config()) ? Math.min(listed, nodes) : listed;
     for (Trial trial : run.trials()) {
       int count = Experiments.of(trial).coordinators(trial);

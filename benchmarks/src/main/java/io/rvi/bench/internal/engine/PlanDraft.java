@@ -309,7 +309,7 @@ public final class PlanDraft {
     return shape(scope == null ? Duration.ZERO : config.load().duration());
   }
 
-  /** The same for an experiment that measures a load of its own for so long. */
+  /** The same for an experiment that measures its own load for the given time. */
   public Shape shape(Duration measured) {
     LoadShape load = config.load();
     Workload.Rhythm rhythm = SettingType.oneOf(Workload.Rhythm.class).parse(load.arrivals());

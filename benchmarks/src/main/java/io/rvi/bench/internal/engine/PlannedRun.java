@@ -55,11 +55,11 @@ public record PlannedRun(
   private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";
 
   /**
-   * The cells that JMH drives too: one of each backend, of the first flush class, and of three
-   * replicas or the count below that is nearest. None where links are delayed.
+   * The cells that JMH also benchmarks: one per backend, in the first flush class, with three
+   * replicas or the nearest count, preferably a lower one. There are none if links are delayed.
    */
   public List<Cell> jmhCells() {
-    // JMH starts clusters of its own, on links as they are: its figures would be of other cells.
+    // JMH starts its own clusters without link delays, so its figures would not be comparable.
     if (!config.jmh() || plan.shape().linkDelay() != null) {
       return List.of();
     }
@@ -148,7 +148,9 @@ public record PlannedRun(
         : jvm.withoutOptimizingCompiler();
   }
 
-  /** A cluster as this configuration has it, its settings left as they are. */
+  /**
+   * Applies the run's JVM and ZooKeeper configuration to a cluster, keeping its backend settings.
+   */
   public static ClusterSpec tune(RunConfig config, ClusterSpec spec) {
     ServiceSpec own = spec.services();
     return spec.withJvm(jvm(config))

@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** Runs trials one by one. A failed trial leaves a finding, and the others go on. */
+/** Runs trials one at a time. A failed trial is recorded as a finding, and the others still run. */
 public final class TrialRunner {
   private final FindingsLog found = new FindingsLog();
   private final BiFunction<Long, Consumer<String>, TrialContext> contexts;
@@ -57,7 +57,7 @@ public final class TrialRunner {
     return found.cells.get(0);
   }
 
-  /** Takes over what a trial of an earlier process found. */
+  /** Restores the findings of a trial that finished before the run was resumed. */
   public void restore(Findings added) {
     found.restore(added);
   }

@@ -1,6 +1,7 @@
 /**
- * What is wrong with an input. Released signatures name {@code Deviation}, so it cannot join the
- * parsers in {@code config.internal}.
+ * Collects errors in user input, and settings that do not take effect as written. Start with {@code
+ * Problems}. The package is separate from the parsers in {@code config.internal} because released
+ * signatures name {@code Deviation}.
  */
 @NullMarked
 package io.rvi.bench.internal.input;

@@ -38,7 +38,9 @@ public final class Baselines {
   static final Duration PROXIED_WARM_UP = Duration.ofMillis(1_500);
   static final Duration CLOSED = Duration.ofMillis(200);
 
-  /** Beside JMH's longer measurements. A baseline is a few loops, which compile quickly. */
+  /**
+   * The warm-up for JMH's longer measurements. A baseline is a few loops, which compile quickly.
+   */
   private static final Duration LONG_WARM_UP = Duration.ofSeconds(3);
 
   private static final Duration LONG_WARM_UP_MAX = Duration.ofSeconds(15);

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** Bounded waiting. */
+/** Waits for conditions and futures with a timeout. */
 public final class BoundedWait {
   private static final long POLL_MS = 5;
 
   private BoundedWait() {}
 
   /**
-   * Waits for a condition.
+   * Polls a condition until it holds or the timeout expires.
    *
    * @return whether it held in time
    */
@@ -31,9 +31,9 @@ public final class BoundedWait {
   }
 
   /**
-   * The result of a future.
+   * Waits for the result of a future.
    *
-   * @param what for the message when it fails
+   * @param what names the operation in the message of a failure or timeout
    */
   public static <T> T result(CompletableFuture<T> future, Duration max, String what)
       throws TrialException, InterruptedException {

@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /** Typical durations on an idle two-core machine, in seconds. */
 public final class Estimates {
-  /** Starting a cluster: what does not depend on its size, and each server's share. */
+  /** The fixed part of starting a cluster. Each server adds {@link #SERVER_S}. */
   private static final double CLUSTER_S = 0.5;
 
   public static final double SERVER_S = 0.5;
@@ -21,10 +21,12 @@ public final class Estimates {
   /** The checks and counters around one slice of a load. */
   public static final double SLICE_S = 0.05;
 
-  /** More watching where it may take a while until an event is noticed. */
+  /** The extra observation time for a fault that takes a while to be detected. */
   public static final double UNNOTICED_S = 0.6;
 
-  /** What was only cut or frozen is level again soon; what was killed starts a JVM first. */
+  /**
+   * Catching up after a partition or pause. A killed node must first start a JVM and takes longer.
+   */
   public static final double HEAL_S = 0.3;
 
   public static final double RESTART_S = 1.6;
@@ -53,7 +55,7 @@ public final class Estimates {
 
   private Estimates() {}
 
-  /** Starting a cluster, with so many ZooKeeper servers or controllers if it has any. */
+  /** Starting a cluster, including this many ZooKeeper servers or controllers if it has any. */
   public static double start(Cell cell, int coordinators) {
     boolean hasService = cell.declaration().zooKeeper() || cell.has(Cell.Trait.CONTROLLERS);
     return CLUSTER_S + server(cell) * (cell.replicas() + (hasService ? coordinators : 0));

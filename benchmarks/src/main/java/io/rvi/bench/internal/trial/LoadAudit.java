@@ -27,10 +27,12 @@ import org.slf4j.LoggerFactory;
  * acknowledged records are in the log afterwards.
  */
 public final class LoadAudit {
-  /** Repeats for all rounds of a load together. A replica that keeps dropping out is a result. */
+  /**
+   * The repeats allowed over all rounds of a load. A replica that keeps dropping out is reported.
+   */
   private static final int REPEATS_MAX = 2;
 
-  /** Runs of consecutive records that are read of a sample, over all partitions. */
+  /** The runs of consecutive records that are read back from a sample, over all partitions. */
   private static final int SAMPLE_RUNS = 32;
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -9,10 +9,11 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Writes the operations of an open loop into raw files: as an interval log, and one by one.
+ * Writes the operations of an open loop to two raw files: an HdrHistogram interval log, and a CSV
+ * file with one row per operation.
  *
- * @param load what became of them
- * @param startEpochMs when the load began, wall clock
+ * @param load the results of the operations
+ * @param startEpochMs the wall-clock time at which the load began
  */
 public record LoadFiles(LoadResult load, long startEpochMs) {
 

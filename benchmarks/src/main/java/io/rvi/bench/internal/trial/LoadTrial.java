@@ -102,7 +102,9 @@ public final class LoadTrial implements AutoCloseable {
     this(cluster, clients, cell, shape, seed, 1);
   }
 
-  /** The same with so many appends in each operation; of groups, a sample is read back. */
+  /**
+   * Prepares loads with {@code group} appends per operation. Above 1, only a sample is read back.
+   */
   public LoadTrial(
       Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed, int group)
       throws StartException, TrialException, InterruptedException {
@@ -126,7 +128,7 @@ public final class LoadTrial implements AutoCloseable {
             : WorkloadOperations.of(Loads.workload(shape).kind(), cluster, clients);
   }
 
-  /** Stores its slowest times if they carry no p99, so that repetitions can be pooled. */
+  /** Stores the slowest times if there are too few for a p99, so that repetitions can be pooled. */
   public void keepSlowest() {
     keepsSlowest = true;
   }
@@ -181,8 +183,8 @@ public final class LoadTrial implements AutoCloseable {
   }
 
   /**
-   * Append latency before links are delayed: the implementation's own time, which a prediction from
-   * the links alone lacks.
+   * Measures append latency before links are delayed. This is the implementation's overhead, which
+   * a prediction from the links alone lacks.
    */
   public void measureOwnTime() throws InterruptedException {
     OpenLoopPlan plan = plan(shape.warmUp(), Loads.ownTime(shape));

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * client and the replicas at the start and end of each round, never in between.
  */
 final class LoadWatch {
-  /** Far above what a JVM says of its safepoints in the longest load. */
+  /** Far above the size of a JVM's safepoint log for the longest load. */
   private static final int LOG_BYTES_MAX = 16 << 20;
 
   private static final long NS_PER_MS = 1_000_000;
@@ -89,7 +89,7 @@ final class LoadWatch {
               pid -> {
                 hosts.put(node.toString(), host);
                 processes.put(node.toString(), () -> host.threadTimes(pid));
-                // A server that is no JVM has none.
+                // A server that is not a JVM has no pause log.
                 if (host.size(PauseLog.of(cluster, node)) >= 0) {
                   pauseLogs.put(node, "");
                 }
@@ -258,7 +258,7 @@ final class LoadWatch {
   private String part(NodeId node, long from) throws IOException {
     Host host = NodeHosts.of(cluster, node);
     Path log = PauseLog.of(cluster, node);
-    // A node that was started anew meanwhile has a new log, all of it of this load.
+    // A node that restarted during the round has a new log, all of which belongs to this load.
     long begin = host.size(log) < from ? 0 : from;
     return new String(host.read(log, begin, LOG_BYTES_MAX), StandardCharsets.ISO_8859_1);
   }
@@ -277,7 +277,7 @@ final class LoadWatch {
   /** Where raw files of the load's step go. */
   @FunctionalInterface
   public interface Place {
-    /** The place of a file, whose directory exists on return. */
+    /** Returns the path of a file, after creating its directory. */
     Path file(String name) throws IOException;
   }
 }

@@ -23,17 +23,17 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster under one open loop on one partition, for trials that come one after the other. Every
- * append is in a history that is judged at the end.
+ * A cluster with an open-loop load on one partition, shared by consecutive trials. Every append is
+ * recorded in a history that is checked at the end.
  */
 public final class LoadedCluster implements AutoCloseable {
-  /** The one partition. */
+  /** The partition under load. */
   public static final int PARTITION = 0;
 
-  /** From the begin of the load to its first ack, and from restart to the first ack after it. */
+  /** How long to wait for the first acknowledgement after the load starts or a node restarts. */
   public static final Duration SERVING_MAX = Duration.ofSeconds(60);
 
-  /** For the cluster to be level again after an event. */
+  /** How long to wait for all replicas to catch up after a fault. */
   public static final Duration LEVEL_MAX = Duration.ofSeconds(60);
 
   private final Cluster cluster;
@@ -76,22 +76,22 @@ public final class LoadedCluster implements AutoCloseable {
     return pace.isKept(loop().operations(), loop().elapsedNs());
   }
 
-  /** Fails if the load has run out, because its silence would pass for a stall. */
+  /** Fails if the load has ended, because the missing acknowledgements would look like a stall. */
   public void requireRunning() throws TrialException {
     load.requireRunning("lower its rate");
   }
 
-  /** To be called before each fault: only records acknowledged until then count as at risk. */
+  /** Must be called before each fault. Only records acknowledged until then count as at risk. */
   public void faultBegins() {
     load.faultBegins();
   }
 
-  /** Leaves the cluster idle until {@link #release}; the load's clock stands still meanwhile. */
+  /** Suspends the load and its clock until {@link #release}. */
   public void hold() {
     load.hold();
   }
 
-  /** Lets the load go on. */
+  /** Resumes the load. */
   public void release() {
     load.release();
   }
@@ -101,7 +101,7 @@ public final class LoadedCluster implements AutoCloseable {
     return load.probe(log, recordBytes);
   }
 
-  /** Where faults happen to it. */
+  /** The target for injecting faults into this cluster's partition. */
   public Scene scene(long seed) {
     return new Scene(cluster, topic, PARTITION, new SplittableRandom(seed));
   }
@@ -109,7 +109,7 @@ public final class LoadedCluster implements AutoCloseable {
   /**
    * Waits until all replicas are in sync.
    *
-   * @throws TrialException when they are not in time
+   * @throws TrialException on a timeout
    */
   public void awaitLevel(String when) throws TrialException {
     awaitLevel(cluster, topic, when);
@@ -118,18 +118,18 @@ public final class LoadedCluster implements AutoCloseable {
   /**
    * Waits until all replicas of a topic are in sync.
    *
-   * @throws TrialException when they are not in time
+   * @throws TrialException on a timeout
    */
   public static void awaitLevel(Cluster cluster, String topic, String when) throws TrialException {
     Clusters.awaitCaughtUp(cluster, topic, LEVEL_MAX, when);
   }
 
   /**
-   * Ends the load, reads everything back and judges it.
+   * Stops the load, reads the log back and checks the history.
    *
    * @return the verdict and the load
-   * @throws StartException when the reader cannot be connected
-   * @throws IOException when the history can't be written or read
+   * @throws StartException if the reader cannot connect
+   * @throws IOException if the history cannot be written or read
    */
   public Ended end() throws StartException, IOException, InterruptedException {
     LoadFiles files = new LoadFiles(load.stop(), load.startEpochMs());
@@ -145,9 +145,9 @@ public final class LoadedCluster implements AutoCloseable {
   public record Ended(AckAudit audit, LoadResult load, LoadFiles files) {}
 
   /**
-   * Ends the load and its history.
+   * Stops the load and closes its history.
    *
-   * @throws IOException when the history could not be written to its end
+   * @throws IOException if the history could not be written completely
    */
   @Override
   public void close() throws IOException {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * @param ownHeapBytes what nodes inside this JVM share
  */
 public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
-  /** What a JVM takes besides its heap. */
+  /** The off-heap memory of a JVM. */
   public static final long BESIDE_HEAP_BYTES = 200L << 20;
 
   /** The rest is for the client, the page cache and the system. */
@@ -37,12 +37,12 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
   private static final Logger LOG = LoggerFactory.getLogger(MemoryBudget.class);
 
   /**
-   * The memory of a cluster or baseline.
+   * The memory that a cluster or baseline needs.
    *
-   * @param serviceBytes of ZooKeeper or controllers, beside the first node
+   * @param serviceBytes the memory of ZooKeeper or the controllers, counted on the first machine
    */
   public record Need(int nodes, long nodeBytes, long serviceBytes, boolean isEmbedded) {
-    /** Of a cell's cluster. */
+    /** The memory that a cell's cluster needs. */
     public static Need of(ClusterSpec spec, Cell cell) {
       if (spec.topology() == Topology.EMBEDDED) {
         return new Need(spec.nodes(), EMBEDDED_NODE_BYTES, 0, true);
@@ -55,7 +55,7 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
           false);
     }
 
-    /** What a node of a backend takes whose memory the heap does not bound. */
+    /** The backend's own estimate for one node, if the heap size does not bound its memory. */
     public static OptionalLong ownEstimate(Cell cell) {
       return Lab.backend(cell.backend()) instanceof ServerBackend backend
           ? backend.memoryBytes(
@@ -63,7 +63,7 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
           : OptionalLong.empty();
     }
 
-    /** Of a baseline. */
+    /** The memory that a baseline needs. */
     public static Need ofBaseline(int nodes) {
       return new Need(nodes, BASELINE_NODE_BYTES, 0, false);
     }

@@ -17,8 +17,8 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Clusters and baselines that are alive at the same time and work in turn, so that the host's
- * changing speed meets them all. A member that fails is closed, and the others go on.
+ * Clusters and baselines that are up at the same time and take turns under load, so that changes in
+ * the host's speed affect them all. A member that fails is closed, and the others continue.
  */
 public final class PairedGroup<T extends PairedGroup.Member> {
   private final List<T> members;
@@ -51,7 +51,7 @@ public final class PairedGroup<T extends PairedGroup.Member> {
     this.order = order;
   }
 
-  /** Runs a script and closes every member. Returns why each of those that failed did. */
+  /** Runs a script and closes every member. Returns the reason for each member that failed. */
   public static <T extends Member> Map<T, String> run(
       List<T> members, Random order, Script<T> script) throws InterruptedException {
     PairedGroup<T> set = new PairedGroup<>(members, order);
@@ -76,7 +76,7 @@ public final class PairedGroup<T extends PairedGroup.Member> {
     return failures;
   }
 
-  /** Each member that has not failed, in the given order. */
+  /** Runs an action on each member that has not failed, in the given order. */
   public void each(Action<T> action) throws InterruptedException {
     for (T member : members) {
       attempt(member, () -> action.on(member));
@@ -102,7 +102,7 @@ public final class PairedGroup<T extends PairedGroup.Member> {
         });
   }
 
-  /** Each member that has not failed, in a new random order. */
+  /** Runs an action on each member that has not failed, in a new random order. */
   public void shuffled(Action<T> action) throws InterruptedException {
     inRounds(1, member -> List.of(() -> action.on(member)));
   }

@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Looks again and again, past all links, at the only partition of a topic. A look takes as long as
- * the slowest node's answer, so the time between looks says how exact what it shows is.
+ * Polls the state of a topic's only partition, bypassing the links that faults are injected into. A
+ * poll takes as long as the slowest node's response, so the time between polls is the resolution of
+ * the observations.
  */
 public final class PartitionPoller implements AutoCloseable {
   private static final long END_MAX_MS = 15_000;
@@ -34,23 +35,23 @@ public final class PartitionPoller implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /** What is done with a look, in the looking thread. */
+  /** Receives the result of each poll, on the polling thread. */
   public interface Seen {
     /**
-     * Takes it.
+     * Handles one result.
      *
-     * @param nowNs when the answer was there, by the clock of the looks
-     * @return whether to go on looking
+     * @param nowNs when the response arrived, by the poller's clock
+     * @return whether to continue polling
      */
     boolean take(TopicDescription.Partition partition, long nowNs);
   }
 
   /**
-   * Starts to look.
+   * Starts polling.
    *
-   * @param betweenMs from the end of a look to the next, in milliseconds: looks cost the nodes time
+   * @param betweenMs the pause between polls, which limits their cost to the nodes
    * @param clockNs the load's clock
-   * @param seen hears of each look that had an answer
+   * @param seen called for each poll that gets a response
    */
   public static PartitionPoller start(
       Cluster cluster, String topic, long betweenMs, LongSupplier clockNs, Seen seen) {
@@ -74,16 +75,16 @@ public final class PartitionPoller implements AutoCloseable {
         TimeUnit.MILLISECONDS.sleep(betweenMs);
       }
     } catch (InterruptedException | LabException | IllegalStateException ended) {
-      // Told to end, or the cluster was closed meanwhile. What was seen until then stands.
+      // The poller or the cluster was closed. The results so far remain valid.
     }
   }
 
-  /** The longest time between two looks so far. */
+  /** The longest time between two polls so far. */
   public long lookEveryMaxNs() {
     return lookEveryMaxNs;
   }
 
-  /** Looks no more; what was seen is complete on return. */
+  /** Stops polling, and waits for the last result to be delivered. */
   @Override
   public void close() {
     over = true;

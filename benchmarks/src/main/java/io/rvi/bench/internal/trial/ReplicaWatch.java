@@ -59,7 +59,7 @@ final class ReplicaWatch implements AutoCloseable {
     long stalledMs = 0;
     try {
       while (!over.await(TICK_MS, TimeUnit.MILLISECONDS)) {
-        // Decided before the update, so that one more look follows the end of a stall.
+        // Decided before the update, so that one more poll follows the end of a stall.
         boolean isUrgent = 2 * stalledMs >= detection.toMillis() || membership.awaitsResponse();
         stalledMs = isStalled.getAsBoolean() ? stalledMs + TICK_MS : 0;
         if (isUrgent || System.nanoTime() - lookedNs >= PERIOD_NS) {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Works on several clusters at the same time, which saves the time that they spend waiting. */
 public final class SideBySide {
-  /** Two cores can carry this many lightly loaded clusters in one JVM. */
+  /** Two cores can run this many lightly loaded clusters in one JVM. */
   public static final int CLUSTERS_MAX = 8;
 
   private SideBySide() {}

@@ -7,26 +7,26 @@ import io.rvi.spi.StartException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a step does on its cluster. */
+/** The work that a step does on its cluster. */
 @FunctionalInterface
 public interface StepWork {
-  /** Does it. */
+  /** Runs the work. */
   void run() throws StartException, TrialException, IOException, InterruptedException;
 
   /**
-   * Does it, and takes whatever fails for a finding.
+   * Runs the work and converts any failure into text for the finding.
    *
-   * @return why it was not done to its end, in one line that names no host; null when it was
+   * @return the reason for the failure, in one line without host names; null on success
    */
   static @Nullable String failure(StepWork work) throws InterruptedException {
     try {
       work.run();
       return null;
     } catch (StartException | TrialException | IOException | LabException e) {
-      // Some have none, such as that of a closed channel; null would say that nothing failed.
+      // Some exceptions, as for a closed channel, have no message. Null would mean success.
       return Fleet.redact(e.getMessage() == null ? e.toString() : e.getMessage());
     } catch (RuntimeException e) {
-      // A fault of a backend or of the harness must not take the other steps with it.
+      // A bug in a backend or in the harness must not abort the other steps.
       return Fleet.redact(e.toString());
     }
   }

@@ -21,19 +21,19 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Creates a topic on a cluster that has just started. Its nodes may still be finding each other,
- * which on a busy machine takes longer than one request's deadline; asking again is harmless.
+ * Creates topics on a cluster that has just started. Its nodes may still be discovering each other,
+ * which on a busy machine takes longer than one request's deadline. Retrying is harmless.
  */
 public final class Topics {
-  /** Beyond it a cluster has not merely started slowly. */
+  /** A cluster that takes longer than this is broken rather than slow. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private Topics() {}
 
   /**
-   * Creates a topic of one partition and returns when it has a leader.
+   * Creates a topic with one partition and returns when it has a leader.
    *
-   * @throws TrialException with the last failure, when it did not come about in time
+   * @throws TrialException with the last failure, if that does not happen in time
    */
   public static void create(LogClient client, String topic, int replicas)
       throws TrialException, InterruptedException {

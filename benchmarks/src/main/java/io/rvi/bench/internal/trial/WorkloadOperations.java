@@ -17,16 +17,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** The operations of a {@link Workload} on one topic, and the clients that they need. */
 record WorkloadOperations(Operation operation, Runnable end) implements Operation, AutoCloseable {
-  /** Records to read from, where a log has fewer. */
+  /** The log is filled to at least this many records before reads are measured. */
   private static final int FILLED = 1_000;
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /**
-   * Prepares operations.
+   * Prepares the operations of a workload.
    *
-   * @throws StartException when a consumer cannot be connected
-   * @throws TrialException when the log cannot be read or filled
+   * @throws StartException if a consumer cannot connect
+   * @throws TrialException if the log cannot be read or filled
    */
   static WorkloadOperations of(Workload.Kind kind, Cluster cluster, TopicClients clients)
       throws StartException, TrialException, InterruptedException {
@@ -38,7 +38,7 @@ record WorkloadOperations(Operation operation, Runnable end) implements Operatio
     };
   }
 
-  /** Each operation starts so many appends at once, and ends when all have ended. */
+  /** Each operation starts {@code size} appends at once, and completes when all of them have. */
   static WorkloadOperations groups(int size, TopicClients clients) {
     return new WorkloadOperations(
         index -> {
@@ -76,7 +76,7 @@ record WorkloadOperations(Operation operation, Runnable end) implements Operatio
     }
     long records = records(log);
     SplittableRandom random = new SplittableRandom(records);
-    // A bound of one byte is one record; only the sender draws.
+    // A one-byte limit returns exactly one record. Only the sending thread uses the generator.
     return new WorkloadOperations(
         index -> log.read(random.nextLong(records), 1, Consistency.COMMITTED), () -> {});
   }

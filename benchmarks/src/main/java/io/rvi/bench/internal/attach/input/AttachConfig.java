@@ -167,7 +167,7 @@ public final class AttachConfig {
     return assignment(key).text().equals(OFF.get(key));
   }
 
-  /** Raises the default number of partitions, so that each of so many brokers can lead one. */
+  /** Raises the default number of partitions, so that each broker can lead one. */
   public void cover(int brokers) {
     Origin origin = assignment("partitions").origin();
     if (!origin.isUsers() && brokers > number("partitions")) {

@@ -1,4 +1,7 @@
-/** Reads a file of targets, and the client files that it refers to. */
+/**
+ * Reads the file that lists the clusters for {@code rvi attach}, and the client configuration files
+ * that it refers to. Start with {@code TargetsFile}.
+ */
 @NullMarked
 package io.rvi.bench.internal.attach.input;
 

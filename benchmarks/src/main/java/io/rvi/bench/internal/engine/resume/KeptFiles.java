@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** The files of a bundle that finished work has written, with their hashes. */
 final class KeptFiles {
-  /** Written anew by each process, so they belong to no trial. */
+  /** These files are rewritten by each process, so they belong to no trial. */
   private static final Set<String> REWRITTEN = Set.of(RunFiles.FINDINGS, Interruptions.PATH);
 
   /** The directory of one repetition of a step, in which trials write their raw files. */
@@ -89,8 +89,8 @@ final class KeptFiles {
   }
 
   /**
-   * A file beside those of a finished trial may be the user's. Trials share directories, so it may
-   * also be the unfinished trial's, but setting that aside loses nothing.
+   * A file in the directory of a finished trial may be the user's. Trials share directories, so it
+   * may also be the unfinished trial's, but setting that aside loses nothing.
    */
   private boolean isOfUnfinishedTrial(String path) {
     Matcher repetition = REPETITION.matcher(path);

@@ -1,4 +1,7 @@
-/** Keeps what a run has finished, so that it can continue after an interruption. */
+/**
+ * Records which trials of a run have finished, so that the run can resume after an interruption.
+ * Start with {@code Journal}.
+ */
 @NullMarked
 package io.rvi.bench.internal.engine.resume;
 

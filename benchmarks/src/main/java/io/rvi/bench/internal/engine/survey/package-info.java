@@ -1,4 +1,4 @@
-/** Measures the hosts of a run before it starts. */
+/** Measures the hosts of a run before it starts. Start with {@code FleetRecord}. */
 @NullMarked
 package io.rvi.bench.internal.engine.survey;
 

@@ -197,7 +197,7 @@ public final class CheckedLoad implements AutoCloseable {
     clock.hold();
   }
 
-  /** Goes on where the load was held. */
+  /** Resumes the load after {@link #hold}. */
   public void release() {
     clock.release();
   }
@@ -212,7 +212,7 @@ public final class CheckedLoad implements AutoCloseable {
     return running.loop();
   }
 
-  /** Fails if the load has run out, because its silence would pass for a stall. */
+  /** Fails if the load has ended, because the missing acknowledgements would look like a stall. */
   public void requireRunning(String remedy) throws TrialException {
     if (loop().elapsedNs() >= schedule.max().toNanos()) {
       throw new TrialException(
@@ -224,7 +224,7 @@ public final class CheckedLoad implements AutoCloseable {
     }
   }
 
-  /** To be called before each fault: only records acknowledged until then count as at risk. */
+  /** Must be called before each fault. Only records acknowledged until then count as at risk. */
   public void faultBegins() {
     lastFaultNs = HistoryClock.nowNs();
   }

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 final class FollowingReader {
   private static final int READ_BYTES = 64 << 10;
 
-  /** How often it asks; a read that fails is not repeated faster. */
+  /** The polling interval, which also applies after a failed read. */
   private static final long READ_EVERY_NS = 10_000_000;
 
   private final Thread thread;
@@ -33,7 +33,7 @@ final class FollowingReader {
       try {
         next = reader.read(next, READ_BYTES, level).join().nextOffset();
       } catch (CompletionException recorded) {
-        // The history has it; the next read asks for the same records again.
+        // The failure is in the history. The next read requests the same records again.
       }
       LockSupport.parkNanos(dueNs - System.nanoTime());
     }

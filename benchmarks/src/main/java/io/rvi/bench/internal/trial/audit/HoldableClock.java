@@ -6,30 +6,30 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine's clock, which can stand still. A load on it sends nothing meanwhile, and has no gap
- * in its times.
+ * A system clock that can be paused. A load on this clock sends nothing during a pause, and its
+ * timestamps have no gap.
  */
 final class HoldableClock implements LoadClock {
   private final LoadClock system = LoadClock.system();
   private volatile State state = new State(0, 0, null);
 
   /**
-   * One value, so that readers need no lock.
+   * The whole state in one immutable value, so that readers need no lock.
    *
-   * @param behindNs the time that it has stood still so far
-   * @param heldAtNs its reading while it is held
-   * @param released null while it runs
+   * @param behindNs the total time for which the clock has been paused
+   * @param heldAtNs the clock's reading while it is paused
+   * @param released null while the clock runs
    */
   private record State(long behindNs, long heldAtNs, @Nullable CountDownLatch released) {}
 
-  /** Stops the time, unless it stands already. */
+  /** Pauses the clock, unless it is already paused. */
   synchronized void hold() {
     if (state.released() == null) {
       state = new State(state.behindNs(), nowNs(), new CountDownLatch(1));
     }
   }
 
-  /** Lets the time go on from where it stood. */
+  /** Resumes the clock from the reading at which it was paused. */
   synchronized void release() {
     CountDownLatch released = state.released();
     if (released != null) {

@@ -1,4 +1,7 @@
-/** Runs a load whose history is recorded, and reads it back. */
+/**
+ * Runs a load, records its history, and reads the log back to check it. Start with {@code
+ * CheckedLoad}.
+ */
 @NullMarked
 package io.rvi.bench.internal.trial.audit;
 
