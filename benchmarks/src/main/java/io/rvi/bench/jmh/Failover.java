@@ -83,7 +83,7 @@ public class Failover {
     try {
       return measure(under);
     } catch (TrialException | StartException | RuntimeException e) {
-      // JMH skips the teardown after a failure, and a lost record is graver than that failure.
+      // JMH skips the teardown after a failure, and a lost record matters more than that failure.
       under.stopAfter(e);
       throw e;
     }

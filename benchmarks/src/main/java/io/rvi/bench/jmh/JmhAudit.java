@@ -52,12 +52,12 @@ final class JmhAudit {
     }
   }
 
-  /** Whether a history shows lost records or another broken promise. */
+  /** Whether a history shows lost records or another violated guarantee. */
   static boolean isViolated(AckAudit found) {
     return found.lost() > 0 || !found.violations().isEmpty();
   }
 
-  /** Fails the fork if a history shows a broken promise, or records that could not be read back. */
+  /** Fails the fork if a history shows a violation, or records that could not be read back. */
   static void requireRecords(String cell, AckAudit found) {
     if (isViolated(found)) {
       ForkFiles.noteLoss(cell);

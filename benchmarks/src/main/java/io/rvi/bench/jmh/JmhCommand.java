@@ -65,7 +65,7 @@ public final class JmhCommand {
                                     results).
       """;
 
-  /** What most people come for, in a few minutes each. */
+  /** The suggested first commands, which take a few minutes each. */
   private static final List<String> FIRST_COMMANDS =
       List.of(
           "LatencyByReplicas -p replicas=1,2,3,5 -p topology=embedded -p ratePerSecond=300 -p seconds=10 -f 1",

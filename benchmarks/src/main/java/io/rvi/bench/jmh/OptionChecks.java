@@ -14,7 +14,7 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
 
-/** Refuses the JMH options with which a benchmark's figures would not be what they are called. */
+/** Rejects the JMH options that would make a benchmark's figures misleading. */
 final class OptionChecks {
   /** The trials that report only means, which a batch of trials in one iteration leaves true. */
   private static final Set<String> AVERAGED =

@@ -246,7 +246,9 @@ final class Preflight {
     }
   }
 
-  /** Of one open-loop load; 0 for a benchmark that has no such load of a given length. */
+  /**
+   * The operations of one open-loop load; 0 if the benchmark has no such load of a given length.
+   */
   private static long operations(Combination one) {
     ToLongFunction<String> number = name -> Long.parseLong(one.params().getOrDefault(name, "0"));
     long seconds = number.applyAsLong("seconds");

@@ -112,7 +112,7 @@ final class TrialRun {
         .filter(TrialRun::losesRecords)
         .map(CellFinding::cell)
         .forEach(ForkFiles::noteLoss);
-    // A lost record is graver than a later failure of the trial.
+    // A lost record matters more than a later failure of the trial.
     for (CellFinding finding : findings) {
       LoadFinding load = finding.load();
       if (load != null && load.audit() != null) {
