@@ -1,11 +1,11 @@
 package io.rvi.bench.config;
 
 /**
- * One key with its effective text.
+ * The effective value of one configuration key.
  *
  * @param key the key; a backend's own keys begin with its name and a dot
- * @param text the text, as a file would hold it
- * @param origin where it came from
- * @param meaning what the key does
+ * @param text the value as it would be written in a file
+ * @param origin where the value came from
+ * @param meaning a description of the key
  */
 public record Assignment(String key, String text, Origin origin, String meaning) {}

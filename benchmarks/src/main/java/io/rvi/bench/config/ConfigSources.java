@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a configuration is read from.
+ * The sources that a configuration is read from.
  *
  * @param file a YAML file, or null for none
- * @param environment the process's variables; those that begin with {@code RVI_} are keys
- * @param properties texts {@code key=value} of the command line; a later one wins
+ * @param environment the environment variables; those that begin with {@code RVI_} set keys
+ * @param properties the {@code key=value} pairs of the command line; a later one wins
  */
 public record ConfigSources(
     @Nullable Path file, Map<String, String> environment, List<String> properties) {

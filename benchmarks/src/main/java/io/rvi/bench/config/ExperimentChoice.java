@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Which experiments a run makes, and how much of each.
+ * The experiments that a run includes, and their settings.
  *
- * @param kinds which, each once
- * @param minInSync the values of {@code min.insync.replicas} that failures tolerated are measured
- *     with, as configuration has them; empty for the backend's own setting alone
- * @param lossRecords records of each topic of a loss trial; 0 when permanent loss is not tried
- * @param outageTrials trials of each class of events at the counts of {@code outageReplicas}
- * @param outageTrialsElsewhere trials of each class at the other counts; 0 for none
- * @param outageReplicas the replica counts with many trials
- * @param outageRatePerSecond appends a second during outages
- * @param outageEvents what happens, by name, or {@link #EVERY_EVENT} alone
- * @param outageEventsElsewhere those of them that happen at the other counts, in the same words
- * @param durability durability trials, if they are made
- * @param slow clusters with something slow in them, if they are made
- * @param rate rates that are offered one after the other, if they are
- * @param latency which cells are loaded, and how often
+ * @param kinds the selected experiments, without duplicates
+ * @param minInSync the values of {@code min.insync.replicas} at which failure tolerance is
+ *     measured, as written in the configuration; empty for only the backend's own setting
+ * @param lossRecords the records in each topic of a disk-loss trial; 0 for no such trials
+ * @param outageTrials the trials of each outage event at the counts in {@code outageReplicas}
+ * @param outageTrialsElsewhere the trials of each event at the other replica counts; 0 for none
+ * @param outageReplicas the replica counts that get {@code outageTrials} trials
+ * @param outageRatePerSecond appends per second during outage trials
+ * @param outageEvents the names of the events to inject, or only {@link #EVERY_EVENT}
+ * @param outageEventsElsewhere the subset to inject at the other replica counts, in the same form
+ * @param durability the settings of the durability experiment, if it is selected
+ * @param slow the settings of the slow-follower experiment, if it is selected
+ * @param rate the settings of the rate experiment, if it is selected
+ * @param latency which cells are put under load, and how often
  */
 public record ExperimentChoice(
     List<ExperimentKind> kinds,
@@ -37,19 +37,19 @@ public record ExperimentChoice(
     Slow slow,
     Rate rate,
     Latency latency) {
-  /** The text that means each event that durability trials know. */
+  /** The value that selects every event. */
   public static final String EVERY_EVENT = "every";
 
-  /** The text that means more than half of the replicas. */
+  /** The value that means more than half of the replicas. */
   public static final String MAJORITY = "majority";
 
   /**
-   * Durability trials.
+   * The settings of the durability experiment.
    *
-   * @param trials of each event in each cell
+   * @param trials the trials of each event in each cell
    * @param replicas the replica counts
    * @param flushes the flush classes
-   * @param events what happens, by name, or {@link #EVERY_EVENT} alone
+   * @param events the names of the events to inject, or only {@link #EVERY_EVENT}
    */
   public record Durability(
       int trials, List<Integer> replicas, List<Flush> flushes, List<String> events) {
@@ -61,14 +61,14 @@ public record ExperimentChoice(
   }
 
   /**
-   * Clusters with something slow or cut in them.
+   * The settings of the slow-follower experiment.
    *
-   * @param delays of links, each way
-   * @param followers how many are slow at once
-   * @param pause of a follower's process in every second; zero for none
+   * @param delays the one-way link delays to inject
+   * @param followers the numbers of followers that are slow at once
+   * @param pause how long a follower's process is paused in every second; zero for no pauses
    * @param time how long a level lasts
    * @param replicas the replica counts
-   * @param linkCut for how long a link is cut; zero for not at all
+   * @param linkCut how long a link is cut; zero for no cut
    */
   public record Slow(
       List<Duration> delays,
@@ -85,12 +85,12 @@ public record ExperimentChoice(
   }
 
   /**
-   * Rates offered to a cluster, one after the other.
+   * The settings of the rate experiment.
    *
-   * @param rates appends a second, ascending
-   * @param time how long each is offered
-   * @param latencyMax the p99 that a rate may have to count as sustained
-   * @param steps further rates in between, afterwards
+   * @param rates the rates to offer, in appends per second, ascending
+   * @param time how long each rate is offered
+   * @param latencyMax the highest p99 at which a rate counts as sustained
+   * @param steps the number of bisection steps that follow the given rates
    * @param replicas the replica counts
    */
   public record Rate(
@@ -102,22 +102,22 @@ public record ExperimentChoice(
   }
 
   /**
-   * Cells under load.
+   * The settings of the latency experiment.
    *
-   * @param replicas the replica counts; empty for every one
-   * @param repetitions fresh clusters of each; 0 for as many as of any cell
+   * @param replicas the replica counts; empty for all
+   * @param repetitions the fresh clusters per cell; 0 for the run's number of repetitions
    */
   public record Latency(List<Integer> replicas, int repetitions) {
     public Latency {
       replicas = List.copyOf(replicas);
     }
 
-    /** Whether all cells are loaded, as often as they are run. */
+    /** Whether every cell is put under load in every repetition. */
     public boolean isOfAll() {
       return replicas.isEmpty() && repetitions == 0;
     }
 
-    /** Whether cells of a count are loaded. */
+    /** Whether cells with this replica count are put under load. */
     public boolean has(int count) {
       return replicas.isEmpty() || replicas.contains(count);
     }
@@ -131,13 +131,13 @@ public record ExperimentChoice(
     outageEventsElsewhere = outageEventsElsewhere.stream().map(String::strip).toList();
   }
 
-  /** Whether an experiment is made. */
+  /** Whether an experiment is selected. */
   public boolean has(ExperimentKind kind) {
     return kinds.contains(kind);
   }
 
   /**
-   * The values of {@code min.insync.replicas} at a replica count, ascending, each once; those above
+   * The distinct values of {@code min.insync.replicas} for a replica count, ascending. Values above
    * the count are left out.
    */
   public List<Integer> minInSyncAt(int replicas) {

@@ -2,16 +2,16 @@ package io.rvi.bench.config;
 
 /** What a run can measure. */
 public enum ExperimentKind {
-  /** Response times of an open loop and throughput, all replicas up, with their floors. */
+  /** Open-loop latency and throughput with all replicas up, and their baselines. */
   LATENCY,
-  /** Failures tolerated: crashes after which writes resume, losses that records survive. */
+  /** The number of crashes after which writes resume, and of disk losses that records survive. */
   TOLERANCE,
-  /** How long writes stop after each class of events. */
+  /** How long writes stop after each type of failure. */
   OUTAGE,
-  /** What slow followers, pauses and a cut link do while nothing dies. */
+  /** The effect of slow followers, pauses and a cut link while all nodes stay alive. */
   SLOW,
-  /** Response times against the rate that is offered, and the highest rate that is sustained. */
+  /** Latency as a function of the offered rate, and the highest sustained rate. */
   RATE,
-  /** What power losses and unsafe settings take, by flush class. */
+  /** The records lost to power losses and unsafe settings, by flush class. */
   DURABILITY
 }

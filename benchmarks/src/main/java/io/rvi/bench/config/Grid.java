@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The cells' axes.
+ * The dimensions whose combinations make up the cells of a run.
  *
- * @param backends names of backends, each once
- * @param replicas replica counts, ascending, each once
- * @param flushes flush classes, each once; the first one runs at every replica count
+ * @param backends distinct backend names
+ * @param replicas distinct replica counts, ascending
+ * @param flushes distinct flush classes; the first one runs at every replica count
  * @param furtherFlushReplicas the replica counts at which the other flush classes run too
  */
 public record Grid(
@@ -28,8 +28,8 @@ public record Grid(
    * One point of the grid.
    *
    * @param backend the backend's name
-   * @param replicas how many replicas, and nodes
-   * @param flush when a replica's copy counts
+   * @param replicas the number of replicas, which is also the number of nodes
+   * @param flush the flush class
    */
   public record Point(String backend, int replicas, Flush flush) {}
 
@@ -38,7 +38,7 @@ public record Grid(
     return flushes.get(0);
   }
 
-  /** Every point to run, in a fixed order; whoever runs them shuffles by the seed. */
+  /** Every point to run, in a fixed order. The caller shuffles them with the run's seed. */
   public List<Point> points() {
     List<Point> points = new ArrayList<>();
     for (Flush flush : flushes) {

@@ -5,19 +5,20 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What every cell bears.
+ * The load that is applied to every cell.
  *
- * @param recordBytes payload bytes of each record
- * @param ratePerSecond intended appends a second, open loop
- * @param arrivals in which rhythm they start: {@code constant}, {@code poisson} or {@code bursts}
- * @param warmup how long load runs before anything counts
- * @param warmupMax how long it may go on uncounted until it is steady; zero for the warm-up alone
- * @param duration how long it counts
- * @param saturation pipelined load at full speed; zero for none
- * @param linkDelay of every link between nodes, each way, as {@link Delay#parse} reads it; empty
- *     for links as they are
+ * @param recordBytes the payload size of each record
+ * @param ratePerSecond the target rate of the open loop, in appends per second
+ * @param arrivals the arrival pattern: {@code constant}, {@code poisson} or {@code bursts}
+ * @param warmup how long the load runs before it is measured
+ * @param warmupMax the longest that the warm-up may take to reach a steady state; zero for a fixed
+ *     warm-up
+ * @param duration how long the load is measured
+ * @param saturation how long a pipelined load runs at full speed; zero for none
+ * @param linkDelay the one-way delay of every link between nodes, in the syntax of {@link
+ *     Delay#parse}; empty for no delay
  * @param crashes whether replicas are killed and restarted afterwards
- * @param resumeMax how long prompt survivors must fail to commit before writes count as stopped
+ * @param resumeMax how long responsive survivors must fail to commit before writes count as stopped
  */
 public record LoadShape(
     int recordBytes,

@@ -15,7 +15,7 @@ public record Origin(Kind kind, String where, int line) {
     this(kind, where, 0);
   }
 
-  /** The layers, weakest first. */
+  /** The configuration layers, from lowest to highest precedence. */
   public enum Kind {
     /** The key's own default. */
     DEFAULT,
@@ -23,9 +23,9 @@ public record Origin(Kind kind, String where, int line) {
     PRESET,
     /** The configuration file. */
     FILE,
-    /** A variable {@code RVI_*}. */
+    /** An {@code RVI_*} environment variable. */
     ENVIRONMENT,
-    /** An option of the command line. */
+    /** A command-line option. */
     COMMAND_LINE
   }
 
@@ -34,7 +34,7 @@ public record Origin(Kind kind, String where, int line) {
     return kind.compareTo(Kind.FILE) >= 0;
   }
 
-  /** This without a file's directory, which a shared bundle must not reveal. */
+  /** A copy without the file's directory, which a shared bundle must not reveal. */
   public Origin withoutDirectory() {
     return kind == Kind.FILE
         ? new Origin(kind, String.valueOf(Path.of(where).getFileName()), line)

@@ -31,11 +31,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What a fair comparison holds equal, as each backend states it of its effective settings, and the
- * gate: backends that differ in an item that is not in their nature do not run as a pair, unless
- * the difference is allowed by name, and then every place that shows the pair says so.
+ * Lists the settings that must be equal for a fair comparison, with the effective value that each
+ * backend reports, and enforces that they are. A run is rejected if its backends differ in an item
+ * that is not inherent to their design. The user can allow such a difference by name, and every
+ * output that compares the backends then says so.
  *
- * @param rows one for each item that a backend of the run states
+ * @param rows one for each item that a backend of the run reports
  */
 public record ParitySheet(List<Row> rows) {
   private static final String NOT_STATED = "not stated";
@@ -45,23 +46,22 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * One item.
+   * One parity item.
    *
-   * @param values effective text by backend
-   * @param isInherent whether backends may differ in it by their nature, or a product cannot match
-   *     it
+   * @param values the effective value by backend
+   * @param isInherent whether a difference is inherent to the designs, or a product cannot match it
    */
   public record Row(String key, Map<String, String> values, boolean isInherent) {
     public Row {
       values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
 
-    /** Whether all backends have one value. */
+    /** Whether all backends have the same value. */
     public boolean isEqual() {
       return new HashSet<>(values.values()).size() <= 1;
     }
 
-    /** Such as {@code linger (isr 0ms, raft 5ms)}. */
+    /** Formats the row, such as {@code linger (isr 0ms, raft 5ms)}. */
     String inWords() {
       return values.entrySet().stream()
           .map(value -> value.getKey() + " " + value.getValue())
@@ -70,10 +70,10 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * The sheet of a run.
+   * Builds the sheet of a run.
    *
-   * @param backends those that it names, at least
-   * @throws ConfigException when settings of a backend contradict each other
+   * @param backends must include all backends that the run names
+   * @throws ConfigException if a backend's settings contradict each other
    */
   public static ParitySheet of(RunConfig config, Collection<LogBackend> backends) {
     List<Statement> statements =
@@ -134,8 +134,8 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * Whether an item differs only because a product cannot follow the shared settings. A difference
-   * that any backend's own keys contribute to is the user's.
+   * Whether an item differs only because a product cannot follow the shared settings. If any
+   * backend-specific key contributes to the difference, it is attributed to the user instead.
    */
   private static boolean isProductsLimit(ParityItem item, List<Statement> all) {
     return all.stream().map(one -> one.text(item)).distinct().count() > 1
@@ -153,7 +153,7 @@ public record ParitySheet(List<Row> rows) {
     return all.stream().collect(Collectors.toMap(one -> one.backend().name(), text));
   }
 
-  /** What the harness decides for every JVM. */
+  /** A row for a JVM setting that the harness applies to all nodes. */
   private static Row jvm(RunConfig config, List<Statement> all, String key, String value) {
     String text = config.topology() != Topology.EMBEDDED ? value : "shared";
     return new Row(
@@ -163,15 +163,15 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * What a backend states.
+   * The parity items that a backend reports.
    *
-   * @param shared what it would state without the keys that were set for it alone
+   * @param shared what it would report without the keys that were set for it alone
    */
   private record Statement(
       LogBackend backend, Map<ParityItem, String> items, Map<ParityItem, String> shared) {
     static Statement of(RunConfig config, LogBackend backend) {
       try {
-        EffectiveSettings.derived(config, backend); // Refuses what no node would start with.
+        EffectiveSettings.derived(config, backend); // Throws if no node could start.
         return new Statement(
             backend,
             stated(config, backend, config.settingsOf(backend.name())),
@@ -211,7 +211,7 @@ public record ParitySheet(List<Row> rows) {
     }
 
     /**
-     * Another program may be unable to follow any item; a missing feature explains only its own.
+     * An external program may be unable to match any item. A missing feature excuses only its own.
      */
     boolean isLimited(ParityItem item) {
       Set<Feature> explaining =
@@ -226,7 +226,7 @@ public record ParitySheet(List<Row> rows) {
     }
   }
 
-  /** What one backend states, with every value of an item that differs between clusters. */
+  /** The items that one backend reports. An item that varies by cluster lists all of its values. */
   private static Map<ParityItem, String> stated(
       RunConfig config, LogBackend backend, Settings given) {
     Map<ParityItem, Set<String>> texts = new TreeMap<>();
@@ -245,12 +245,12 @@ public record ParitySheet(List<Row> rows) {
     }
     Map<ParityItem, String> joined = new TreeMap<>();
     texts.forEach((item, values) -> joined.put(item, String.join(" or ", values)));
-    // A backend that was written before this item existed must still pass the gate.
+    // A backend that does not report this item must still pass the parity check.
     joined.putIfAbsent(ParityItem.COMPRESSION, "none");
     return joined;
   }
 
-  /** The differences that no backend's nature explains, each with its values in words. */
+  /** The differences that are not inherent, each formatted with its values. */
   public List<String> differences() {
     return rows.stream()
         .filter(row -> !row.isEqual() && !row.isInherent())
@@ -259,10 +259,9 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * The gate.
+   * Rejects the run if the backends differ in an item that is neither inherent nor allowed.
    *
-   * @throws ConfigException naming each item that differs and is not allowed, its values, and what
-   *     to do
+   * @throws ConfigException naming each such item, its values, and what to do
    */
   void refuseUnless(Collection<String> allowed) {
     List<Row> refused =

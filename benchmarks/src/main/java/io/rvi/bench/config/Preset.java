@@ -9,22 +9,22 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A named set of values to start from; every one of them can be overridden. */
+/** A named set of default values, each of which can be overridden. */
 public enum Preset {
-  /** A few seconds a cell, one and three replicas: shows that all works; measures nothing. */
+  /** A few seconds per cell at one and three replicas. It only checks that everything works. */
   SMOKE,
-  /** A first picture in minutes: one to five replicas. Its figures are a preview. */
+  /** A preview at one to five replicas that takes minutes. */
   QUICK,
   /**
    * Latency and throughput with intervals at one to five replicas, with and without fsync; failures
    * tolerated; outages; and at three replicas a slow follower, power loss and the sustained rate.
    */
   STANDARD,
-  /** All experiments at one to seven replicas, with repetitions that carry intervals. */
+  /** All experiments at one to seven replicas, with enough repetitions for intervals. */
   FULL,
   /**
-   * Latency at three replicas, the backends equal in all that they can be equal in, with
-   * repetitions that carry intervals.
+   * Latency at three replicas, with the backends configured as equally as possible and enough
+   * repetitions for intervals.
    */
   PARITY,
   /**
@@ -54,7 +54,7 @@ public enum Preset {
    */
   DESIGNS_NETWORK;
 
-  /** The texts that it sets, by key. */
+  /** The values that it sets, as text by key. */
   Map<String, String> texts() {
     return switch (this) {
       case KAFKA_DEFAULTS -> with(PARITY.texts(), UpstreamDefaults.KAFKA);
@@ -82,7 +82,7 @@ public enum Preset {
         .collect(Collectors.toMap(key -> key, values::getProperty));
   }
 
-  /** The name as configuration has it. */
+  /** The preset's name in a configuration. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -14,27 +14,27 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a run is asked to do, checked as a whole: every value was read, and values that cannot work
- * together were refused. Made by {@link RunConfigReader}.
+ * The validated configuration of a run, created by {@link RunConfigReader}. Every value has been
+ * parsed, and incompatible combinations have been rejected.
  *
  * @param preset the preset that the values started from
- * @param grid the cells' axes
- * @param allowed parity items in which the backends may differ; may be empty
+ * @param grid the dimensions of the cells
+ * @param allowed the parity items in which the backends may differ; may be empty
  * @param load the load of each cell
- * @param experiments which experiments are made, and how much of each
- * @param topology where nodes live
- * @param zookeeper connect string of an existing ensemble, or {@link RunKeys#OWN_ZOOKEEPER}
+ * @param experiments the selected experiments and their settings
+ * @param topology where the nodes run
+ * @param zookeeper the connect string of an existing ensemble, or {@link RunKeys#OWN_ZOOKEEPER}
  * @param nodeHeapBytes {@link #heapBytes}, capped at {@link Integer#MAX_VALUE}
- * @param optimizingCompiler whether such JVMs under load compile with C2 too
- * @param jmh whether JMH drives a closed-loop append of each backend too
- * @param faults what happens to a fresh cluster of each cell under a load of its own; may be empty
- * @param repetitions how often each cell is run afresh; a repetition is the sample of statistics
- * @param seed of the order of cells and of everything else that is drawn
- * @param settings resolved settings by backend, {@code flush} not among them: a cell adds its own
- * @param output the directory that bundles are made in
- * @param work the directory of nodes' data while the run lasts
- * @param assignments every key's effective text and origin, in a fixed order
- * @param deviations what was asked for and does not take effect as written
+ * @param optimizingCompiler whether the JVMs of nodes under load use C2
+ * @param jmh whether JMH also runs a closed-loop append benchmark on each backend
+ * @param faults the faults to inject into a separate cluster of each cell; may be empty
+ * @param repetitions how often each cell runs on a fresh cluster; each is one statistical sample
+ * @param seed the seed for the order of cells and all other random choices
+ * @param settings the resolved settings by backend, without {@code flush}, which each cell adds
+ * @param output the directory in which bundles are created
+ * @param work the directory for the nodes' data during the run
+ * @param assignments every key's effective value and origin, in a fixed order
+ * @param deviations the settings that do not take effect as written
  */
 public record RunConfig(
     Preset preset,
@@ -55,7 +55,7 @@ public record RunConfig(
     Path work,
     List<Assignment> assignments,
     List<Deviation> deviations) {
-  /** Load after the last fault's heal. */
+  /** How long the load continues after the last fault has healed. */
   private static final Duration AFTER_LAST_HEAL = Duration.ofSeconds(2);
 
   /** Copies the collections and checks that each backend has its settings. */
@@ -70,7 +70,7 @@ public record RunConfig(
     }
   }
 
-  /** A configuration that is honoured in full. */
+  /** A configuration without deviations. */
   public RunConfig(
       Preset preset,
       Grid grid,
@@ -120,15 +120,15 @@ public record RunConfig(
   }
 
   /**
-   * How long the load under {@code faults} lasts: as any load, and past the last heal, so that what
-   * comes after it is seen.
+   * The duration of the load under {@code faults}: the usual duration, extended if necessary so
+   * that the recovery from the last fault is observed.
    */
   public Duration faultLoad() {
     Duration healed = faults.length().plus(AFTER_LAST_HEAL);
     return healed.compareTo(load.duration()) < 0 ? load.duration() : healed;
   }
 
-  /** The heap of each node's JVM, where it has one of its own. */
+  /** The heap size of each node that has its own JVM. */
   public long heapBytes() {
     return nodeHeapBytes < Integer.MAX_VALUE
         ? nodeHeapBytes

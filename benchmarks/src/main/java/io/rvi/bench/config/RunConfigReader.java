@@ -37,7 +37,7 @@ import java.util.StringJoiner;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a {@link RunConfig} of its sources, or lists what is wrong with them. */
+/** Builds a {@link RunConfig} from its sources, or lists what is wrong with them. */
 public final class RunConfigReader {
   private final List<LogBackend> given;
 
@@ -159,8 +159,8 @@ public final class RunConfigReader {
   }
 
   /**
-   * Setting {@code flush} alone runs every class at every count; a preset's {@code flushReplicas}
-   * hold as far as they are among {@code replicas}.
+   * Setting {@code flush} alone runs every class at every count. A preset's {@code flushReplicas}
+   * apply only if they are among {@code replicas}.
    */
   private Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();

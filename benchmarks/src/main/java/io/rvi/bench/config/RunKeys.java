@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.zookeeper.common.PathUtils;
 
-/** The keys of a run, beside those of {@link CommonSettings} and of each backend. */
+/** The configuration keys of a run, apart from those of {@link CommonSettings} and the backends. */
 public final class RunKeys {
   /** The value of {@code zookeeper} that makes the run start its own. */
   public static final String OWN_ZOOKEEPER = "own";
 
-  /** The value of {@code allow} that lets backends differ in nothing. */
+  /** The value of {@code allow} that permits no difference between backends. */
   static final String NOTHING = "nothing";
 
   static final Setting<Preset> PRESET =
@@ -91,7 +91,7 @@ public final class RunKeys {
           SettingType.BYTES,
           "1KiB",
           "The size of each record's payload.",
-          // The harness writes a sequence number and a check sum into each payload.
+          // The harness writes a sequence number and a checksum into each payload.
           value -> value < 32 || value > 16 << 20 ? "must be 32B to 16MiB" : "");
 
   static final Setting<Integer> RATE_PER_SECOND =
@@ -212,7 +212,7 @@ public final class RunKeys {
 
   private RunKeys() {}
 
-  /** All of them, in the order in which they are shown: shared keys, then each experiment's. */
+  /** All keys in display order: the shared keys first, then those of each experiment. */
   public static List<Setting<?>> all() {
     List<Setting<?>> all = new ArrayList<>(List.of(PRESET, BACKEND, BACKEND_PATH, ALLOW));
     all.addAll(List.of(REPLICAS, FLUSH, FLUSH_REPLICAS, RECORD_BYTES, RATE_PER_SECOND));

@@ -31,12 +31,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The conditions of a prediction, as a YAML file has them.
+ * The input of {@code rvi predict}, read from a YAML file.
  *
  * @param replicas the replica counts to predict for
- * @param scenario everything else
- * @param effective every key with its text, defaults included, sorted by key
- * @param assumed the keys that nobody set
+ * @param scenario all other conditions
+ * @param effective the value of every key, including defaults, sorted by key
+ * @param assumed the keys that the file does not set, each with its assumed value
  */
 public record ScenarioFile(
     List<Integer> replicas,
@@ -176,7 +176,7 @@ public record ScenarioFile(
     }
   }
 
-  /** Those of the limits leader, link and disk whose capacity the file does not give. */
+  /** The limits among leader, link and disk whose capacity the file does not give. */
   public List<String> assumedLimits() {
     return Map.of("leader", SERVICE, "link", LINK_RATE, "disk", median("fsync")).entrySet().stream()
         .filter(limit -> assumed.stream().anyMatch(one -> one.startsWith(limit.getValue().key())))
@@ -185,7 +185,7 @@ public record ScenarioFile(
         .toList();
   }
 
-  /** A run also demands room for four round trips. */
+  /** Whether the round trip is too long for failure detection. As in a run, four must fit. */
   private boolean outlastsDetection() {
     Delay trip = scenario.delays().linkRtt();
     return Collections.max(replicas) > 1
@@ -213,7 +213,9 @@ public record ScenarioFile(
         : Optional.empty();
   }
 
-  /** A delay given as one value is its median, and so a constant. Its extremes are quantiles. */
+  /**
+   * A delay given as one value is its median, and so a constant. Min and max become p0 and p100.
+   */
   private static Input withDelayKey(Input input) {
     String key =
         input
@@ -240,9 +242,9 @@ public record ScenarioFile(
           MIN_IN_SYNC.key(),
           min.get() + " exceeds replicas " + replicas.get(0) + "; lower it or drop that count");
     }
-    // Resolved here only to refuse impossible sizes while their file and line are known.
+    // Resolved here only to reject impossible sizes while their file and line are known.
     replicas.forEach(count -> QuorumKeys.resolve(plain, count));
-    // A capacity that nobody gave must not limit the load, so its default grows with the rate.
+    // A capacity that the file omits must not limit the load, so its default grows with the rate.
     double ampleRate = ASSUMED_HEADROOM * given.get(RATE);
     double service = seconds(given, SERVICE);
     double linkRate = given.get(LINK_RATE).doubleValue();
@@ -306,7 +308,7 @@ public record ScenarioFile(
         seconds(given, PAGE_CACHE));
   }
 
-  /** Quantiles where there are any, else lognormal around a median, else a constant. */
+  /** Uses the quantiles if any are given, otherwise a lognormal distribution or a constant. */
   private static Delay delay(String name, Settings given, Map<String, String> texts) {
     Optional<Quantiles> quantiles = Quantiles.of(name, texts);
     if (quantiles.isPresent()) {

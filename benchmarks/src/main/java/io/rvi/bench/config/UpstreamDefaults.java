@@ -26,7 +26,7 @@ final class UpstreamDefaults {
           Map.entry("isr.batchBytes", "16KiB"),
           Map.entry("isr.pendingBytes", "32MiB"),
           Map.entry("isr.request.deadline", "2min"),
-          // Linger is equal as it stands, but configurations that change it rely on the allowance.
+          // Linger is already equal, but configurations that change it rely on the allowance.
           Map.entry("allow", "linger,batchBytes,pendingBytes,request.deadline,failureDetection"));
 
   /** Apache Ratis 3.3.0. */

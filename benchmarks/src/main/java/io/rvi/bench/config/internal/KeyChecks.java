@@ -116,7 +116,7 @@ public final class KeyChecks {
     backend.derivedSettings(settings, replicas);
   }
 
-  /** The events that a key names, in the order in which they are known. */
+  /** The events that a key names, in the order of {@code events}. */
   public static <T> List<T> named(
       String key, List<String> names, List<T> events, Function<T, String> label) {
     if (names.equals(List.of(ExperimentChoice.EVERY_EVENT))) {

@@ -1,4 +1,7 @@
-/** Parses user input: YAML, shared keys, paths, and the settings that follow from them. */
+/**
+ * Parses user input: YAML, shared keys, paths, and the settings that follow from them. Start with
+ * {@code Input}, and then read {@code GivenValues}.
+ */
 @NullMarked
 package io.rvi.bench.config.internal;
 
