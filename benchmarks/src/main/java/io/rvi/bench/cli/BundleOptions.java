@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where bundles are looked for. */
+/** The option that selects the results directory, and the lookup of bundles in it. */
 final class BundleOptions {
   /** The launcher sets this to the directory of the bundles that come with rvi. */
   static final String PUBLISHED_PROPERTY = "rvi.published";
@@ -92,7 +92,7 @@ final class BundleOptions {
     return id.bundle();
   }
 
-  /** Finds a bundle that gives only data which is as it was written. */
+  /** Finds a bundle and returns a view that rejects files which were modified. */
   Bundle findIntact(String name) throws BundleException, NoSuchBundleException {
     return intact(find(name));
   }

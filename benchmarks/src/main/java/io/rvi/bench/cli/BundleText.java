@@ -50,7 +50,7 @@ final class BundleText {
     return bundle.isComplete() ? MeaningFiles.standing(bundle) : "INCOMPLETE";
   }
 
-  /** {@code rvi:} and the digits that result ids hold; dots where the run did not end. */
+  /** The prefix of the bundle's result ids, with dots for digits if the bundle is incomplete. */
   static String key(Bundle bundle) {
     return "rvi:"
         + bundle

@@ -23,7 +23,7 @@ import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The command line as a whole. */
+/** Builds the command line and dispatches to the commands. */
 final class Cli {
   private static final String JMH = "jmh";
   private static final String VERBOSE = "--verbose";
@@ -51,7 +51,7 @@ final class Cli {
     CommandLine commandLine = commandLine(first);
     Terminal terminal = context.terminal();
     List<String> rest = words.stream().skip(1).toList();
-    // These have option syntaxes of their own, so what follows their names is not parsed here.
+    // These commands have their own option syntax, so their arguments are not parsed here.
     try {
       if (first.equals(JMH)) {
         return withExamples(JMH, rest, new JmhLauncher(context).run(rest));
@@ -66,7 +66,7 @@ final class Cli {
       }
       return commandLine.execute(arguments.toArray(new String[0]));
     } catch (RuntimeException | Error e) {
-      // picocli hands exceptions to Failures itself, but not errors such as a missing class.
+      // picocli passes exceptions to ErrorReporter itself, but not errors such as a missing class.
       return new ErrorReporter(terminal).report(e, arguments.contains(VERBOSE));
     }
   }
@@ -75,7 +75,7 @@ final class Cli {
     return options.contains("--help") || options.contains("-h");
   }
 
-  /** Completes the help that a command has printed itself, and passes its exit code on. */
+  /** Appends examples to the help that a command printed itself, and returns its exit code. */
   private int withExamples(String command, List<String> options, int exitCode) {
     if (exitCode == ExitCode.FINE && asksForHelp(options)) {
       context.terminal().out().print(HelpExamples.section(command));
@@ -109,7 +109,7 @@ final class Cli {
     return commandLine("");
   }
 
-  /** Building a command is slow, so if the first word names one, its siblings are left out. */
+  /** Building a command is slow, so if the first argument names one, the others are left out. */
   CommandLine commandLine(String first) {
     Terminal terminal = context.terminal();
     ErrorReporter failures = new ErrorReporter(terminal);
@@ -166,7 +166,7 @@ final class Cli {
     return group.isEmpty() ? "" : "%n%s:%n%s".formatted(title, help.commandList(group));
   }
 
-  /** A command that stands in the list of commands only. */
+  /** A placeholder that only appears in the list of commands. */
   private static CommandSpec described(String summary) {
     CommandSpec spec = CommandSpec.create();
     spec.usageMessage().description(summary.replace("%", "%%"));

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Shows what a run would be asked to do. */
+/** Shows the effective configuration of a run. */
 @Command(description = "List the settings with their values and origins, the main ones first.")
 final class ConfigCommand implements Callable<Integer> {
   private static final List<String> MAIN_KEYS =

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Says whether this machine can carry a run. */
+/** Checks that this machine meets a run's requirements. */
 @Command(description = "Check that this machine meets a run's requirements.")
 final class DoctorCommand implements Callable<Integer> {
   @Mixin private ConfigOptions options = new ConfigOptions();

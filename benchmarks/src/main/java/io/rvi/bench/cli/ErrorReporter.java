@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says in one line per problem why a command failed, and which exit code that is. */
+/** Prints one line per problem when a command fails, and chooses the exit code. */
 final class ErrorReporter implements IExecutionExceptionHandler, IParameterExceptionHandler {
   private final Terminal terminal;
 
@@ -116,7 +116,7 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
     return ExitCode.INTERNAL;
   }
 
-  /** The host refused or was too slow, unless something else led to it. */
+  /** A lab failure is attributed to the machine, unless its cause says otherwise. */
   private static int exitCodeOfLab(LabException e) {
     Throwable cause = e.getCause();
     if (cause instanceof InterruptedException) {

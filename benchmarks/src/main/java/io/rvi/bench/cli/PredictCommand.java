@@ -31,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What theory expects of both protocols under conditions that a file describes. */
+/** Implements {@code rvi predict}, which models both protocols for a deployment given in a file. */
 @Command(
     description = {
       "Model both protocols for your network, disks and failure rates.",
@@ -73,10 +73,10 @@ final class PredictCommand implements Callable<Integer> {
   }
 
   /**
-   * The result.
+   * The JSON output.
    *
-   * @param conditions every key with its text
-   * @param assumed keys that the file leaves to their defaults
+   * @param conditions the effective value of every key
+   * @param assumed the keys that the file leaves at their defaults
    * @param outlooks one for each replica count and protocol; programs rely on their positions, so
    *     further designs do not go here
    * @param beyondQuantiles the figures that depend on delays outside the given quantiles

@@ -65,7 +65,7 @@ final class ProgressLine {
     phase = what;
   }
 
-  /** The line, in at most so many columns. */
+  /** The line, cut to the given width. */
   synchronized String text(long nowNs, int columns) {
     long seconds = Duration.ofNanos(nowNs - sinceNs).toSeconds();
     String elapsed = String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
@@ -94,7 +94,7 @@ final class ProgressLine {
     return withName.length() <= columns ? withName : text;
   }
 
-  /** Extrapolates the pace so far. Nobody can tell when an overdue step will end. */
+  /** Extrapolates the pace so far. Empty during an overdue step, whose end cannot be estimated. */
   private String timeLeft(long nowNs) {
     double position = positionS(nowNs);
     if (position <= firstPositionS || shareOfPlannedTime(nowNs) > 1) {

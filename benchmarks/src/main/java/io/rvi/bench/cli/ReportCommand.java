@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a bundle's report again. */
+/** Prints or regenerates a bundle's report. */
 @Command(description = "Print or regenerate a bundle's report.")
 final class ReportCommand implements Callable<Integer> {
   @Mixin private final BundleOptions options;

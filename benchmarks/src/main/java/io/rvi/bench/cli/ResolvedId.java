@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an id names.
+ * The bundle and figure that an id names.
  *
- * @param figure the figure of it, or null for the whole bundle
+ * @param figure null if the id names the whole bundle
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   /** An error is one line, which has room for this many full ids. */

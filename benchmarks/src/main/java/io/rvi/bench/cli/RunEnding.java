@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a run prints last: its results, what they are good for, and the command to run next. */
+/** What a run prints last: its results, their validity, and the command to run next. */
 record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file) {
   /** Whether the user only asks if the installation works. Its cold times would mislead. */
   boolean isInstallationCheck() {

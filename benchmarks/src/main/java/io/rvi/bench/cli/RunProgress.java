@@ -126,7 +126,7 @@ final class RunProgress implements AutoCloseable {
     return end < 0 ? "finished" : summary.substring(0, end) + "; ...";
   }
 
-  /** Says a line of something that is no step. */
+  /** Prints a line that does not belong to a step. */
   synchronized void say(String text) {
     if (!silent) {
       heartbeat.printed(System.nanoTime());
@@ -138,7 +138,7 @@ final class RunProgress implements AutoCloseable {
     return text.replaceAll("\\p{Cntrl}", " ");
   }
 
-  /** Says nothing more, whatever happens: the run was interrupted. */
+  /** Suppresses all further output, for example after the run was interrupted. */
   void silence() {
     silent = true;
   }

@@ -53,7 +53,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** One run, from its plan to its closed bundle. */
+/** Executes one run, from planning it to closing its bundle. */
 final class RunSession {
 
   private final Context context;
@@ -79,9 +79,9 @@ final class RunSession {
   }
 
   /**
-   * Runs.
+   * Calibrates the machine, runs all trials and writes the bundle.
    *
-   * @param json whether the decision table is printed as JSON
+   * @param json whether to print the decision table as JSON
    * @return the exit code
    */
   int run(boolean json) throws IOException, StartException, InterruptedException {
@@ -152,7 +152,7 @@ final class RunSession {
     }
   }
 
-  /** The directory of the bundle that was written; empty before. */
+  /** The directory of the run's bundle; empty until it has been created. */
   Optional<Path> bundle() {
     return Optional.ofNullable(bundle);
   }
@@ -201,7 +201,9 @@ final class RunSession {
     return new BundleException("cannot write to " + writer.directory() + ": " + e.getMessage(), e);
   }
 
-  /** The first failure is what the user is told; a second one on the way out goes with it. */
+  /**
+   * Marks the bundle incomplete. If that fails too, the error is added to the first as suppressed.
+   */
   private static void abandonAfter(Throwable failure, BundleWriter writer) {
     try {
       writer.abandon("it failed: " + failure.getMessage());
@@ -260,7 +262,9 @@ final class RunSession {
     }
   }
 
-  /** Servers that start in half the time leave the cores to what is measured. */
+  /**
+   * Class data sharing halves the servers' startup time, which leaves more CPU for the measurement.
+   */
   private void shareClasses(Lab lab, RunProgress progress) throws InterruptedException {
     if (config.topology() != Topology.PROCESSES
         || Pairing.haltsNodes(planned.plan())
@@ -309,7 +313,7 @@ final class RunSession {
     }
     ending.verdict(verdict, writer.directory());
     if (lost != null) {
-      // An error message is cut if it is long, which would break the command.
+      // The command is printed separately, because a long error message would be truncated.
       context.terminal().say(Resumption.command(planned, writer.directory(), json));
       throw new CliException(
           ExitCode.MACHINE,

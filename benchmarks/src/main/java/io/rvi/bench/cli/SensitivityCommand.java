@@ -34,8 +34,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Whether a comparison hangs on a setting: the same run again for each of them, and the ratio of
- * the two backends in each. Both backends of a ratio are of one run, interleaved.
+ * Implements {@code rvi sensitivity}, which shows whether a comparison depends on a setting. It
+ * repeats the run for each variation and prints the latency ratio of the two backends. Both sides
+ * of a ratio are measured in the same run, interleaved.
  */
 @Command(
     description = {
@@ -65,7 +66,7 @@ final class SensitivityCommand implements Callable<Integer> {
     List<String> names = new ArrayList<>(List.of(AS_CONFIGURED));
     names.addAll(variations);
     List<RunConfig> configs = new ArrayList<>();
-    // All are read before the first one runs: a misspelled key ends the command at once.
+    // Read all configurations before the first run, so that a misspelled key fails at once.
     for (String name : names) {
       configs.add(config(name));
     }
@@ -128,7 +129,7 @@ final class SensitivityCommand implements Callable<Integer> {
     return config;
   }
 
-  /** The decision table of each run is in its bundle. */
+  /** A context that discards standard output. Each run's decision table is still in its bundle. */
   private Context quiet() {
     Terminal terminal = context.terminal();
     PrintStream nowhere =
@@ -179,7 +180,7 @@ final class SensitivityCommand implements Callable<Integer> {
     return ratio == null ? "n/a" : Figure.of(ratio, "x", 1).text();
   }
 
-  /** Two backends in one run. */
+  /** The results of the two backends in one run. */
   private record Ratio(
       String name, int exitCode, DecisionTable.Row one, DecisionTable.Row other, String bundle) {
     static Ratio of(String name, int exitCode, Bundle bundle) throws BundleException {
@@ -187,7 +188,7 @@ final class SensitivityCommand implements Callable<Integer> {
       return new Ratio(name, exitCode, rows.get(0), rows.get(1), bundle.id());
     }
 
-    /** The second's p50 as a multiple of the first's. */
+    /** The second backend's p50 divided by the first's. */
     @Nullable Double p50() {
       return of(one.load().p50(), other.load().p50());
     }

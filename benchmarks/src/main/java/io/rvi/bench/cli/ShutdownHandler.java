@@ -9,8 +9,8 @@ import io.rvi.bench.result.Section;
 import java.util.function.Supplier;
 
 /**
- * Keeps the partial bundle when the process is told to end (Ctrl-C): writes what was found so far
- * and leaves the bundle marked. The lab ends its processes by a hook of its own.
+ * Saves the partial bundle when the process is told to exit, for example by Ctrl-C. It writes the
+ * findings so far and marks the bundle incomplete. The lab stops its processes in its own hook.
  */
 final class ShutdownHandler {
   private final Terminal terminal;
@@ -52,12 +52,12 @@ final class ShutdownHandler {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** Whether the run came to its end without being interrupted. */
+  /** Removes the hook, and returns whether the run finished without being interrupted. */
   boolean disarm() {
     try {
       return Runtime.getRuntime().removeShutdownHook(hook) && !happened;
     } catch (IllegalStateException e) {
-      return false; // the process is ending, so the hook runs or ran
+      return false; // The JVM is shutting down, so the hook runs or has run.
     }
   }
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks bundles. */
+/** Implements {@code rvi verify}, which checks the integrity and derived values of bundles. */
 @Command(
     description = {
       "Check the hashes and derived values of bundles.",
@@ -70,7 +70,7 @@ final class VerifyCommand implements Callable<Integer> {
     return all;
   }
 
-  /** Says what was found of one thing; returns whether that is nothing. */
+  /** Reports the problems of one bundle or of the index, and returns true if there are none. */
   private boolean report(String name, List<String> findings, ObjectNode root) {
     ArrayNode node = root.putArray(name);
     findings.forEach(node::add);
@@ -87,9 +87,7 @@ final class VerifyCommand implements Callable<Integer> {
     findings.forEach(finding -> context.terminal().print(name + ": " + finding));
   }
 
-  /**
-   * A bundle that cannot even be opened fails its verification; it is no failure of the command.
-   */
+  /** A bundle that cannot be opened is reported as failing verification, not as a command error. */
   private List<String> findings(String name) throws NoSuchBundleException {
     try {
       Bundle bundle = options.findExactly(name);

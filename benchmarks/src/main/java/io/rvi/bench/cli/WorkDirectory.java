@@ -9,18 +9,16 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * The directory of nodes' data: there while a run lasts, and gone after it unless it was before.
- */
+/** The directory for the nodes' data. It is removed after the run if the run created it. */
 final class WorkDirectory {
-  /** For the lab's own hook, which empties the directory while ours waits. */
+  /** How long the shutdown hook waits for the lab's own hook to empty the directory. */
   private static final int EMPTY_WAIT_MS = 5_000;
 
   private static final int POLL_MS = 20;
 
   private final Path directory;
 
-  /** Whether this run made the directory. */
+  /** Whether this run created the directory. */
   private volatile boolean made;
 
   WorkDirectory(Path directory) {
@@ -44,21 +42,21 @@ final class WorkDirectory {
     }
   }
 
-  /** Removes the directory, if this run made it and nothing is left in it. */
+  /** Removes the directory if this run created it and it is empty. */
   void close() throws IOException {
     if (made) {
       isGone();
     }
   }
 
-  /** As {@link #close}, but waits a while for others to empty it; for a shutdown hook. */
+  /** Like {@link #close}, but first waits for the directory to be emptied. For shutdown hooks. */
   void closeOnceEmpty() {
     try {
       for (int waitedMs = 0; made && waitedMs < EMPTY_WAIT_MS && !isGone(); waitedMs += POLL_MS) {
         Thread.sleep(POLL_MS);
       }
     } catch (IOException e) {
-      made = false; // it stays; the process is ending and the lab reports what it left
+      made = false; // Leave it. The process is exiting, and the lab reports its leftovers.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

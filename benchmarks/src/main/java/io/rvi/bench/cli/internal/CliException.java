@@ -1,14 +1,14 @@
 package io.rvi.bench.cli.internal;
 
-/** Ends a command with one line and an exit code. */
+/** Ends a command with a one-line message and an exit code. */
 public final class CliException extends RuntimeException {
   private final int exitCode;
 
   /**
    * Creates the exception.
    *
-   * @param exitCode of {@link ExitCode}
-   * @param message one line: what is wrong and what to do
+   * @param exitCode a constant of {@link ExitCode}
+   * @param message one line that says what is wrong and what to do
    */
   public CliException(int exitCode, String message) {
     super(message);

@@ -5,11 +5,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What every command is given.
+ * The dependencies that every command receives.
  *
- * @param terminal where to print
- * @param environment the process's variables
- * @param backends those on the class path
+ * @param environment the process's environment variables
+ * @param backends the backends on the class path
  */
 public record Context(
     Terminal terminal, Map<String, String> environment, List<LogBackend> backends) {

@@ -6,43 +6,43 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** What the process's exit code says. */
+/** The exit codes of the process. */
 public final class ExitCode {
   public static final int FINE = 0;
 
-  /** A fault of this program. */
+  /** A bug in rvi. */
   public static final int INTERNAL = 1;
 
-  /** Arguments that cannot be used. */
+  /** Invalid arguments. */
   public static final int USAGE = 2;
 
-  /** A configuration that cannot be used. */
+  /** An invalid configuration. */
   public static final int CONFIGURATION = 3;
 
-  /** A run in which a promise of safety was broken: an acked record was lost. */
+  /** A safety guarantee was violated, for example by the loss of an acknowledged record. */
   public static final int SAFETY = 4;
 
-  /** A measured value outside of what theory allows. */
+  /** A measured value is outside the range that theory allows. */
   public static final int OUTSIDE_BAND = 5;
 
-  /** A machine, directory or service that does not allow a run. */
+  /** The machine, a directory or a service is not fit for a run. */
   public static final int MACHINE = 6;
 
   /** A run whose figures must not be used. */
   public static final int RUN_INVALID = 7;
 
-  /** A bundle that is not as it was written. */
+  /** A bundle failed verification. */
   public static final int VERIFICATION = 8;
 
-  /** Ended by the user; 128 and the number of SIGINT. */
+  /** Interrupted by the user: 128 plus the number of SIGINT. */
   public static final int INTERRUPTED = 130;
 
-  /** From the least to the gravest of what a run can end with. */
+  /** The codes that a finished run can have, from least to most severe. */
   private static final List<Integer> OF_RUNS = List.of(FINE, OUTSIDE_BAND, RUN_INVALID, SAFETY);
 
   private ExitCode() {}
 
-  /** The code for a run's gravest problem. */
+  /** The code for a run's most severe problem. */
   public static int of(RunVerdict verdict) {
     return switch (verdict.failure().orElse(Severity.DEGRADED)) {
       case UNSAFE -> SAFETY;
@@ -53,7 +53,7 @@ public final class ExitCode {
   }
 
   /**
-   * The gravest of several runs' codes: a broken promise is not hidden by a run that failed.
+   * The most severe of several runs' codes, so that an invalid run cannot hide a safety violation.
    *
    * @param codes at least one
    */
@@ -61,7 +61,7 @@ public final class ExitCode {
     return Collections.max(codes, Comparator.comparingInt(ExitCode::gravity));
   }
 
-  /** What no run ends with by itself is graver than all that it does. */
+  /** Any code that is not the verdict of a run ranks above all that are. */
   private static int gravity(int code) {
     int known = OF_RUNS.indexOf(code);
     return known < 0 ? OF_RUNS.size() : known;

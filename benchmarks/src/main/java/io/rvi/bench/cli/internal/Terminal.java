@@ -6,17 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where a command prints.
+ * The output streams of a command.
  *
- * @param out for data
- * @param err for talk
- * @param isInteractive whether a person watches both
- * @param hasColour whether talk may be coloured
- * @param columns characters of a line
+ * @param out the stream for data
+ * @param err the stream for progress and diagnostics
+ * @param isInteractive whether both streams are a terminal
+ * @param hasColour whether diagnostics may be coloured
+ * @param columns the line width in characters
  */
 public record Terminal(
     PrintStream out, PrintStream err, boolean isInteractive, boolean hasColour, int columns) {
-  /** A line that is not a terminal's; long enough for every table here. */
+  /** The line width when the output is not a terminal. It is wide enough for every table. */
   private static final int PLAIN_COLUMNS = 160;
 
   private static final int COLUMNS_MIN = 40;
@@ -27,11 +27,11 @@ public record Terminal(
   private static final int S_IFSOCK = 0xC000;
 
   /**
-   * The process's streams. The launcher knows whether they are a terminal, which Java does not say
-   * on every version; it passes that on as properties.
+   * Wraps the process's standard streams. Not every Java version can tell whether they are a
+   * terminal, so the launcher script detects that and passes the width as a system property.
    *
-   * @param columns the terminal's width as the launcher read it, or empty where there is none
-   * @param noColour the variable NO_COLOR, or empty
+   * @param columns the terminal's width, or empty if there is no terminal
+   * @param noColour the value of the environment variable NO_COLOR, or empty
    */
   public static Terminal ofProcess(String columns, String noColour) {
     boolean interactive = columns.matches("\\d{1,4}");
@@ -65,17 +65,17 @@ public record Terminal(
     }
   }
 
-  /** Prints one line of talk. */
+  /** Prints a line of progress or diagnostics to standard error. */
   public void say(String line) {
     err.println(line);
   }
 
-  /** Prints one line of data. */
+  /** Prints a line of data to standard output. */
   public void print(String line) {
     out.println(line);
   }
 
-  /** Prints the line that a failing command ends with. */
+  /** Prints an error message to standard error. */
   public void complain(String line) {
     err.println((hasColour ? "\u001b[1;31merror:\u001b[0m " : "error: ") + line);
   }

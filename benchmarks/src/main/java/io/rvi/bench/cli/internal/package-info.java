@@ -1,4 +1,7 @@
-/** What all commands share: their context, the terminal and exit codes. */
+/**
+ * Defines what all commands share: their context, the terminal and the exit codes. Start with
+ * {@code Context}.
+ */
 @NullMarked
 package io.rvi.bench.cli.internal;
 

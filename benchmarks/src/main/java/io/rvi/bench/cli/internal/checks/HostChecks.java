@@ -58,7 +58,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
     return results;
   }
 
-  /** What keeps hosts in these zones from standing for three zones. */
+  /** Why hosts in these zones cannot represent three zones; empty if they can. */
   static Optional<String> zones(List<String> zones) {
     if (FleetRecord.sharesZone(zones)) {
       return Optional.of(
@@ -124,7 +124,7 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
             .collect(Collectors.joining("; ")));
   }
 
-  /** What a host's environment shows that makes figures worse. */
+  /** The properties of a host's environment that would distort the figures. */
   static List<String> flaws(JsonNode found, List<Flush> flushes, @Nullable Pod pod) {
     List<String> flaws = new ArrayList<>();
     if (flushes.stream().anyMatch(flush -> flush != Flush.NONE)

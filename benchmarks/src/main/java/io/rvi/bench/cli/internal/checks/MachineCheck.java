@@ -18,14 +18,14 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the machine takes for the steps of a replicated log, measured before a run begins. */
+/** Calibrates the machine before a run: fsync time, loopback round trip and scheduling hiccups. */
 public final class MachineCheck {
-  /** Each of three parts; with the noise floor about 2 s in all. */
+  /** The length of each of the three measurements. With the harness's overhead, they take 2 s. */
   private static final Duration SHORT = Duration.ofMillis(300);
 
   private static final Duration LONG = Duration.ofSeconds(3);
 
-  /** A part takes no longer than this share of what a cell is measured for. */
+  /** A short measurement takes at most a cell's measured time divided by this. */
   private static final int CELL_SHARE = 10;
 
   private final RunConfig config;
@@ -34,7 +34,7 @@ public final class MachineCheck {
     this.config = config;
   }
 
-  /** Measures, in the directory of nodes' data, which exists. */
+  /** Runs the calibration in the work directory, which must exist. */
   public Calibration calibrate() throws IOException, StartException, InterruptedException {
     int bytes = config.load().recordBytes();
     Calibration found = new Calibrator(config.work(), bytes, each()).measure();
@@ -46,7 +46,7 @@ public final class MachineCheck {
     }
   }
 
-  /** Measures the hosts; null unless the topology has some. */
+  /** Measures the remote hosts; null if the topology has none. */
   public @Nullable FleetRecord survey() throws IOException {
     List<RemoteHost> hosts = Fleet.current().hosts();
     return hosts.isEmpty() ? null : FleetRecord.measure(hosts, config.load().recordBytes(), each());

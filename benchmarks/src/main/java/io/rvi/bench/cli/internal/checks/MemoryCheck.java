@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks memory for one cluster, which a run needs, and for paired sets, which it prefers. */
 public record MemoryCheck(PlannedRun run) {
-  /** A host's agent and a coordinator. */
+  /** The memory for a host's agent and a coordinator. */
   private static final long BESIDE_NODE_BYTES = 400L << 20;
 
-  /** For the largest cluster on one machine. */
+  /** Checks that the largest cluster fits on one machine. */
   Result local(long totalBytes) {
     Cell largest =
         CellFilter.cells(run.plan()).max(Comparator.comparingLong(this::clusterBytes)).orElse(null);
@@ -75,7 +75,7 @@ public record MemoryCheck(PlannedRun run) {
                 + "replicas"));
   }
 
-  /** What pairing takes of hosts whose memory is unknown; empty if the run pairs nothing. */
+  /** The memory per host that pairing needs, as a note; empty if the run pairs nothing. */
   public Optional<String> neededOfHosts(int hosts) {
     long needed = mostNeeded(machines(hosts));
     return needed == 0

@@ -34,22 +34,24 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at what a run needs of a machine; starts no server. */
+/** Checks that the machine meets the needs of a run, without starting a server. */
 public final class PreflightChecks {
-  /** How bad. */
+  /** The outcome of a check. */
   public enum Grade {
-    /** Good. */
+    /** No problem was found. */
     FINE,
-    /** A run works; its figures suffer. */
+    /** A run would work, but its figures would suffer. */
     POOR,
     /** A run would fail. */
     UNFIT
   }
 
-  /** One thing that was looked at. */
+  /** The result of one check. */
   public record Result(String check, Grade grade, String text) {}
 
-  /** Sockets, segments and libraries of one node; a low limit shows as odd failures later. */
+  /**
+   * Enough for one node's sockets, segments and libraries. A lower limit causes obscure failures.
+   */
   private static final long OPEN_FILES_MIN = 1_024;
 
   private final RunConfig config;
@@ -63,7 +65,7 @@ public final class PreflightChecks {
   /** Runs the checks that apply to the configured topology. */
   public List<Result> results() {
     try {
-      // Several checks write probes there.
+      // Several checks write probe files to the work directory.
       Places.requireOutsideClosedBundles(config.work());
     } catch (BundleException e) {
       return List.of(new Result("work", Grade.UNFIT, String.valueOf(e.getMessage())));
@@ -105,9 +107,9 @@ public final class PreflightChecks {
   }
 
   /**
-   * Tells of what is poor, before a run.
+   * Runs the checks before a run, and prints a note for each poor result.
    *
-   * @throws CliException when a run would fail
+   * @throws CliException if a run would fail
    */
   public void requireFit(Terminal terminal) {
     List<Result> results = results();
@@ -125,7 +127,7 @@ public final class PreflightChecks {
 
   private int servers() {
     int nodes = config.grid().replicas().stream().mapToInt(Integer::intValue).max().orElse(1);
-    return nodes + 1; // and one ZooKeeper server
+    return nodes + 1; // plus one ZooKeeper server
   }
 
   private static @Nullable Double quota() {

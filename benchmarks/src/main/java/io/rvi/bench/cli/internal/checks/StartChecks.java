@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Tries on this machine what a run does first, by the run's own code. */
+/** Tries the first steps of a run on this machine, using the run's own code. */
 final class StartChecks {
   static final String EPHEMERAL =
       "ip_local_port_range leaves no port from 10000 up, so an outgoing connection may take the"
@@ -42,7 +42,7 @@ final class StartChecks {
         .orElseGet(() -> new Result("temporary files", Grade.FINE, directory + " is writable"));
   }
 
-  /** {@code unpacked} is an existing directory, below which nodes unpack theirs. */
+  /** {@code unpacked} is an existing directory, below which nodes unpack their native libraries. */
   static Result nativeLibraries(Path unpacked) {
     String remedy = "; " + TemporaryDirectory.REMEDY;
     Optional<String> failure = NativeLibraries.failure();

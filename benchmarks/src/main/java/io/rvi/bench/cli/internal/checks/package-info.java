@@ -1,4 +1,7 @@
-/** Checks that a machine is fit for a run, for {@code rvi doctor} and before a run starts. */
+/**
+ * Checks that a machine is fit for a run, for {@code rvi doctor} and before a run starts. Start
+ * with {@code PreflightChecks}.
+ */
 @NullMarked
 package io.rvi.bench.cli.internal.checks;
 
