@@ -49,7 +49,7 @@ class EqualCutsTest {
     FaultTrialFinding byProxy = run(backend, Wiring.PROXIED, cuts);
     FaultTrialFinding byNamespace = run(backend, Wiring.NAMESPACES, cuts);
 
-    // then each cut landed, and what the log kept is the same
+    // then each cut took effect, and the verdicts are the same
     for (FaultTrialFinding finding : List.of(byProxy, byNamespace)) {
       assertThat(finding.faults().voidBecause()).as("%s", finding.lines()).isEmpty();
       assertThat(finding.faults().events())

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Random fault schedules against a backend, one seed after the other: {@code BACKEND FIRST_SEED
- * COUNT SECONDS DIRECTORY [WIRING]}. Prints one line per seed, and all that is known of a seed
- * whose trial was void or whose log broke a promise. The same seed runs the same schedule.
+ * Runs random fault schedules against a backend, one per seed: {@code BACKEND FIRST_SEED COUNT
+ * SECONDS DIRECTORY [WIRING]}. Prints one line per seed, and full details for a trial that was void
+ * or violated a guarantee. The same seed gives the same schedule.
  */
 public final class FaultCampaign {
   private static final int NODES = 3;
@@ -31,7 +31,7 @@ public final class FaultCampaign {
 
   private FaultCampaign() {}
 
-  /** Runs it. */
+  /** Takes the arguments above. */
   public static void main(String[] arguments) throws Exception {
     String backend = arguments[0];
     long first = Long.parseLong(arguments[1]);

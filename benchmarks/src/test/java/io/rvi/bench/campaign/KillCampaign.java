@@ -23,12 +23,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Kills node processes at random under load, one every few seconds for as often as is asked, and
- * judges the history: {@code BACKEND KILLS SEED DIRECTORY [NODES]}. Three nodes, where there are
- * services three ZooKeeper servers, all processes; two producers that retry, and a reader that
- * follows the log's end and with it the high watermark. A third of the kills each is aimed at the
- * leader, a follower and, on a backend that has one, the controller. Ends with exit code 0 when
- * every promise was kept; the history stays in the directory when one was not.
+ * Kills random node processes under load, one every few seconds, and checks the history: {@code
+ * BACKEND KILLS SEED DIRECTORY [NODES]}. By default there are three nodes, plus three ZooKeeper
+ * servers if the backend needs them, all in separate processes. The load has two producers that
+ * retry, and a reader that follows the high watermark. The kills are spread evenly over the leader,
+ * a follower and, if the backend has one, the controller. The exit code is 0 if every guarantee
+ * held; otherwise the history stays in the directory.
  */
 public final class KillCampaign {
   static final int NODES = 3;
@@ -36,10 +36,12 @@ public final class KillCampaign {
   private static final int RECORD_BYTES = 128;
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
-  /** A process under load may be scheduled late; an operation that hangs is later than that. */
+  /**
+   * Allows for a process that is scheduled late under load. A hung operation exceeds this slack.
+   */
   private static final Duration DEADLINE_SLACK = Duration.ofSeconds(2);
 
-  /** From one kill to the next, a restart of a process and its way back into the set included. */
+  /** The time between kills, which includes restarting a process and its return to the ISR. */
   private static final Duration EVERY = Duration.ofSeconds(5);
 
   private static final Duration LOAD_AFTER = Duration.ofSeconds(60);
@@ -47,12 +49,12 @@ public final class KillCampaign {
   private KillCampaign() {}
 
   /**
-   * What came of it.
+   * The outcome of a campaign.
    *
-   * @param finding faults and verdict
-   * @param kills that landed, by whom they were aimed at
-   * @param slowest of the operations, appends and reads
-   * @param late operations that ended after their deadline, or never
+   * @param finding the faults and the verdict
+   * @param kills the number of kills that took effect, by target role
+   * @param slowest the duration of the slowest append or read
+   * @param late the number of operations that ended after their deadline, or never
    * @param outage the longest time without an acknowledgement
    */
   record Result(
@@ -79,7 +81,7 @@ public final class KillCampaign {
     }
   }
 
-  /** Runs it. */
+  /** Takes the arguments above. */
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[3]);
     int nodes = arguments.length > 4 ? Integer.parseInt(arguments[4]) : NODES;
@@ -89,7 +91,7 @@ public final class KillCampaign {
     System.exit(result.isFine() ? 0 : 1);
   }
 
-  /** Runs it; what it needs of the disk is gone afterwards, but for a history that is not safe. */
+  /** Runs a campaign and deletes its files, except for a history that shows a violation. */
   static Result run(String backend, int nodes, int kills, long seed, Path directory)
       throws Exception {
     Files.createDirectories(directory);

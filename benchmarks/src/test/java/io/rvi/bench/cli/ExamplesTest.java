@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Experiments that users start from run as they stand, and take about as long as they say. */
+/** The example configurations run unchanged, and take about as long as they say. */
 final class ExamplesTest {
-  /** Of a plan, which rounds up and gets better estimates now and then. */
+  /** The tolerance for a plan's duration, which is rounded up and whose estimates may change. */
   private static final double TIME_WITHIN = 1.4;
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** One cell of several fails: its row stays, says so, and the run is not a good one. */
+/** When one of several cells fails, its row remains and says so, and the run fails. */
 final class FailedCellTest {
   @Test
   void shouldKeepTheRowOfACellThatFailedAndEndTheRunAsInvalid() {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs with a list of faults, small, of the in-memory backend and of a broken one. */
+/** Small runs with a fault schedule, on the in-memory backend and on a broken one. */
 @Tag("slow")
 final class FaultsRunTest {
   private static final String KILL =

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class KilledRunTest {
   private static final int KILLS = 20;
 
-  /** A run of this size takes about as long on a quiet machine. */
+  /** The approximate duration of such a run on an idle machine. */
   private static final int RUN_MS = 5_000;
 
   @TempDir Path temp;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Backends that differ in one item do not run as a pair, or every place that shows them says so.
+ * Backends that differ in a parity item are rejected, or every output that compares them says so.
  */
 @Tag("slow")
 final class ParityGateTest {
@@ -105,7 +105,9 @@ final class ParityGateTest {
         .isEqualTo(ExitCode.FINE);
   }
 
-  /** A backend as it is delivered differs; the preset allows that by name. */
+  /**
+   * A product's own defaults differ from the other backend's, and the preset allows that by name.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs in which somebody else takes a node's port between its choice and its use. */
+/** Runs in which another process takes a node's port between its selection and its use. */
 @Tag("slow")
 final class PortInUseRunTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();

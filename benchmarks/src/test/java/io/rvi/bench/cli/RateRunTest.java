@@ -40,8 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Rates offered to the in-memory backend, shortly. What it sustains depends on the machine, so that
- * only what does not is asked for.
+ * Short rate sweeps on the in-memory backend. The sustained rate depends on the machine, so only
+ * machine-independent properties are asserted.
  */
 @Tag("slow")
 final class RateRunTest {

@@ -17,18 +17,18 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Set;
 
-/** The real backends on a host where somebody listens at each node's port already. */
+/** Variants of the real backends for which each node's port is already in use. */
 public final class TakenPorts {
   private TakenPorts() {}
 
-  /** Backend isr there. */
+  /** The isr backend with its ports in use. */
   public static final class Isr extends Taken {
     public Isr() {
       super("isr");
     }
   }
 
-  /** Backend raft there. */
+  /** The raft backend with its ports in use. */
   public static final class Raft extends Taken {
     public Raft() {
       super("raft");

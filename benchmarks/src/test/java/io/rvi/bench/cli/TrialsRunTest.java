@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** A run of failures tolerated, outages and slow followers, small, of the in-memory backend. */
+/** A small run of the tolerance, outage and slow-follower experiments on the in-memory backend. */
 @Tag("slow")
 final class TrialsRunTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -51,7 +51,7 @@ final class TrialsRunTest {
         .contains("memory-n3-none-1024,leader-kill,100,1");
     assertThat(bundle.read("derived/outage-overheads.csv"))
         .containsPattern("memory-n3-none-1024,leader-kill,.*,leader timeout,100");
-    // No link carries a byte of the in-memory backend, so that no level can land.
+    // The in-memory backend sends nothing over links, so no level can take effect.
     assertThat(bundle.read("derived/slow.csv"))
         .contains("memory-n3-none-1024,delay-1ms,DELAY,1,1,0,1,2,")
         .contains("memory-n3-none-1024,link-cut,LINK_CUT,1000,1,0,1,0,");
@@ -66,7 +66,7 @@ final class TrialsRunTest {
 
   @Test
   void shouldInvalidateARunWhoseOnlyTrialIsVoid() {
-    // No link carries a byte of the in-memory backend, so no cut takes effect.
+    // The in-memory backend sends nothing over links, so no cut takes effect.
     assertThat(run("outage", "leader-isolated"))
         .as(err.toString(UTF_8))
         .isEqualTo(ExitCode.RUN_INVALID);

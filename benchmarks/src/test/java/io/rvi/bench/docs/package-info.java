@@ -1,4 +1,4 @@
-/** Checks that keep the manual consistent with the code. */
+/** Checks that keep the manual consistent with the code. Start with {@code ReferencePagesTest}. */
 @NullMarked
 package io.rvi.bench.docs;
 

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The broken in-memory backends under names of their own, as a lab finds backends by name. */
+/** Deliberately broken in-memory backends. Each has its own name, by which a lab finds it. */
 public final class FlawedBackends {
   private FlawedBackends() {}
 
@@ -153,7 +153,7 @@ public final class FlawedBackends {
     }
   }
 
-  /** Keeps records on the disk of its first node alone, whoever acknowledged them. */
+  /** Stores records only on its first node's disk, whichever nodes acknowledged them. */
   public static final class KeepsOneCopy extends Flawed {
     public static final String NAME = "keeps-one-copy";
 

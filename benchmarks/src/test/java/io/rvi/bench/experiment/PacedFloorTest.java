@@ -11,13 +11,13 @@ import io.rvi.bench.load.VirtualClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What the floors around a cell say of its tail. */
+/** What the baseline runs before and after a cell show about its tail latency. */
 final class PacedFloorTest {
   private static final double P99 = 0.99;
   private static final double MS_NS = 1e6;
   private static final int ENOUGH_S = 3;
 
-  /** Operations of so many milliseconds, one after the other, at 1,000 a second. */
+  /** A load of 1,000 operations per second, served one at a time in {@code serviceMs} each. */
   private static LoadResult floor(double serviceMs, int seconds) throws InterruptedException {
     VirtualClock clock = new VirtualClock();
     OpenLoopPlan plan =

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Losses and outages on processes of both backends: they land, and end as theory says. */
+/** Disk losses and outages on real processes of both backends take effect and match theory. */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class RealTrialsTest {

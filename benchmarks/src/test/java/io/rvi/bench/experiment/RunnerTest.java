@@ -156,8 +156,8 @@ class RunnerTest {
     // then
     CrashFinding crash = Objects.requireNonNull(of(findings, cell).crash());
     long appends = crash.counts().of(Outcome.COMMITTED);
-    // One of eleven records is a copy. Those beyond as many offsets as there were appends count as
-    // out of place, not as copies; of an append that failed in a crash, one copy may be there.
+    // One record in eleven is a duplicate. Duplicates at offsets beyond the number of appends count
+    // as misplaced instead. An append that failed in a crash may be in the log once.
     long failed = crash.counts().failures();
     assertThat(crash.audit().duplicated())
         .isPositive()

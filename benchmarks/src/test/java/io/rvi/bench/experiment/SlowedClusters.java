@@ -21,16 +21,16 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 
 /**
- * How often real clusters that are equal are called different, and how often one that is slower by
- * a fifth is called slower. A repetition is a fresh cluster of three processes over links with a
- * constant delay; the slowed ones have links that are longer by a fifth of the p50 that the others
- * had so far. Plain and slowed ones come in an order drawn from the seed. Pairs of ten against ten
- * repetitions, as preset {@code standard} makes them, are then drawn from all: the two sides of a
- * pair share no repetition, but pairs do.
+ * Measures how often identical real clusters are judged different, and how often a cluster that is
+ * 20% slower is judged slower. A repetition is a fresh cluster of three processes over links with a
+ * constant delay. The slowed repetitions get a round trip that is longer by 20% of the first plain
+ * repetitions' p50, and both kinds run in a seeded random order. Pairs of ten against ten
+ * repetitions, as in the preset {@code standard}, are then sampled from all of them. The two sides
+ * of a pair share no repetition, but different pairs do.
  *
- * <p>{@code SlowedClusters BACKEND LINK_DELAY PLAIN SLOWED SEED DIRECTORY}, as in {@code isr 500us
- * 20 10 1 /tmp/slowed}, which takes some four minutes. Ends with 1 when {@link Result#holds} does
- * not.
+ * <p>Arguments: {@code BACKEND LINK_DELAY PLAIN SLOWED SEED DIRECTORY}, as in {@code isr 500us 20
+ * 10 1 /tmp/slowed}, which takes about four minutes. The exit code is 1 unless {@link
+ * Result#holds}.
  */
 public final class SlowedClusters {
   private static final int FORKS = Tables.FORKS_FOR_INTERVAL;
@@ -38,7 +38,7 @@ public final class SlowedClusters {
   private static final int SLOWED_PAIRS = 10;
   private static final double SLOWED_BY = 0.2;
 
-  /** Plain ones that the delay is reckoned from. */
+  /** The number of plain repetitions from which the extra delay is computed. */
   private static final int FIRST = 3;
 
   private static final double RATE = 500;
@@ -56,10 +56,9 @@ public final class SlowedClusters {
   }
 
   /**
-   * Measures.
+   * Takes the arguments above.
    *
-   * @param args as above
-   * @throws Exception when a cluster fails
+   * @throws Exception if a cluster fails
    */
   public static void main(String[] args) throws Exception {
     Result result =
@@ -74,13 +73,15 @@ public final class SlowedClusters {
   }
 
   /**
-   * What the pairs were called.
+   * How often each verdict occurred.
    *
-   * @param equal of two plain sets of repetitions, how often each verdict came
-   * @param slowed of a slowed set against a plain one
+   * @param equal for pairs of two plain sets of repetitions
+   * @param slowed for pairs of a slowed set and a plain one
    */
   record Result(Map<Verdict, Integer> equal, Map<Verdict, Integer> slowed) {
-    /** At most one of 20 equal pairs is called different, nine of ten slowed ones are slower. */
+    /**
+     * Whether at most one of 20 equal pairs is different, and nine of ten slowed pairs are slower.
+     */
     boolean holds() {
       int different = equal.getOrDefault(Verdict.FASTER, 0) + equal.getOrDefault(Verdict.SLOWER, 0);
       return different <= 1 && slowed.getOrDefault(Verdict.SLOWER, 0) >= SLOWED_PAIRS - 1;
@@ -88,14 +89,13 @@ public final class SlowedClusters {
   }
 
   /**
-   * Measures and says each step.
+   * Runs the measurement and prints each step.
    *
-   * @param backend which
-   * @param delayUs of plain links, each way
-   * @param plain repetitions over them, 20 or more
-   * @param slowed repetitions over longer ones, 10 or more
-   * @param seed of the order and of the pairs
-   * @param directory for what clusters write
+   * @param delayUs the one-way delay of the plain links
+   * @param plain the repetitions over plain links, 20 or more
+   * @param slowed the repetitions over slower links, 10 or more
+   * @param seed the seed for the order and for the pairs
+   * @param directory the directory for the clusters' files
    */
   static Result run(String backend, long delayUs, int plain, int slowed, long seed, Path directory)
       throws StartException, IOException, InterruptedException {
@@ -118,7 +118,7 @@ public final class SlowedClusters {
     for (int i = 0; i < FIRST; i++) {
       plain.add(p50Ms(delayUs, i));
     }
-    // Half of it each way.
+    // Half of the extra delay goes in each direction.
     long longerUs = delayUs + Math.round(SLOWED_BY / 2 * 1_000 * median(plain));
     List<Boolean> order = new ArrayList<>(Collections.nCopies(plainCount - FIRST, false));
     order.addAll(Collections.nCopies(slowedCount, true));
@@ -138,7 +138,7 @@ public final class SlowedClusters {
     return result;
   }
 
-  /** The median response of one repetition. */
+  /** The median response time of one repetition. */
   private double p50Ms(long delayUs, int number) throws IOException, InterruptedException {
     Shape shape =
         new Shape(
@@ -157,7 +157,7 @@ public final class SlowedClusters {
     return ms;
   }
 
-  /** Of pairs of which the two sides share no repetition. */
+  /** Counts the verdicts on random pairs whose two sides share no repetition. */
   private static Map<Verdict, Integer> verdicts(
       int pairs, List<Double> one, List<Double> other, Random random) {
     Map<Verdict, Integer> verdicts = new EnumMap<>(Verdict.class);

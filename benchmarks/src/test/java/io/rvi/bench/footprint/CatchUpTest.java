@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * How fast a follower that was away is level again, while producers go on at half of what the
- * cluster can take; beside it, how fast a file is copied over a loopback socket under that load.
+ * Measures how fast a lagging follower catches up while producers run at half of the cluster's
+ * capacity. For comparison, it measures a file copy over a loopback socket under the same load.
  */
 @Tag("nightly")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -45,14 +45,14 @@ class CatchUpTest {
   private static final int IN_FLIGHT = 512;
 
   /**
-   * Appends that a steady load starts at a time. One by one the sender would be woken for each, and
-   * take a whole processor from the cluster.
+   * The appends that the steady load starts at once. Waking the sender for each append would take a
+   * whole CPU from the cluster.
    */
   private static final int GROUP = 64;
 
   /**
-   * Groups under way. Beyond it a producer skips appends instead of piling them up, which would
-   * take processors from the cluster just when it is short of them.
+   * The limit on groups in flight. Beyond it, a producer skips appends, because queueing them would
+   * take CPU time from the cluster just when it is short of it.
    */
   private static final int GROUPS_MAX = 128;
 
@@ -72,9 +72,9 @@ class CatchUpTest {
 
   /** Why the follower is behind. */
   private enum Away {
-    /** Its process stood still. */
+    /** Its process was paused. */
     PAUSED,
-    /** Its process was killed, and is started again: its JVM has everything to compile anew. */
+    /** Its process was killed and restarted, so its JVM is cold. */
     KILLED
   }
 
@@ -93,15 +93,15 @@ class CatchUpTest {
   }
 
   /**
-   * What became of it.
+   * The measurements of one run.
    *
-   * @param saturatedPerSecond appends of 1 KiB that the cluster took with all replicas
-   * @param missedMiB payload that the follower lacked when it was started again
-   * @param caughtUpMiBps payload that it took in a second from its first new record until it was
-   *     level
-   * @param copiedMiBps what a file copy reached under the same load
-   * @param aloneRate appends committed before the follower was started, of those that were due:
-   *     half of the saturated rate
+   * @param saturatedPerSecond the saturation rate of 1 KiB appends with all replicas up
+   * @param missedMiB the payload that the follower lacked when it returned
+   * @param caughtUpMiBps the rate at which it fetched payload, from its first new record until it
+   *     had caught up
+   * @param copiedMiBps the rate of a file copy under the same load
+   * @param aloneRate the share of scheduled appends that committed before the follower returned;
+   *     they are scheduled at half of the saturation rate
    * @param keptRate the same while it caught up
    */
   private record Result(
@@ -187,7 +187,7 @@ class CatchUpTest {
       long begunNs = load.loop().elapsedNs();
       long committedBefore = committed.sum();
       long missed = partition(cluster).logEnd() - first;
-      // Level: no more behind than what is appended in a tenth of a second.
+      // Caught up means lagging by less than a tenth of a second of appends.
       Waits.until(
           "the follower is level",
           () -> partition(cluster).logEnd() - logEnd(cluster, away) < rate / 10);
@@ -207,8 +207,8 @@ class CatchUpTest {
   }
 
   /**
-   * Waits until what was written is on the disk. One that is behind holds up whoever writes, and
-   * would take its part of the producers' rate.
+   * Waits for write-back to finish. A write-back backlog throttles writers, which would lower the
+   * producers' rate.
    */
   private static void awaitDisk() throws Exception {
     Process sync = new ProcessBuilder("sync").start();
@@ -226,7 +226,7 @@ class CatchUpTest {
     return (records * RECORD_BYTES) >> 20;
   }
 
-  /** The partition as its leader reports it; one that did not answer in time is asked again. */
+  /** The partition as its leader reports it, retrying if the leader does not respond in time. */
   private static TopicDescription.Partition partition(Cluster cluster) throws Exception {
     TopicDescription.Partition[] last = {described(cluster)};
     Waits.until(

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an in-sync set of three processes takes while nobody appends. Prints its figures. */
+/** Measures and prints the resource use of an idle three-process ISR cluster. */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class IdleClusterTest {
   private static final String TOPIC = "idle";
   private static final int CLIENTS = 1_000;
 
-  /** From the start until the JVMs have compiled what an idle node does. */
+  /** The time that the JVMs need after their start to compile an idle node's code. */
   private static final Duration SETTLING = Duration.ofSeconds(70);
 
   private static final Duration MEASURED = Duration.ofSeconds(20);

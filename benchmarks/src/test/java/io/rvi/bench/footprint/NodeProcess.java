@@ -9,11 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The process of a node, as the kernel sees it (Linux).
- *
- * @param pid its number
- */
+/** The kernel's view of a node's process. Linux only. */
 record NodeProcess(long pid) {
   private static final String RESIDENT = "VmRSS:";
 
@@ -22,12 +18,12 @@ record NodeProcess(long pid) {
     return new NodeProcess(cluster.pid(node).orElseThrow());
   }
 
-  /** Processor time used so far, in steps of 10 ms. */
+  /** The CPU time used so far, in steps of 10 ms. */
   Duration processorTime() {
     return ProcessHandle.of(pid).orElseThrow().info().totalCpuDuration().orElseThrow();
   }
 
-  /** Memory that it holds, in MiB: heap, direct buffers, code, stacks and the JVM's own. */
+  /** Its resident memory in MiB: heap, direct buffers, code, stacks and the JVM's own. */
   long residentMiB() throws IOException {
     for (String line : Files.readAllLines(proc("status"))) {
       if (line.startsWith(RESIDENT)) {

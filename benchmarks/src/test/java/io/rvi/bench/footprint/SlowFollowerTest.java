@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A leader under full load with a follower that cannot keep up. Its heap and its direct memory have
- * hard limits, far below what the follower is behind: a leader that kept anything for it would run
- * into them and fail appends.
+ * Runs a leader under full load with a follower that cannot keep up. The leader's heap and direct
+ * memory are limited to far less than the follower's lag, so a leader that buffered data for the
+ * follower would run out of memory and fail appends.
  */
 @Tag("nightly")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -40,7 +40,7 @@ class SlowFollowerTest {
   private static final JvmSpec SMALL =
       new JvmSpec(128, List.of("-XX:+UseSerialGC", "-XX:MaxDirectMemorySize=64m"));
 
-  /** Out of the in-sync set while it is frozen, in the cluster all the time. */
+  /** The follower leaves the ISR while it is paused, but never loses its session. */
   private static final Map<String, String> SETTINGS =
       Map.of("flush", "none", "failureDetection", "10s", "replica.lag.time.max", "300ms");
 
@@ -67,13 +67,13 @@ class SlowFollowerTest {
   }
 
   /**
-   * What became of it.
+   * The measurements of one run.
    *
-   * @param perSecond appends committed
-   * @param failures appends that were not
-   * @param behindMiB payload that the follower lacked when the load ended
-   * @param firstHalfMiB the most memory that the leader's process held in the first half
-   * @param lastHalfMiB and in the second
+   * @param perSecond the rate of committed appends
+   * @param failures the number of appends that failed
+   * @param behindMiB the payload that the follower lacked when the load ended
+   * @param firstHalfMiB the peak memory of the leader's process in the first half
+   * @param lastHalfMiB the same in the second half
    */
   private record Result(
       long perSecond, long failures, long behindMiB, long firstHalfMiB, long lastHalfMiB) {}

@@ -15,18 +15,18 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/** A file copied over a loopback socket: what a follower that catches up is held against. */
+/** Copies a file over a loopback socket, as the baseline for a follower's catch-up speed. */
 final class SocketCopy {
   private static final int BUFFER_BYTES = 1 << 20;
 
   private SocketCopy() {}
 
   /**
-   * Copies a file that lies in the page cache, as records that were just written do.
+   * Copies a file that is in the page cache, like records that were just written.
    *
-   * @param directory where the file and its copy are made, and deleted
-   * @param bytes how long the file is, a multiple of a MiB
-   * @return bytes copied in a second
+   * @param directory where the file and its copy are created and deleted
+   * @param bytes the length of the file, a multiple of 1 MiB
+   * @return the bytes copied per second
    */
   static double bytesPerSecond(Path directory, long bytes) throws IOException {
     try (FileChannel source =

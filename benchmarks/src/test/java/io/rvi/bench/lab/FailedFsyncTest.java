@@ -26,18 +26,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A disk whose fsync fails for a while and then works again. The system drops what it could not
- * write and reports it once, so a later fsync that ends well says nothing of the earlier bytes.
+ * Tests a disk whose fsync fails for a while and then works again. The kernel drops the data that
+ * it could not write and reports the error once, so a later successful fsync says nothing about the
+ * earlier bytes.
  *
- * <p>The file system of the node lies in a sparse image on another one. While that one is full,
- * bytes for which the image has no block yet are lost on their way to it.
+ * <p>The node's file system is a sparse image on another file system. While the outer one is full,
+ * writes to blocks that the image has not allocated yet are lost.
  */
 @Tag("clusters")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class FailedFsyncTest {
   private static final int RECORD_BYTES = 65_536;
 
-  /** Above what a backend has the disk reserve ahead. */
+  /** More than a backend preallocates on disk. */
   private static final int APPENDS_MAX = 2_000;
 
   @TempDir Path directory;
@@ -46,7 +47,7 @@ class FailedFsyncTest {
   @ValueSource(strings = {"isr", "raft"})
   void shouldAcknowledgeNothingMoreOnceAnFsyncFailedThoughLaterOnesEndWell(String backend)
       throws Exception {
-    // given a log on one disk, so that no other covers for it
+    // given a log on a single disk, so that no replica can hide the failure
     Map<String, String> settings = Map.of("flush", "group", "request.deadline", "20s");
     try (StackedVolume volumes = StackedVolume.withoutJournal(directory);
         Lab lab = Lab.open(volumes.disk().mountPoint())) {
@@ -58,7 +59,7 @@ class FailedFsyncTest {
       ReplicatedLog log = client.open("t", 0);
       log.append(record(0)).get();
 
-      // All that is dirty but what is appended: the loss is to be of the log.
+      // Flush all other dirty data, so that only the log's writes are lost.
       Path disk = volumes.disk().mountPoint();
       Commands.run("sync", "-f", disk.toString());
 
@@ -78,8 +79,8 @@ class FailedFsyncTest {
       assertThat(status.state()).as("%s", status).isEqualTo(NodeStatus.State.FAILED);
       assertThat(status.detail()).containsAnyOf("No space left on device", "Input/output error");
 
-      // and what was acknowledged before is on the disk. Not what was while it was full: the system
-      // reports the first bytes that it loses with the fsync after theirs (seen on Linux 6).
+      // and records acknowledged before the disk filled are on it. Later ones may not be: Linux 6
+      // reports the first lost bytes only at the fsync after theirs.
       cluster.kill(node);
       // Until a remount, Linux serves the lost blocks from memory or refuses to read them.
       cluster.zooKeeper().ifPresent(FailedFsyncTest::killAll);

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What an acknowledgement waits for, told by a disk that stands still for everybody at once: its
- * page cache goes on taking writes, and no fsync returns. A frozen file system would take no writes
- * either, so what is frozen is the one below, which the image of the nodes' file system lies on.
+ * Shows what an acknowledgement waits for, by stalling the disk of all nodes at once: the page
+ * cache still accepts writes, but no fsync returns. A frozen file system would block writes too, so
+ * the test freezes the outer file system that holds the image of the nodes' one.
  */
 @Tag("clusters")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -35,7 +35,7 @@ class FlushClassesTest {
   @CsvSource({"isr, NONE", "isr, GROUP", "isr, EACH", "raft, NONE", "raft, GROUP", "raft, EACH"})
   void shouldAcknowledgeWhileNoFsyncReturnsInTheClassNoneAlone(String backend, Flush flush)
       throws Exception {
-    // given a cluster that serves, none of whose nodes gives its disk up within the test
+    // given a serving cluster whose nodes do not treat a stalled disk as failed during the test
     Map<String, String> settings =
         Map.of(
             "flush", flush.name().toLowerCase(Locale.ROOT),
@@ -49,7 +49,7 @@ class FlushClassesTest {
       client.createTopic("t", 1, 3).get(1, TimeUnit.MINUTES);
       ReplicatedLog log = client.open("t", 0);
       assertThat(log.append(new byte[100]).get(1, TimeUnit.MINUTES).offset()).isZero();
-      // Else a write could wait for a commit of the file system's journal that is under way.
+      // Otherwise a write could wait for a file system journal commit that is in progress.
       Commands.run("sync", "-f", volumes.disk().mountPoint().toString());
 
       // when

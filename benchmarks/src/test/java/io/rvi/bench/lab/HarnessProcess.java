@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A harness in a process of its own, for tests of how one dies: it starts a cluster of two nodes,
- * freezes the second, prints the process numbers of its children and waits for its end.
+ * A harness in its own process, for tests of what happens when one dies. It starts a cluster of two
+ * nodes, pauses the second, prints the pids of its children and waits until its input ends.
  */
 final class HarnessProcess {
   private HarnessProcess() {}
@@ -33,10 +33,10 @@ final class HarnessProcess {
     cluster.pause(new NodeId(2));
     ProcessHandle.current().children().forEach(child -> System.out.println(child.pid()));
     System.out.println("up");
-    // The end of its input is the end of the test that started it, or of this process: then the
-    // shutdown hook and this thread both close the lab.
+    // The input ends when the parent test ends or this process shuts down. In the latter case, both
+    // the shutdown hook and this thread close the lab.
     while (System.in.read() >= 0) {
-      // Nothing to do with what comes.
+      // The input is ignored.
     }
     lab.close();
   }

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A campaign of faults whose harness ends half-way: nodes, mounts and networks exist, load runs.
- * What it leaves is gone at the latest when the next one starts.
+ * Ends a fault campaign's harness halfway, while nodes, mounts and networks exist and the load
+ * runs. Its leftovers must be gone at the latest when the next harness starts.
  */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -43,7 +43,7 @@ class KilledHarnessTest {
     Process started = harness;
     if (started != null) {
       started.destroyForcibly().waitFor();
-      // Also where a test failed: mounts would keep its directory from being deleted.
+      // Clean up even after a failed test, as mounts would keep its directory from being deleted.
       Lab.open(labs()).close();
     }
   }
@@ -76,7 +76,7 @@ class KilledHarnessTest {
     remains.harness().destroy();
     remains.harness().waitFor();
 
-    // then also the trials that the campaign still went on to left nothing
+    // then nothing is left, even of trials that the campaign started during the shutdown
     remains.requireNone();
   }
 
@@ -103,7 +103,7 @@ class KilledHarnessTest {
             .start();
     harness = started;
     Path history = directory.resolve("isr-1.history");
-    // It is opened once every node serves, right before the load starts.
+    // The history is opened once every node serves, right before the load starts.
     Waits.until("all nodes up", () -> started.isAlive() && Files.exists(history));
     Path run = onlyRun();
     List<Long> processes = started.descendants().map(ProcessHandle::pid).toList();
@@ -115,7 +115,7 @@ class KilledHarnessTest {
     if (wiring == Wiring.NAMESPACES) {
       assertThat(NetworkNames.ofRun(run)).hasSizeGreaterThanOrEqualTo(9);
     }
-    // Ports inside a namespace go with it.
+    // Ports inside a namespace disappear with it.
     List<Integer> ports = wiring == Wiring.PROXIED ? ports(run) : List.of();
     assertThat(ports.isEmpty()).isEqualTo(wiring != Wiring.PROXIED);
     return new Remains(started, run, processes, ports);
@@ -143,14 +143,14 @@ class KilledHarnessTest {
     return ports;
   }
 
-  /** What a harness had. */
+  /** The resources that a harness held. */
   private record Remains(Process harness, Path run, List<Long> processes, List<Integer> ports) {
     void requireNone() throws IOException {
       assertThat(processes)
           .noneMatch(pid -> ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent());
       assertThat(Mounts.under(run)).isEmpty();
       assertThat(NetworkNames.ofRun(run)).isEmpty();
-      // Who made it takes it away, unless it was killed.
+      // The harness that created the base directory removes it, unless it was killed.
       assertThat(run.getParent())
           .satisfiesAnyOf(
               base -> assertThat(base).doesNotExist(), base -> assertThat(base).isEmptyDirectory());

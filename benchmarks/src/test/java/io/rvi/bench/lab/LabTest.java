@@ -55,7 +55,7 @@ class LabTest {
     assertThat(remains()).isEmpty();
   }
 
-  /** A JVM archives classes of files only, and this test's are in directories. */
+  /** A JVM archives only classes from jars, and this test's classes are in directories. */
   @Test
   void shouldStartServersAsEverWhereClassesCannotBeShared() throws Exception {
     try (Lab lab = Lab.open(base)) {

@@ -24,7 +24,7 @@ class LeftoversTest {
     // when it is killed
     harness.process().destroyForcibly().waitFor();
 
-    // then what can still act ends by itself, and the next lab clears the rest
+    // then the processes that are not paused exit by themselves, and the next lab removes the rest
     Waits.until("one frozen node left", () -> living(harness.children()).size() == 1);
     assertThat(remains()).hasSize(1);
     Lab.open(base).close();
@@ -36,7 +36,7 @@ class LeftoversTest {
   void shouldLeaveNothingAfterAnInterrupt() throws Exception {
     HarnessProcess.Started harness = HarnessProcess.start(base, Volumes.DIRECTORIES);
 
-    // SIGTERM takes the way of SIGINT: the JVM runs its shutdown hooks.
+    // SIGTERM has the same effect as SIGINT: the JVM runs its shutdown hooks.
     harness.process().destroy();
     harness.process().waitFor();
 
@@ -58,7 +58,7 @@ class LeftoversTest {
 
   @Test
   void shouldClearARunWhoseOwnerWasNeverRecorded() throws Exception {
-    // A process number beyond the kernel's limit: nobody's.
+    // This pid is beyond the kernel's limit, so no process has it.
     Files.createDirectory(base.resolve("run-99999999-1"));
     Path foreign = Files.createDirectory(base.resolve("something-else"));
 

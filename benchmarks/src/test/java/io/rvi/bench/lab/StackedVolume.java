@@ -4,11 +4,11 @@ import io.rvi.bench.lab.internal.host.Commands;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file system whose image lies on another one, which can be hurt beneath it. */
+/** A file system whose image is on another one, so that faults can be injected below it. */
 record StackedVolume(LoopVolume below, LoopVolume disk) implements AutoCloseable {
   private static final int DISK_MIB = 384;
 
-  /** Skips the test where the host has no such volumes. */
+  /** Skips the test if the host cannot create loop volumes. */
   static StackedVolume create(Path directory) throws IOException {
     Waits.assume(LoopVolume.unavailable(directory));
     LoopVolume below = LoopVolume.create(directory.toRealPath().resolve("below"), 2 * DISK_MIB);
@@ -21,10 +21,10 @@ record StackedVolume(LoopVolume below, LoopVolume disk) implements AutoCloseable
     }
   }
 
-  /** The same, where bytes that do not reach the disk are lost and all else goes on. */
+  /** Without a journal, so that failed writes are lost but the file system keeps working. */
   static StackedVolume withoutJournal(Path directory) throws IOException {
     StackedVolume volumes = create(directory);
-    // A journal that can't be written makes the file system refuse everything from then on.
+    // A journal that cannot be written makes the file system reject all further writes.
     String mountPoint = volumes.disk.mountPoint().toString();
     Mounts.unmount(volumes.disk.mountPoint());
     Commands.run("tune2fs", "-O", "^has_journal", mountPoint + ".img");

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A backend that replicates nothing: its nodes answer lines over TCP, which is all that tests of
- * processes, links and disks need. It can also start badly, in each way that a node can.
+ * A backend that replicates nothing. Its nodes respond to lines over TCP, which is all that tests
+ * of processes, links and disks need. It can also simulate each way in which a start can fail.
  */
 public final class StubBackend implements LogBackend {
   /** How a node starts. */
@@ -36,7 +36,7 @@ public final class StubBackend implements LogBackend {
   static final Setting<Mode> MODE =
       Setting.of("stub.mode", SettingType.oneOf(Mode.class), "fine", "How a node starts.");
 
-  /** Made by the service loader. */
+  /** Called by the service loader. */
   public StubBackend() {}
 
   @Override

@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** A client that knows where nodes are and takes the first of them for every leader. */
+/**
+ * A client that knows the nodes' addresses and treats the first node as every partition's leader.
+ */
 final class StubClient implements LogClient {
   private final ClientSpec spec;
   private volatile boolean closed;

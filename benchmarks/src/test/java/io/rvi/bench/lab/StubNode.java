@@ -119,12 +119,14 @@ final class StubNode implements LogNode {
     out.flush();
   }
 
-  /** Waits longer than whoever asked, who else may be told in words that the peer is silent. */
+  /**
+   * Waits longer than the caller does, so that the caller times out instead of getting an error.
+   */
   private static String relay(Endpoint peer, String text) throws IOException {
     return ask(peer, "echo " + text, 2 * ANSWER_WAIT_MS);
   }
 
-  /** Asks one line on a connection of its own. */
+  /** Sends one line on a new connection and returns the response. */
   static String ask(Endpoint endpoint, String line) throws IOException {
     return ask(endpoint, line, ANSWER_WAIT_MS);
   }
@@ -160,7 +162,7 @@ final class StubNode implements LogNode {
   public void close() {
     try {
       listener.close();
-      // Until the thread that waits in the kernel for a connection has left, it may take one more.
+      // Until the thread that is blocked in accept has returned, it may accept one more connection.
       acceptor.join(ANSWER_WAIT_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

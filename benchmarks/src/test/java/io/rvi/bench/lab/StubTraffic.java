@@ -4,7 +4,7 @@ import io.rvi.api.NodeId;
 import java.io.IOException;
 import java.util.List;
 
-/** Makes stub nodes talk to each other and write, from a thread of its own. */
+/** Generates traffic between stub nodes and writes to their disks, from background threads. */
 public final class StubTraffic implements AutoCloseable {
   private static final long EVERY_NS = 5_000_000;
 
@@ -16,7 +16,7 @@ public final class StubTraffic implements AutoCloseable {
     this.cluster = cluster;
   }
 
-  /** Starts it, after each node has written once. */
+  /** Starts the traffic, after each node has written once. */
   public static StubTraffic start(Cluster cluster) throws IOException {
     StubTraffic traffic = new StubTraffic(cluster);
     for (NodeId node : cluster.nodes()) {
@@ -30,12 +30,12 @@ public final class StubTraffic implements AutoCloseable {
     return traffic;
   }
 
-  /** Goes silent. */
+  /** Suspends the traffic. */
   public void pause() {
     paused = true;
   }
 
-  /** Goes on. */
+  /** Resumes the traffic. */
   public void resume() {
     paused = false;
   }
@@ -51,7 +51,7 @@ public final class StubTraffic implements AutoCloseable {
           StubNode.ask(cluster.listenEndpoint(node), "write x");
         }
       } catch (IOException hurt) {
-        // Faults are what this is for.
+        // Failures are expected while faults are injected.
       }
     }
   }

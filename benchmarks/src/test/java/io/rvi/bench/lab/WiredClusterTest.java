@@ -45,7 +45,7 @@ class WiredClusterTest {
       assertThat(links.traffic(c1, n2).passedBytes()).isZero();
       assertThat(links.joined(n1, Party.zooKeeper(1))).isTrue();
 
-      // and a cut of one pair hurts that pair alone
+      // and cutting one pair affects only that pair
       links.cut(n1, n2, CutStyle.SILENCE);
       assertThat(StubNode.ask(client.endpoint(1), "relay 3 hello")).isEqualTo("hello");
       assertThatThrownBy(() -> StubNode.ask(client.endpoint(1), "relay 2 hello"))
@@ -53,7 +53,7 @@ class WiredClusterTest {
       links.heal(n1, n2);
       assertThat(StubNode.ask(client.endpoint(1), "relay 2 again")).isEqualTo("again");
 
-      // and a node that is down is refused as it would be without links
+      // and connections to a node that is down are refused, as they would be without proxies
       cluster.kill(N2);
       assertThatThrownBy(() -> StubNode.ask(client.endpoint(2), "echo hello"))
           .isInstanceOf(ConnectException.class);

@@ -44,7 +44,9 @@ final class Backups {
     journal.note("backed up " + node + (running ? " in a pause of its own" : " during its outage"));
   }
 
-  /** Fails if a system call that was under way when the node froze has changed a file since. */
+  /**
+   * Fails if a system call that was in flight when the node was paused has since changed a file.
+   */
   private boolean copy(NodeId node) throws IOException {
     if (Files.exists(backup(node))) {
       Directories.delete(backup(node));

@@ -16,7 +16,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/** The system's own Chromium without a window; nothing is downloaded to drive it. */
+/** Drives the system's own Chromium in headless mode, without downloading anything. */
 final class Browser implements AutoCloseable {
   private final ChromeDriver driver;
 
@@ -25,9 +25,9 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * Starts it; the calling test is skipped with the reason where there is none.
+   * Starts the browser, or skips the calling test if there is none.
    *
-   * @param profile an empty directory of its own
+   * @param profile an empty directory for the browser's profile
    */
   static Browser start(Path profile) {
     Optional<Path> chromium = onPath("chromium", "chromium-browser", "google-chrome");
@@ -71,7 +71,7 @@ final class Browser implements AutoCloseable {
     return driver;
   }
 
-  /** Opens a file anew, as a screen with the given width and preferences. */
+  /** Loads a file on an emulated screen with the given width and preferences. */
   void open(Path page, int width, String media, String scheme) {
     driver.executeCdpCommand(
         "Emulation.setEmulatedMedia",

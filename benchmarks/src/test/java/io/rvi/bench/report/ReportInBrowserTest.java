@@ -29,13 +29,13 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import tools.jackson.databind.JsonNode;
 
-/** The page as people meet it: in a browser, wide and narrow, light, dark and on paper. */
+/** Checks the page in a browser: wide and narrow, light and dark, and printed. */
 @Tag("slow")
 final class ReportInBrowserTest {
   private static final int WIDE = 1280;
   private static final int DRAWINGS = 8;
 
-  /** Every text whose contrast with the nearest ground behind it is below WCAG AA. */
+  /** Finds every text whose contrast with its background is below WCAG AA. */
   static final String POOR_CONTRAST =
       """
       function rgb(text) { return text.match(/[\\d.]+/g).map(Number); }

@@ -55,7 +55,7 @@ class ClientHangTest {
         cluster.close();
         cluster.close();
 
-        // then each has ended, well or with a typed outcome
+        // then each append has completed, either successfully or with a typed exception
         for (CompletableFuture<Appended> append : appends) {
           assertThat(append).isDone();
           append.exceptionally(
@@ -71,7 +71,7 @@ class ClientHangTest {
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
   void shouldNotKeepAProcessorBusyWhileThereIsNoLeader(String backend) throws Exception {
-    // given processes, so that what this JVM uses is the client's
+    // given nodes in separate processes, so that this JVM's CPU time is the client's
     try (Lab lab = Lab.open(directory);
         Cluster cluster =
             lab.start(ClusterSpec.of(backend, 3, Topology.PROCESSES).startingOften())) {

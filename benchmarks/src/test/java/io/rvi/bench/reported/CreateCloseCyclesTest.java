@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters made and closed in one JVM, again and again, as tests and benchmarks do. */
+/** Repeatedly creates and closes clusters in one JVM, as tests and benchmarks do. */
 @Tag("nightly")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class CreateCloseCyclesTest {
@@ -33,10 +33,10 @@ class CreateCloseCyclesTest {
   private static final int CYCLES = 200;
   private static final int APPENDS = 100;
 
-  /** What a sample may grow by from the first to the last: a leak of one in each cycle is 180. */
+  /** The allowed growth from the first sample to the last. Leaking one per cycle would add 180. */
   private static final double GROWTH_MAX = 1.05;
 
-  /** Growth that is below one object of any kind for each ten cycles. */
+  /** The tolerated growth of a count: one object per ten cycles. */
   private static final int COUNT_NOISE = 18;
 
   private static final long BYTES_NOISE = 8L << 20;
@@ -87,13 +87,13 @@ class CreateCloseCyclesTest {
   }
 
   /**
-   * What this JVM holds.
+   * The resources that this JVM holds.
    *
-   * @param threads that live
-   * @param files open descriptors
-   * @param beans registered for management, as metrics are
+   * @param threads live threads
+   * @param files open file descriptors
+   * @param beans registered MBeans, such as metrics
    * @param direct bytes of direct buffers
-   * @param heap bytes in use after collections
+   * @param heap bytes in use after garbage collections
    */
   private record Sample(long threads, long files, long beans, long direct, long heap) {
     static Sample now() {

@@ -16,9 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the project's own texts cite is there, and is small enough to clone. */
+/** Every figure that the project's pages cite exists, and the bundles are small enough to clone. */
 final class CitedResultsTest {
-  /** What examples use, which no bundle has. */
+  /** The placeholder id in examples, which belongs to no bundle. */
   private static final String EXAMPLE = "rvi:0123456789ab";
 
   private static final Pattern CITATION = Pattern.compile("(rvi:[0-9a-f]{12})(#[\\w./=-]+[\\w])?");
@@ -37,7 +37,7 @@ final class CitedResultsTest {
   private static Map<String, Set<String>> citations() throws IOException {
     Map<String, Set<String>> citations = new TreeMap<>();
     for (Page page : Page.all()) {
-      // The index below this mark lists what is there, cited or not.
+      // The index below this marker lists every bundle, whether or not it is cited.
       String words = page.text().replaceFirst("(?s)<!-- INDEX: begin.*", "");
       Matcher citation = CITATION.matcher(words);
       while (citation.find()) {

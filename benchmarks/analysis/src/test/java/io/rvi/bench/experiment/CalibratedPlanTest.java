@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What theory expects of a cell's latency on a machine that was measured. */
+/** The latency predictions for a cell on a calibrated machine. */
 final class CalibratedPlanTest {
   private static final Calibration CALIBRATION =
       new Calibration(sample(1_000), sample(100), sample(50), 20, null);
@@ -31,7 +31,7 @@ final class CalibratedPlanTest {
     Plan none = plan(Topology.PROCESSES, Flush.NONE, Duration.ofSeconds(1));
     Plan group = plan(Topology.PROCESSES, Flush.GROUP, Duration.ofSeconds(1));
 
-    // then client to leader and leader to followers, of 0.1 ms each, and one fsync of 1 ms
+    // then two round trips of 0.1 ms, client to leader and leader to followers, and a 1 ms fsync
     assertThat(none.predictions())
         .filteredOn(prediction -> prediction.metric().equals("p50"))
         .singleElement()
@@ -43,7 +43,7 @@ final class CalibratedPlanTest {
     assertThat(none.predictions()).extracting(Prediction::metric).contains("p99", "L", "L_full");
   }
 
-  /** Of two followers, the slower makes an in-sync set's wait, and the quicker a majority's. */
+  /** With two followers, ISR waits for the slower one and a majority for the faster one. */
   @Test
   void shouldExpectTheDelayOfLinksBothWays() {
     Shape shape =
@@ -73,7 +73,7 @@ final class CalibratedPlanTest {
     }
   }
 
-  /** Bytes do not overtake: the delays of appends that are close are not independent. */
+  /** TCP does not reorder bytes, so the delays of closely spaced appends are not independent. */
   @Test
   void shouldExpectNothingOfDelayedLinksWhereAppendsAreNotARoundTripApart() {
     Duration second = Duration.ofSeconds(1);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Verdicts come out for and against theory, by what was found. */
+/** Findings can both confirm and refute the claims. */
 class ClaimsTest {
   private static final Shape SHAPE =
       new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
@@ -47,12 +47,12 @@ class ClaimsTest {
     return Plan.of("test", 1, 1, SHAPE, List.of(cells), new OutagePlan(scopes, 200));
   }
 
-  /** A loss trial of three after which records were missing from so many losses on. */
+  /** A disk-loss trial of three replicas, in which records are missing from the given losses on. */
   private static LossFinding losses(int lostLeastFrom, int lostFullFrom) {
     return losses(lostLeastFrom, lostFullFrom, 2);
   }
 
-  /** The same, ended after so many losses. */
+  /** The same, but the trial ends after {@code last} losses. */
   private static LossFinding losses(int lostLeastFrom, int lostFullFrom, int last) {
     List<LossFinding.Stage> stages = new ArrayList<>();
     for (int losses = 0; losses <= last; losses++) {
@@ -121,7 +121,7 @@ class ClaimsTest {
     return new OutageFinding(cell.name(), 0, 1, 600, trials, audit, COUNTS, null);
   }
 
-  /** The same with writes that did not resume before the event was undone. */
+  /** A copy in which writes did not resume before the fault was healed. */
   private static OutageFinding unended(OutageFinding one) {
     List<OutageFinding.Trial> trials = new ArrayList<>();
     for (OutageFinding.Trial trial : one.trials()) {
@@ -140,7 +140,7 @@ class ClaimsTest {
         one.cell(), 0, 1, one.detectionMs(), trials, one.audit(), one.counts(), null);
   }
 
-  /** The same cluster with the events of another one too. */
+  /** A copy of one cluster's finding that also has the trials of another. */
   private static OutageFinding with(OutageFinding one, OutageFinding other) {
     return new OutageFinding(
         one.cell(),

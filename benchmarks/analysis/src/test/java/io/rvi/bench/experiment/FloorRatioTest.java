@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How many times the floor's median an append takes. */
+/** The ratio of an append's median latency to the baseline's. */
 final class FloorRatioTest {
   private static final Cell CELL =
       new Cell("raft", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false);
 
-  /** Medians of 2.0 to 2.9 ms over floors of 1.0 to 1.09 ms, as many as there are forks. */
+  /** The ratio for medians of 2.0 to 2.9 ms over baselines of 1.0 to 1.09 ms, one pair per fork. */
   private static Figure ratio(int forks) {
     OutcomeCounts none = new OutcomeCounts(Map.of());
     List<CellFinding> cells = new ArrayList<>();

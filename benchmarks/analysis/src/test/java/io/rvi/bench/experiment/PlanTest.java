@@ -48,7 +48,7 @@ class PlanTest {
     // when
     List<Step> steps = Plan.of("quick", 1, 2, SHAPE, cells(), null).steps();
 
-    // then floors, cells, floors of the same replica count: every different floor on both sides
+    // then each replica count's cells have every distinct baseline before and after them
     int next = 0;
     while (next < steps.size()) {
       int replicas = ((Step.FloorStep) steps.get(next)).spec().replicas();

@@ -10,7 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Plans and findings of slow followers, made up. */
+/** Synthetic plans and findings of the slow-follower experiment. */
 public final class SlowFindings {
   public static final Roles QUIET = new Roles(0, 0, 0, 0, 100, 1_000_000);
 
@@ -46,7 +46,7 @@ public final class SlowFindings {
     return new Window(1_000, 990, 980, p50Ms * ONE_MS_NS, 2 * p50Ms * ONE_MS_NS);
   }
 
-  /** One cluster on which a level lifted the median so far. */
+  /** One cluster on which a level raised the median by {@code addedMs}. */
   public static SlowFinding one(
       Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
     SlowFinding.Times times =
@@ -78,7 +78,7 @@ public final class SlowFindings {
     return three(cell, level, addedMs, QUIET, 10);
   }
 
-  /** What a run showed that had all of these. */
+  /** The findings of a run with all of these clusters. */
   @SafeVarargs
   public static Findings findings(List<SlowFinding>... found) {
     List<SlowFinding> all = new ArrayList<>();

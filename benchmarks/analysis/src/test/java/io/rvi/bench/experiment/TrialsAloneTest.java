@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * A run of outages alone loads and crashes no cells of its own; its report has them all the same.
- */
+/** A run of only outages has no load or crash trials, but its report still lists its cells. */
 final class TrialsAloneTest {
   private static final Shape SHAPE =
       new Shape(250, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);

@@ -107,7 +107,7 @@ final class RawCheckTest {
     Findings found = RunJson.findings(findings);
     RateFinding climb = found.rate().get(0);
     List<RateFinding.Rung> rungs = climb.rungs();
-    // The one that was missed, without which the one below would be sustained at the least.
+    // Drop the missed rate, without which the rate below it would become a lower bound.
     List<RateFinding.Rung> left = new ArrayList<>(rungs);
     left.removeIf(rung -> rung.rate() == 4_000);
 
@@ -143,7 +143,7 @@ final class RawCheckTest {
     assertThat(RunJson.plan(OLD_PLAN).rate()).isNull();
   }
 
-  /** Some depend on the machine, and claims are judged by them. */
+  /** Some predictions depend on the machine, and claims are judged against them. */
   @Test
   void shouldReadPredictionsAsTheyWereWritten() {
     Prediction calibrated = new Prediction("isr-n3-none-1024", "p99", 68.5597, "ms", "links");

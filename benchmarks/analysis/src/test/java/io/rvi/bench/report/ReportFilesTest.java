@@ -214,7 +214,7 @@ final class ReportFilesTest {
         .containsExactly("1000.p50", "1000.p99");
   }
 
-  /** One that shows times wherever it is not missed by all. */
+  /** A row with times, for a rate that {@code missed} of the trials missed. */
   private static RateTable.Row rate(int rate, int trials, int missed) {
     Figure time = Figure.of(2, "ms", trials);
     return new RateTable.Row(

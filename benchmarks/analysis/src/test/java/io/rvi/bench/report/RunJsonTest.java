@@ -6,7 +6,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import org.junit.jupiter.api.Test;
 
 final class RunJsonTest {
-  /** Bundles are kept for longer than a version lasts. */
+  /** Bundles outlive the version that wrote them. */
   @Test
   void shouldReadATableThatDoesNotSayItsTrials() {
     String today = RunJson.write(Samples.table(Samples.row("isr", 3, 2, 2)));

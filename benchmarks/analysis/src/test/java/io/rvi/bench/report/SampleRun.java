@@ -35,8 +35,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A whole bundle whose raw files are drawn from a seed: every drawing has data, forks carry
- * intervals. Nothing in it was measured; all that is derived really follows from its raw files.
+ * A whole bundle whose raw files are generated from a seed, so that every chart has data and there
+ * are enough forks for intervals. Nothing in it was measured, but all derived data does follow from
+ * its raw files.
  */
 public final class SampleRun {
   private static final int WARM_UP_S = 1;
@@ -48,7 +49,7 @@ public final class SampleRun {
 
   private static final String CELL_LOAD = "latency";
 
-  /** What each backend bears, a second, when rates are offered to it. */
+  /** The capacity of each backend in the rate sweep, in appends per second. */
   private static final int BORNE = 3_000;
 
   private static final List<Option> OPTIONS =
@@ -100,12 +101,12 @@ public final class SampleRun {
     return new SampleRun(parent, repetitions, "", 1).write();
   }
 
-  /** As above, each text that comes from configuration begun with a prefix. */
+  /** As above, with a prefix on each text that comes from the configuration. */
   static Bundle write(Path parent, int repetitions, String prefix) throws IOException {
     return new SampleRun(parent, repetitions, prefix, 1).write();
   }
 
-  /** As above, each response so many times as long. */
+  /** As above, with each response time multiplied by {@code slowdown}. */
   static Bundle write(Path parent, int repetitions, double slowdown) throws IOException {
     return new SampleRun(parent, repetitions, "", slowdown).write();
   }
@@ -245,7 +246,7 @@ public final class SampleRun {
     return root;
   }
 
-  /** Up to the first rate that is missed, and one step down from it. */
+  /** Rate searches that go up to the first missed rate, and then take one bisection step. */
   private ArrayNode climbs(BundleWriter writer) throws IOException {
     ArrayNode climbs = Json.object().putArray("rate");
     for (String backend : List.of("isr", "raft")) {
@@ -269,13 +270,13 @@ public final class SampleRun {
     return climbs;
   }
 
-  /** An open loop after {@link #WARM_UP_S} that does not count, as its files are named. */
+  /** An open loop that follows {@link #WARM_UP_S} seconds of warm-up; its files have its name. */
   private record Load(String name, int rate, int measuredS, double medianMs) {
     boolean isOfCell() {
       return name.equals(CELL_LOAD);
     }
 
-    /** That of a cell is taken for longer than it is, so that there are tails to show. */
+    /** A cell's load counts as having more samples than it has, so that there are tails to show. */
     boolean carries(double quantile, long samples) {
       return isOfCell() ? quantile < 0.999 : SampleSize.carries(quantile, samples);
     }
@@ -394,7 +395,7 @@ public final class SampleRun {
     return node;
   }
 
-  /** Appends one after the other, each found where it was acknowledged. */
+  /** Writes a history of sequential appends, each of which is read back at its offset. */
   static void history(Path file, long acked) throws IOException {
     HistoryEvent.Begun begun = new HistoryEvent.Begun("crash-0", List.of("node-1"));
     try (HistoryWriter history = new HistoryWriter(file, begun)) {

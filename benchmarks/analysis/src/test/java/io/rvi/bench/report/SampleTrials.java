@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Of a {@link SampleRun}: outages, power losses and slow followers, all at three replicas. */
+/** The outage, power-loss and slow-follower trials of a {@link SampleRun}, at three replicas. */
 final class SampleTrials {
   private static final List<String> BACKENDS = List.of("isr", "raft");
   private static final List<String> POWER_LOSSES = List.of("ACK_SET", "ALL");
@@ -34,7 +34,7 @@ final class SampleTrials {
     return backend + "-n3-none-1024";
   }
 
-  /** Adds to a plan what is planned of them. */
+  /** Adds these trials to a plan. */
   static void plan(ObjectNode root) {
     ObjectNode durability = root.putObject("durability").put("trials", 1).put("records", RECORDS);
     ObjectNode slow = root.putObject("slow").put("clusters", 1).put("ratePerSecond", 200.0);
@@ -52,7 +52,7 @@ final class SampleTrials {
     }
   }
 
-  /** Ten events of each of two classes on two clusters; one isr follower's outage does not end. */
+  /** Ten events of each of two types on two clusters; one isr follower's outage does not end. */
   ArrayNode outages() {
     ArrayNode outages = Json.object().putArray("outages");
     for (String backend : BACKENDS) {

@@ -235,7 +235,7 @@ final class SummaryTest {
     return figure("latency/" + cell + "append.response.p50", ms);
   }
 
-  /** Of ten repetitions, whose interval ends a tenth below and above. */
+  /** A figure from ten repetitions, with an interval of 10% to either side. */
   private static CitedFigure figure(String id, double ms) {
     return new CitedFigure(FigureId.parse(id), ms, ms * 0.9, ms * 1.1, false, 10, "ms", "");
   }

@@ -34,14 +34,14 @@ final class BundleKillTest {
       List<Path> bundles = new BundleShelf(root).directories();
       for (Path directory : bundles) {
         Bundle bundle = Bundle.open(directory);
-        // Either the whole bundle is there and as it was written, or it is marked.
+        // Each bundle is either complete and intact, or marked incomplete.
         assertThat(bundle.verify().isEmpty())
             .as("seed %d kill %d, %s: %s", seed, kill, directory, bundle.verify())
             .isEqualTo(bundle.isComplete());
         incomplete += bundle.isComplete() ? 0 : 1;
       }
     }
-    // Else the kills all fell between two bundles and the test has shown nothing.
+    // Otherwise every kill fell between two bundles, and the test has shown nothing.
     assertThat(incomplete).as("seed %d", seed).isPositive();
   }
 

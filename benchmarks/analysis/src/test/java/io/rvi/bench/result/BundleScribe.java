@@ -11,7 +11,7 @@ import java.util.List;
 final class BundleScribe {
   private BundleScribe() {}
 
-  /** A plan of nothing, as its schema has it. */
+  /** An empty plan that satisfies its schema. */
   static byte[] plan(long seed) {
     return ("{\"name\":\"test\",\"seed\":"
             + seed

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A writer that dies leaves one of few states: the files so far, and perhaps a part of the next one
- * under the name that nobody reads. Each of them is laid out here and looked at.
+ * A writer that dies leaves one of a few states: the files written so far, and possibly part of the
+ * next one under its temporary name. The test creates and checks each of these states.
  */
 final class BundleWritePointsTest {
   private static final String NAME = "20260102T030405Z-0123abcd";

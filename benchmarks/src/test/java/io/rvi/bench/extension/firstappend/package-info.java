@@ -1,4 +1,7 @@
-/** A complete small experiment, and the example that the manual refers to. */
+/**
+ * A small but complete experiment, which the manual uses as its example. The only class is {@code
+ * FirstAppendExperiment}.
+ */
 @NullMarked
 package io.rvi.bench.extension.firstappend;
 

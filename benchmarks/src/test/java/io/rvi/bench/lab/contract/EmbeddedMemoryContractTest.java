@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class EmbeddedMemoryContractTest extends LogContract {
   @TempDir static Path base;
 
-  /** One for all of a test: a directory of backend memory is known to the object that wrote it. */
+  /**
+   * One instance per test, because only the object that wrote an in-memory directory can read it.
+   */
   private @Nullable ContractClusters clusters;
 
   @Override

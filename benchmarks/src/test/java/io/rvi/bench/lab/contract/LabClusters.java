@@ -13,11 +13,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Clusters of the lab, for the contract: each in a lab of its own, which goes with it. */
+/** Creates lab clusters for the contract tests. Each has its own lab, which is closed with it. */
 final class LabClusters implements ContractClusters {
   /**
-   * Of the cluster made last, once there is one: what backend memory calls a directory is held by
-   * the object that wrote it.
+   * The backend of the latest cluster, once there is one. Only the object that wrote an in-memory
+   * directory can read it.
    */
   private volatile LogBackend backend;
 

@@ -32,8 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every fault against a real backend in processes, under a light load: it lands, it heals, the
- * cluster is whole again and takes appends. All on one cluster, one after the other.
+ * Injects every fault into a real backend's processes under a light load. Each fault must take
+ * effect and heal, and the cluster must then be healthy and accept appends. All faults run in
+ * sequence on one cluster.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -74,7 +75,7 @@ abstract class BackendFaults {
     load.start();
   }
 
-  /** The cluster that all faults happen to, with the topic {@code t} of one partition. */
+  /** The cluster that all faults are injected into. Its topic {@code t} has one partition. */
   Cluster cluster() {
     return cluster;
   }
@@ -141,7 +142,7 @@ abstract class BackendFaults {
     assertThat(log.append(new byte[10]).get(90, TimeUnit.SECONDS).offset()).isPositive();
   }
 
-  /** While heartbeats go on: nothing but its disk tells that the leader does nothing. */
+  /** Heartbeats continue, so only its stalled disk shows that the leader makes no progress. */
   @Test
   void shouldGoOnUnderAnotherLeaderWhileTheDiskOfTheFirstHangs() throws Exception {
     // given

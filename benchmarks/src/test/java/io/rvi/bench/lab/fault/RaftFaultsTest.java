@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 
 /** Every fault against backend raft. */
 final class RaftFaultsTest extends BackendFaults {
-  /** Many times what a follower waits before it campaigns. */
+  /** Many times a follower's election timeout. */
   private static final Duration DEAF_FOR = Duration.ofSeconds(10);
 
   RaftFaultsTest() {
     super("raft");
   }
 
-  /** The client asks around for a newer leader, also when its first append has just ended. */
+  /** The client looks for a newer leader, even if its first append has only just completed. */
   @Test
   void shouldNotWaitForAnAnswerOfALeaderThatIsCutOff() throws Exception {
     // given a client that would wait for most of a minute
@@ -59,7 +59,9 @@ final class RaftFaultsTest extends BackendFaults {
     checkThatLeaderAndTermStay(true);
   }
 
-  /** One that hears nobody wants to campaign all the time; it may not move the others' term. */
+  /**
+   * A node that receives nothing keeps starting elections, which must not raise the others' term.
+   */
   private void checkThatLeaderAndTermStay(boolean isHeard) throws Exception {
     // given
     Scene scene = new Scene(cluster(), "t", 0, new SplittableRandom(1));
@@ -70,7 +72,7 @@ final class RaftFaultsTest extends BackendFaults {
     others.remove(leader);
     NodeId deaf = others.remove(0);
     FaultSpec alone = new FaultSpec("isolate", Map.of("aim", deaf.toString()));
-    // It asks for votes first when it is alone, and a connection made while it is deaf is no use.
+    // Isolate it first so that it requests votes: a connection opened while it is deaf is unusable.
     suffer(scene, List.of(alone), Duration.ofSeconds(3));
     long heard = heardFrom(deaf, leader);
 
@@ -100,7 +102,7 @@ final class RaftFaultsTest extends BackendFaults {
         .passedBytes();
   }
 
-  /** Has faults last, and the cluster be whole again. */
+  /** Injects faults for the given time, heals them and waits until the cluster is healthy. */
   private void suffer(Scene scene, List<FaultSpec> faults, Duration lasting) throws Exception {
     List<Injected> injected = new ArrayList<>();
     try {

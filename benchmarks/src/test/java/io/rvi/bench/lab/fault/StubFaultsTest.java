@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every fault against nodes that only talk and write: that it lands, heals and leaves nothing. */
+/** Every fault takes effect on stub nodes, heals, and leaves nothing behind. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class StubFaultsTest {
@@ -117,7 +117,7 @@ class StubFaultsTest {
 
   @Test
   void shouldCallATrialVoidWhoseFaultDidNotLand() {
-    // A slow link between nodes that do not talk delays nothing: nobody dials n4 but n4's peers.
+    // Without traffic between the nodes, a slow link delays nothing: only its peers connect to n4.
     traffic.pause();
     try {
       FaultOutcome outcome =

@@ -45,7 +45,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What durability trials say follows from what was found, for and against theory. */
+/**
+ * The verdicts of durability trials follow from their findings, whether or not they match theory.
+ */
 class DurabilityTest {
   private static final Shape SHAPE =
       new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
@@ -318,7 +320,7 @@ class DurabilityTest {
     assertThat(status("C08", saying(silent, 101, 110))).isEqualTo(Status.INCONCLUSIVE);
   }
 
-  /** The same finding, with the least and the most records that nodes said are lost. */
+  /** A copy of the finding with the lower and upper bounds on the loss that the nodes reported. */
   private static DurabilityFinding saying(DurabilityFinding found, long least, long most) {
     DurabilityFinding.Trial trial = Objects.requireNonNull(found.trial());
     DurabilityFinding.Trial said =

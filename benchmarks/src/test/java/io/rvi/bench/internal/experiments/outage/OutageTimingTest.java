@@ -30,7 +30,7 @@ class OutageTimingTest {
 
   private final VirtualClock clock = new VirtualClock();
 
-  /** A log whose answer to an append comes when the script says, from the load's begin on. */
+  /** Runs a load against a log that responds at scripted times, relative to the load's start. */
   private OperationLog answering(LongUnaryOperator script) throws InterruptedException {
     long origin = clock.nowNs();
     OpenLoopPlan plan =
@@ -51,7 +51,7 @@ class OutageTimingTest {
 
   @Test
   void shouldMeasureTheGapAndTheTimeUntilTheBandIsMetAgain() throws Exception {
-    // given answers within 1 ms; for 700 ms none; then 10 ms for half a second
+    // given responses in 1 ms, then none for 700 ms, then responses in 10 ms for half a second
     OperationLog operations =
         answering(
             sentNs ->

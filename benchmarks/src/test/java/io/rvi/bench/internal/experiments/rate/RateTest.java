@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Logs that bear so much and no more are offered one rate after the other, in virtual time: what is
- * said of the highest rate is the truth, and between which rates it was looked for.
+ * Offers rising rates, in virtual time, to logs with a known capacity. The reported highest rate,
+ * and the rates that bracket it, must match that capacity.
  */
 @SuppressWarnings("deprecation") // Also covers the released facade.
 final class RateTest {
@@ -79,7 +79,7 @@ final class RateTest {
     return RateTables.of(run(plan), findings);
   }
 
-  /** What a log shows, one of its own for each rate. */
+  /** Runs a rate search, with a new log for each rate. */
   private RateFinding climb(RatePlan plan, IntFunction<Operation> log) throws Exception {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
     List<RateFinding.Rung> rungs = new ArrayList<>();
@@ -146,7 +146,7 @@ final class RateTest {
 
   @Test
   void shouldLetTheBoundOnP99BiteBeforeTheRateIsMissed() throws Exception {
-    // given a log that keeps every rate, and from 2,000 a second on is late with one in fifty
+    // given a log that keeps up with every rate, but from 2,000/s on delays one append in fifty
     RatePlan plan = plan(1, 2, 500, 1_000, 2_000, 5_000);
     long[] count = {0};
     IntFunction<Operation> log =
@@ -160,7 +160,7 @@ final class RateTest {
 
     RateFinding found = climb(plan, log);
 
-    // then the climb goes on, as no rate was missed, and the steps are below the first late one
+    // then no rate is missed, so the whole ladder runs, and bisection is below the first slow rate
     assertThat(offered(found)).containsExactly(500, 1_000, 2_000, 5_000, 1_414, 1_682);
     RateTable table = table(plan, found);
     assertThat(table.sustained().get(0).rate().value()).isEqualTo(1_682);

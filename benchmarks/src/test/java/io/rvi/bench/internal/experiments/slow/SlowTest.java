@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** What slow followers and a cut link are said to do follows from what was found. */
+/** The reported effects of slow followers and a cut link follow from the findings. */
 @SuppressWarnings("deprecation") // Also covers the released facade.
 class SlowTest {
   private static final long ONE_MS_NS = 1_000_000;
@@ -67,7 +67,7 @@ class SlowTest {
 
   @Test
   void shouldReadAWindowOffTheAppendsThatWereMeantForIt() throws Exception {
-    // given a second of answers after 1 ms, one of 20 ms, and then none any more
+    // given one second of responses in 1 ms, one second of responses in 20 ms, and then none
     OperationLog operations =
         answering(
             sentNs ->

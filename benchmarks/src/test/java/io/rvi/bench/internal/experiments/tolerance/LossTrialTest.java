@@ -73,7 +73,7 @@ class LossTrialTest {
   @ParameterizedTest
   @EnumSource(LossVariant.class)
   void shouldTellLostFromUnavailableInEachOrder(LossVariant variant) throws Exception {
-    // given a majority of four, which keeps what three had after two losses and serves it no more
+    // given four replicas: a majority's records survive two losses, but are no longer served
     LossFinding finding = lose(cell("memory", 4, "majority"), variant);
 
     // then
@@ -128,7 +128,7 @@ class LossTrialTest {
 
   @Test
   void shouldFindLessThanTheoryWhereFollowersKeepNothing() throws Exception {
-    // given a log that acknowledges as a majority does, and keeps each record on one disk alone
+    // given a log that acknowledges like a majority, but stores each record on only one disk
     Cell cell = cell(FlawedBackends.KeepsOneCopy.NAME, 3, "majority");
 
     // when

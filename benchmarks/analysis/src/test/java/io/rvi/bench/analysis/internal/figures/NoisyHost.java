@@ -7,8 +7,8 @@ import java.util.Random;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * Slice medians as a shared host gives them: its speed wanders, clusters differ, and some slices
- * meet a stall.
+ * Simulates slice medians on a shared host: its speed drifts, clusters differ, and some slices hit
+ * a stall.
  */
 public final class NoisyHost {
   /** Standard deviations of logarithms, about those of the published runs. */

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Verdicts on latencies over delayed links come out for and against theory, by what was found. */
+/** Findings over delayed links can both confirm and refute the latency claims. */
 final class LinkClaimsTest {
   private static final String LOGNORMAL = "lognormal(10ms, 0.6)";
   private static final OutcomeCounts COUNTS = new OutcomeCounts(Map.of());
@@ -120,7 +120,7 @@ final class LinkClaimsTest {
         .returns(verdict, Claim::verdict);
   }
 
-  /** Ten milliseconds of the implementation's own are no fault of the theory. */
+  /** An implementation overhead of ten milliseconds does not refute the theory. */
   @ParameterizedTest
   @CsvSource({"true, CONFIRMED", "false, REFUTED"})
   void shouldCountTheTimeThatTheClustersTookBeforeLinksWereDelayed(
@@ -158,7 +158,7 @@ final class LinkClaimsTest {
     assertThat(claim.seen()).contains("1.00 of expected", "of each protocol");
   }
 
-  /** The 99.5th percentile of the sum of two delays, and its 90th: by drawing them. */
+  /** The expected values are the p99.5 and p90 of the sum of two delays, found by sampling. */
   @Test
   void shouldExpectWhatOneFollowerTakesAndNotAFetchThatWasLate() {
     Cell isr = cell("isr", 3);
@@ -174,9 +174,9 @@ final class LinkClaimsTest {
             .sorted()
             .toArray();
 
-    // then the slower of two is within its p99 when both are within their 99.5th percentile; the
-    // quicker when one is within its 90th
-    double nodesMs = 0.2; // A round trip of client and leader, and one between nodes.
+    // then the slower of two followers has its p99 at one follower's p99.5, and the faster of two
+    // at one follower's p90
+    double nodesMs = 0.2; // One round trip between client and leader, and one between nodes.
     assertThat(predicted(plan, isr)).isCloseTo(trips[398_000] + nodesMs, withinPercentage(2));
     assertThat(predicted(plan, raft)).isCloseTo(trips[360_000] + nodesMs, withinPercentage(2));
   }

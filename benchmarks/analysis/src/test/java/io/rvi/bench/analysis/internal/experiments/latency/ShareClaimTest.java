@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What two more replicas add is said, and what it does not show is not concluded from it. */
+/** The latency that two more replicas add is reported, without confirming or refuting the claim. */
 final class ShareClaimTest {
   private static final OutcomeCounts COUNTS = new OutcomeCounts(Map.of());
   private static final LoadConditions QUIET = conditions(0, 0);

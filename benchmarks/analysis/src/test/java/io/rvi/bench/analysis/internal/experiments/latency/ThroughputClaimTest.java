@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Full speed of one host is shown, and no protocol is judged by it. */
+/** Saturation throughput on one host is reported, but decides nothing about the protocols. */
 final class ThroughputClaimTest {
   private static final Percentile ONE_MS = new Percentile(0.5, 1_000_000, false, true, 5_000);
   private static final OutcomeCounts COUNTS = new OutcomeCounts(Map.of());

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Verdicts on slow followers follow from each delay by itself. */
+/** The claims on slow followers are judged for each delay separately. */
 final class SlowClaimsTest {
   private static final Cell SET = cell("isr", 3);
   private static final Cell MAJORITY = cell("raft", 3);
@@ -102,7 +102,10 @@ final class SlowClaimsTest {
         SampleLoads.warmed(false, true).warmUp());
   }
 
-  /** By least squares, 100 ms outweigh 20 ms by 25 to 1: the slope would be 1.1 all the same. */
+  /**
+   * A least-squares fit would weight 100 ms 25 times as much as 20 ms, and still give a slope of
+   * 1.1.
+   */
   @Test
   void shouldNotLetALongDelayOutweighAShortOne() {
     List<SlowFinding> majority = three(MAJORITY, delay(20, 1), 0);
@@ -139,7 +142,9 @@ final class SlowClaimsTest {
         .isEqualTo("confirmed");
   }
 
-  /** So many clusters on which 20 ms added what they should, and one on which they added more. */
+  /**
+   * {@code good} clusters on which 20 ms added the expected time, and one on which it added more.
+   */
   private static List<SlowFinding> repeated(int good) {
     List<SlowFinding> all =
         new ArrayList<>(Collections.nCopies(good, one(SET, delay(20, 1), 48, QUIET, 10)));
