@@ -26,8 +26,10 @@ public record OutagePlan(
    * each with the full number of trials.
    *
    * @param clusters fresh clusters, 1 or more; trials are spread over them
-   * @param trials per applicable kind of event, over all clusters, 1 or more; the control and
-   *     {@code LEADER_CUT_OFF} get a third as many
+   * @param trials per applicable kind of event, over all clusters, 1 or more. In a cell's first
+   *     scope, the control, {@code LEADER_CUT_OFF}, {@code ZOOKEEPER_SERVER_LOST} and {@code
+   *     ROLLING_RESTART} get a third as many, and {@code QUORUM_AND_FOLLOWER_LOST} at most three
+   *     per cluster
    * @param events a subset of the plan's events; null for all of them
    */
   public record Scope(Cell cell, int clusters, int trials, @Nullable List<OutageEvent> events) {
