@@ -24,7 +24,6 @@ import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
-import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
@@ -167,7 +166,7 @@ final class ConfigLayers implements HostKeys.Values {
       Preset preset, boolean isRun, Collection<LogBackend> all) {
     Map<String, String> texts = new TreeMap<>(preset.texts());
 
-    if (preset == Preset.QUICK && isRun && isFirstLook(all) && fitsOneJvm(all, FIRST_LOOK_NODES)) {
+    if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(all, FIRST_LOOK_NODES)) {
       texts.putAll(Preset.firstLook());
     }
     boolean wantsProcesses =
@@ -199,32 +198,12 @@ final class ConfigLayers implements HostKeys.Values {
             .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());
   }
 
-  /** Any further setting asks a question that needs processes, unless it repeats its default. */
-  private boolean isFirstLook(Collection<LogBackend> all) {
-    Map<String, String> plain = new TreeMap<>(Preset.QUICK.texts());
-    plain.putAll(Preset.firstLook());
-    Map<String, Setting<?>> keys = new TreeMap<>();
-    for (LogBackend backend : all) {
-      for (Setting<?> key : backend.settings()) {
-        keys.put(key.key(), key);
-        keys.put(backend.name() + "." + key.key(), key);
-      }
-    }
-    RunKeys.all().forEach(key -> keys.put(key.key(), key));
-    return !isUsers(RunKeys.TOPOLOGY)
-        && given.entrySet().stream()
-            .filter(one -> !FIRST_LOOK_KEYS.contains(one.getKey()))
-            .allMatch(one -> isDefault(keys.get(one.getKey()), one.getValue().text(), plain));
-  }
-
-  private static boolean isDefault(
-      @Nullable Setting<?> key, String text, Map<String, String> preset) {
-    try {
-      return key != null
-          && key.parse(text).equals(key.parse(preset.getOrDefault(key.key(), key.defaultText())));
-    } catch (SettingException e) {
-      return false; // Resolving the key reports it.
-    }
+  /**
+   * Any further key selects separate processes, even at its default value, so that a series of runs
+   * over its values is measured in one way.
+   */
+  private boolean isFirstLook() {
+    return FIRST_LOOK_KEYS.containsAll(given.keySet());
   }
 
   /** The highest min ISR that the user set for one of these backends, or 0. */

@@ -3,8 +3,11 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -44,18 +47,27 @@ final class OwnQuestionTest {
         .allMatch(cell -> cell.matches("(isr-n[45]-m4|raft-n[45])-.*"));
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "recordBytes=1024",
-        "repetitions=1",
-        "ratePerSecond=300",
-        "linger=0ms",
-        "nodeHeap=512MiB"
-      })
-  void shouldPlanTheSameRunIfAKeyRepeatsItsDefault(String property) {
-    assertThat(plan("-P " + property).out().lines().findFirst())
-        .isEqualTo(plan("").out().lines().findFirst());
+  @Test
+  void shouldLeaveTheSharedJvmEvenIfAKeyRepeatsItsDefault() {
+    RunConfigReader reader = new RunConfigReader(Lab.backends());
+    RunConfig plain = reader.read(new ConfigSources(null, Map.of(), List.of()));
+    List<String> others =
+        List.of("preset", "backend", "replicas", "seed", "output", "work", OneJvm.KEY.key());
+
+    assertThat(plain.value(OneJvm.KEY)).isTrue();
+    assertThat(plain.assignments())
+        .filteredOn(one -> !others.contains(one.key()))
+        .map(one -> one.key() + "=" + one.text())
+        .isNotEmpty()
+        .noneMatch(one -> sharesJvm(reader, one));
+  }
+
+  private static boolean sharesJvm(RunConfigReader reader, String property) {
+    try {
+      return reader.read(new ConfigSources(null, Map.of(), List.of(property))).value(OneJvm.KEY);
+    } catch (ConfigException e) {
+      return false; // Some keys are refused without a remote topology.
+    }
   }
 
   @Test
@@ -75,8 +87,14 @@ final class OwnQuestionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"recordBytes=4KiB, true", "linger=1ms, true", "recordBytes=1KiB, false"})
-  void shouldStillCrashTheFsyncCellsOfAChangedDesign(String property, boolean crashes) {
+  @CsvSource({
+    "recordBytes=4KiB, true",
+    "linger=1ms, true",
+    "recordBytes=1KiB, true",
+    "failureDetection=600ms, true",
+    "seed=2, false"
+  })
+  void shouldCrashTheFsyncCellsOnceAKeyOfTheDesignIsGiven(String property, boolean crashes) {
     Plan plan = planned(property);
 
     assertThat(plan.cells())
