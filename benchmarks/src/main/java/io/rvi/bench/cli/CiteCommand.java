@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,9 +45,8 @@ final class CiteCommand implements Callable<Integer> {
   @Option(
       names = "--style",
       paramLabel = "STYLE",
-      defaultValue = "text",
-      description = "Citation style: text, bibtex, cff or csl (CSL-JSON).")
-  private String style = "text";
+      description = "Print a citation, even of a run: text, bibtex, cff or csl (CSL-JSON).")
+  private @Nullable String style;
 
   @Option(names = "--json", description = "Print JSON, including the figure and its bundle.")
   private boolean json;
@@ -91,7 +91,7 @@ final class CiteCommand implements Callable<Integer> {
     CitedFigure figure = found.figure();
     Bundle bundle = found.bundle();
     if (figure == null
-        && chosen == Citation.Style.TEXT
+        && style == null
         && !json
         && bundle.isComplete()
         && bundle.has(RunJson.TABLE_PATH)) {
@@ -144,14 +144,18 @@ final class CiteCommand implements Callable<Integer> {
     if (figure != null) {
       node.set("figure", figure.json());
     }
-    node.put("style", style);
+    node.put("style", styleName());
     node.put("citation", text);
     return node;
   }
 
+  private String styleName() {
+    return style == null ? "text" : style;
+  }
+
   private Citation.Style style() {
     return Arrays.stream(Citation.Style.values())
-        .filter(candidate -> candidate.name().equalsIgnoreCase(style))
+        .filter(candidate -> candidate.name().equalsIgnoreCase(styleName()))
         .findFirst()
         .orElseThrow(
             () ->

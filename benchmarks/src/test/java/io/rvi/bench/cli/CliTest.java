@@ -171,6 +171,30 @@ final class CliTest {
   }
 
   @Test
+  void shouldCiteABundleInOneLineIfTheStyleIsGiven() {
+    String id = "rvi:de5339a3c393";
+    String line =
+        Typed.rvi("cite", id, "--json", "-o", "../results").json().path("citation").asString();
+
+    assertThat(line).hasLineCount(1).contains(id);
+    assertThat(Typed.rvi("cite", id, "--style", "text", "-o", "../results").out()).isEqualTo(line);
+    assertThat(Typed.rvi("cite", id, "-o", "../results").out()).contains("|", "Source: " + id);
+  }
+
+  @Test
+  void shouldDefineAZoneStallInAReportAsTheManualDoes() throws IOException {
+    String definition =
+        Files.readAllLines(Path.of("../docs/reference/failures.md")).stream()
+            .filter(line -> line.contains("partition's stall is"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(Typed.rvi("report", "rvi:20658b973bab", "-o", "../results").out())
+        .containsIgnoringWhitespaces(definition)
+        .doesNotContain("gap between acknowledgements");
+  }
+
+  @Test
   void shouldNameTheImplementationThatTheBundleRecords() {
     String id = "rvi:4acd7188d76f#outage/raft-n3-none-1024/leader-kill.p50";
 

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  * row. A caveat must hold whatever was measured, so no row names a cause.
  */
 public final class Metrics {
+  /** The definition of a stall in the experiment {@code deployment}. */
+  public static final String ZONE_STALLS =
+      "When a zone or a node in it fails, a partition's stall is the longest wait of any of its appends. If the first append after the failure stalls, its wait counts from the failure.";
 
   private static final String MEDIAN = "latency/append.response.p50";
   private static final String HIGH_RATE = "latency/high-rate.append.response.p";
@@ -215,11 +218,12 @@ public final class Metrics {
     row("Stall of partitions that lose their leader in " + words, id + ".led")
         .summary()
         .chart(topic)
-        .caveat(STALLS);
+        .caveat(ZONE_STALLS);
     row("Stall of partitions that lose a follower in " + words, id + ".followed")
         .summary()
-        .chart(topic);
-    row("Longest stall of any trial", id + ".worst").chart(topic);
+        .chart(topic)
+        .caveat(ZONE_STALLS);
+    row("Longest stall of any trial", id + ".worst").chart(topic).caveat(ZONE_STALLS);
     row(STOPPED + " during " + words, id + ".worst")
         .warnIf(one -> one.figure().atLeast())
         .withoutValues();

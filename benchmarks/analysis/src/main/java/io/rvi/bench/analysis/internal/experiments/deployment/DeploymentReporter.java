@@ -5,6 +5,7 @@ import io.rvi.bench.analysis.internal.documents.EndToEnd;
 import io.rvi.bench.analysis.internal.documents.ExperimentReport;
 import io.rvi.bench.analysis.internal.documents.RatioTable;
 import io.rvi.bench.analysis.internal.documents.render.Section;
+import io.rvi.bench.analysis.internal.documents.report.Metrics;
 import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
 import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.Disturbance;
 import io.rvi.bench.analysis.internal.experiments.deployment.DeploymentFinding.Victim;
@@ -255,7 +256,10 @@ public final class DeploymentReporter implements ExperimentReport {
               + " failureDetection. "
               + compilers(rows.get(0));
       String lost = lost(rows);
-      sections.add(failures().section("Node and zone failures", lost, failures, List.of(legend)));
+      sections.add(
+          failures()
+              .section(
+                  "Node and zone failures", lost, failures, List.of(Metrics.ZONE_STALLS, legend)));
     }
     return sections;
   }
