@@ -25,6 +25,14 @@ spec:
       # rvi reads variables that start with RVI_, which a Service's name could define.
       enableServiceLinks: false
       affinity:
+        # The client joins a zone that already has its host, so it cannot take a zone's only node.
+        # small-cluster-client.yaml removes this rule.
+        podAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: topology.kubernetes.io/zone
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: rvi-host
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100

@@ -15,8 +15,10 @@ resources:
   - hosts.yaml
   - client.yaml
 
-# Uncomment the next line if the cluster has fewer than three zones, or no node for each pod.
-# patches: [{path: small-cluster.yaml, target: {kind: StatefulSet}}]
+# Uncomment the next three lines unless the cluster has three zones, one of them with two nodes.
+# patches:
+#   - {path: small-cluster.yaml, target: {kind: StatefulSet}}
+#   - {path: small-cluster-client.yaml, target: {kind: Job}}
 
 configMapGenerator:
   - name: rvi-run

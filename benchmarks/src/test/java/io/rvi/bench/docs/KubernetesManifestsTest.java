@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks what common clusters require, but the single node of {@code .ci/kubernetes} does not. */
 final class KubernetesManifestsTest {
@@ -40,12 +45,38 @@ final class KubernetesManifestsTest {
             });
   }
 
-  @Test
-  void shouldRelaxOnlyRulesThatTheHostsHave() throws IOException {
-    JsonNode hosts = read("hosts.yaml");
-    assertThat(read("small-cluster.yaml").findValuesAsString("path"))
+  @ParameterizedTest
+  @CsvSource({"hosts.yaml, small-cluster.yaml", "client.yaml, small-cluster-client.yaml"})
+  void shouldRelaxOnlyRulesThatThePodsHave(String file, String patch) throws IOException {
+    JsonNode pods = read(file);
+    assertThat(read(patch).findValuesAsString("path"))
         .isNotEmpty()
-        .noneMatch(path -> hosts.at(path).isMissingNode());
+        .noneMatch(path -> pods.at(path).isMissingNode());
+  }
+
+  /**
+   * Each letter is a node, and names its zone. The guide asks for "aabc" and, for five, "aabbcc".
+   */
+  @ParameterizedTest
+  @CsvSource({"3, aabc", "3, aaabc", "3, aabbc", "3, aabbcc", "5, aabbcc"})
+  void shouldScheduleEveryPodInAnyOrder(int hosts, String zones) throws IOException {
+    List<JsonNode> pods = new ArrayList<>(Collections.nCopies(hosts, template("hosts.yaml")));
+    pods.add(template("client.yaml"));
+
+    assertThat(Scheduler.deadEnds(zones, pods)).isEmpty();
+  }
+
+  @Test
+  void shouldNeedTheClientsAffinityToAvoidADeadEnd() throws IOException {
+    JsonNode host = template("hosts.yaml");
+    JsonNode client = template("client.yaml");
+    ((ObjectNode) client.at("/spec/affinity")).remove("podAffinity");
+
+    assertThat(Scheduler.deadEnds("aabc", List.of(host, host, host, client))).isNotEmpty();
+  }
+
+  private static JsonNode template(String file) throws IOException {
+    return read(file).at("/spec/template");
   }
 
   private static JsonNode read(String file) throws IOException {
