@@ -87,7 +87,7 @@ final class AttachCommand implements Callable<Integer> {
     TargetsFile targets = new TargetsFile(UserPaths.expand(file, home), home, this::note);
     AttachConfig config = new AttachConfig(targets, sources(), context.backends(), watched);
     Deviation.notes(config.deviations()).forEach(this::note);
-    applyKafkaOptions();
+    KafkaOptions.apply(context.environment(), this::note);
     BundleWriter.checkPlace(config.output());
     try (AttachSession session = new AttachSession(config, journals(home), terminal::say)) {
       session.propose(backend(), targets.targets()).forEach(terminal::say);
@@ -105,22 +105,6 @@ final class AttachCommand implements Callable<Integer> {
 
   private void note(String text) {
     terminal.say("note: " + Problems.oneLine(text));
-  }
-
-  /**
-   * Takes only system properties. On a broker's machine, the variable often starts an agent on a
-   * port that is in use. Kafka's scripts also split it at every space.
-   */
-  private void applyKafkaOptions() {
-    String[] words = context.environment().getOrDefault("KAFKA_OPTS", "").strip().split("\\s+", -1);
-    for (int i = 0; i < words.length; i++) {
-      if (words[i].matches("-D[^=].*")) {
-        String[] parts = words[i].substring(2).split("=", 2);
-        System.setProperty(parts[0], parts.length == 2 ? parts[1] : "");
-      } else if (!words[i].isEmpty()) {
-        note("word " + (i + 1) + " of KAFKA_OPTS is ignored, because it is not a -D option");
-      }
-    }
   }
 
   private @Nullable Duration watched() {

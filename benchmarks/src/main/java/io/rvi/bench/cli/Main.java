@@ -24,6 +24,11 @@ public final class Main {
   public static void main(String[] arguments) {
     String command =
         Stream.of(arguments).filter(word -> !word.startsWith("-")).findFirst().orElse("");
+    if (command.equals("attach")) {
+      // The JDK reads its network and security properties only once, and opening a file can cause
+      // that. The command itself reports the ignored words.
+      KafkaOptions.apply(System.getenv(), note -> {});
+    }
     if (command.equals("node") || command.equals("zookeeper")) {
       // The harness hides warnings. Logback reads this once, when the first logger is created.
       System.getProperties()
