@@ -4,7 +4,6 @@ import io.rvi.bench.analysis.internal.documents.render.Sentence;
 import io.rvi.bench.analysis.internal.engine.RunReport;
 import io.rvi.bench.analysis.internal.experiments.attach.AttachPlan;
 import io.rvi.bench.analysis.internal.judgements.RunVerdict;
-import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.attach.input.AttachConfig;
 import io.rvi.bench.internal.attach.input.Target;
 import io.rvi.bench.internal.trial.OpenResources;
@@ -217,13 +216,7 @@ public final class AttachSession implements AutoCloseable {
       int leader = new PlacementWatch(topic).leader();
       try {
         ExistingCluster.Guarantees guarantees = site.cluster.guarantees(topic.name);
-        if (topic.scan().size() < Layouts.of(site.config.shape()).partitions()) {
-          throw new StartException(
-              StartException.Kind.SERVICE,
-              "some partitions cannot be written or read; check that this machine can reach every"
-                  + " broker's advertised address",
-              null);
-        }
+        topic.checkAccess();
         topic.delete();
         tryHeal(site, leader);
         return guarantees;

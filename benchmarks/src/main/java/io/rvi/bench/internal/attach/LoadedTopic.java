@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.OpenLoopPlan;
 import io.rvi.bench.load.RunningLoad;
+import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
 import io.rvi.spi.attach.ExistingCluster;
 import io.rvi.spi.attach.ExistingCluster.Writer;
@@ -163,9 +164,32 @@ final class LoadedTopic implements AutoCloseable {
       obstacle = String.valueOf(e.getMessage());
     }
     LoadFinding.Records records =
-        ledger.count(scanned, wasScanThrottled ? "a quota throttled the reading" : obstacle);
+        ledger.count(scanned, wasScanThrottled ? "a quota throttled the read-back" : obstacle);
     site.records.add(records);
     return records;
+  }
+
+  /** Checks that every partition can be written and read. No load may follow. */
+  void checkAccess() throws StartException, InterruptedException {
+    try {
+      if (scan().size() == layout.partitions()) {
+        return;
+      }
+    } catch (StartException e) {
+      // A quota also makes requests time out.
+      if (!wasScanThrottled || e.kind() != StartException.Kind.SERVICE) {
+        throw e;
+      }
+    }
+    throw new StartException(
+        StartException.Kind.SERVICE,
+        wasScanThrottled
+            ? Mark.QUOTA.label()
+                + ": the cluster throttled rvi before any load; raise the quotas of its user and"
+                + " client.id, or give rvi a user of its own"
+            : "some partitions cannot be written or read; check that this machine can reach every"
+                + " broker's advertised address",
+        null);
   }
 
   /**
@@ -174,13 +198,14 @@ final class LoadedTopic implements AutoCloseable {
    *
    * @return the start offsets of the partitions whose last record was reached
    */
-  Map<Integer, Long> scan() throws StartException, InterruptedException {
+  private Map<Integer, Long> scan() throws StartException, InterruptedException {
     stopWriting();
     receivers.close();
     int first = ledger.next();
     List<Integer> marked;
     try (Writer writer = site.cluster.writer(name)) {
       marked = appendToEach(writer, first);
+      wasScanThrottled |= marked.size() < layout.partitions() && writer.isThrottled();
     }
     try (ExistingCluster.Reader reader = site.cluster.reader(name, marked)) {
       long progressNs = System.nanoTime();

@@ -8,6 +8,7 @@ import io.rvi.bench.stats.Mark;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -145,15 +147,36 @@ final class AttachSecuredTest {
         .contains("Topics of an earlier run are deleted too: " + left);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"producer_byte_rate", "consumer_byte_rate"})
-  void shouldReportAQuotaAsAQuota(String kind) throws Exception {
+  private static void limit(String client, String kind, double value) throws Exception {
     ClientQuotaAlteration quota =
         new ClientQuotaAlteration(
             new ClientQuotaEntity(
-                Map.of(ClientQuotaEntity.USER, "slow", ClientQuotaEntity.CLIENT_ID, kind)),
-            List.of(new ClientQuotaAlteration.Op(kind, 20_000.0)));
+                Map.of(ClientQuotaEntity.USER, "slow", ClientQuotaEntity.CLIENT_ID, client)),
+            List.of(new ClientQuotaAlteration.Op(kind, value)));
     first.admin().alterClientQuotas(List.of(quota)).all().get();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"consumer, request_percentage, 0.0001", "producer, producer_byte_rate, 1"})
+  void shouldNameAQuotaThatBlocksTheFirstCheck(String client, String kind, double value)
+      throws Exception {
+    limit(client, kind, value);
+    // With one record in each request, a throttled producer leaves some partitions unwritten.
+    rvi.write(
+        "driver.yaml",
+        "%1$sConfig: client.id=%1$s\ncommonConfig: |\n".formatted(client)
+            + (first.login("slow") + "max.request.size=1200").indent(2));
+    rvi.write("targets.yaml", "replicas: 1\ntargets: {old: {driver: driver.yaml}}");
+
+    assertThat(rvi.smoke(ExitCode.MACHINE, ""))
+        .contains("QUOTA: the cluster throttled rvi before any load")
+        .doesNotContain("advertised address");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"producer_byte_rate", "consumer_byte_rate"})
+  void shouldReportAQuotaAsAQuota(String kind) throws Exception {
+    limit(kind, kind, 20_000);
     rvi.write("old.properties", first.login("slow") + "client.id=" + kind);
 
     assertThat(rvi.smoke(ExitCode.FINE, "-P duration=5s -P consumers=1"))
@@ -204,6 +227,18 @@ final class AttachSecuredTest {
                       issuer.getAddress().getPort()));
       assertThat(rvi.run(ExitCode.USAGE, "attach ../in/targets.yaml")).contains("with 1 broker");
 
+      String withSecret = Files.readString(rvi.inputs.resolve("old.properties"));
+      rvi.write("assertion.jwt", token);
+      rvi.write(
+          "old.properties",
+          withSecret
+              + """
+    sasl.oauthbearer.jwt.retriever.class=org.apache.kafka.common.security.oauthbearer.JwtBearerJwtRetriever
+    sasl.oauthbearer.assertion.file=assertion.jwt
+    """);
+      assertThat(rvi.run(ExitCode.USAGE, "attach ../in/targets.yaml")).contains("with 1 broker");
+
+      rvi.write("old.properties", withSecret);
       String list = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
       rvi.environment.put("KAFKA_OPTS", "-D" + list + "=file:///planted");
       assertThat(rvi.smoke(ExitCode.CONFIGURATION, "")).contains(list);

@@ -33,8 +33,13 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
  */
 final class ClientFile {
   private static final String SERVERS = "bootstrap.servers";
-  private static final List<String> STORES =
-      List.of("ssl.truststore.location", "ssl.keystore.location");
+  private static final List<String> FILE_KEYS =
+      List.of(
+          "ssl.truststore.location",
+          "ssl.keystore.location",
+          "sasl.oauthbearer.assertion.file",
+          "sasl.oauthbearer.assertion.private.key.file",
+          "sasl.oauthbearer.assertion.template.file");
 
   /** A provider's name and path, in a reference such as <code>${file:secrets:password}</code>. */
   private static final Pattern PROVIDED = Pattern.compile("\\$\\{([^}:]+):([^}:]+):");
@@ -177,11 +182,11 @@ final class ClientFile {
   private Map<String, String> load(String text) {
     Map<String, String> settings = parse(text, this::error);
     settings.replaceAll((key, value) -> withProvidedPaths(value, settings));
-    STORES.forEach(key -> settings.computeIfPresent(key, this::store));
+    FILE_KEYS.forEach(key -> settings.computeIfPresent(key, this::locate));
     return settings;
   }
 
-  private String store(String key, String location) {
+  private String locate(String key, String location) {
     if (location.isEmpty() || location.contains("${")) {
       return location;
     }

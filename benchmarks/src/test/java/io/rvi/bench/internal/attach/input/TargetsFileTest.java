@@ -123,6 +123,20 @@ final class TargetsFileTest {
                 "x", "é"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"file", "private.key.file", "template.file"})
+  void shouldFindAnOAuthFileBesideTheClientFile(String name) throws IOException {
+    String key = "sasl.oauthbearer.assertion." + name;
+    write("a.properties", SERVERS + key + "=planted");
+    assertThatThrownBy(() -> read(ONE))
+        .hasMessageContaining(key + " names no readable file")
+        .hasMessageNotContaining("planted");
+
+    write("planted", "");
+    assertThat(read(ONE).targets().get(0).client().common())
+        .containsEntry(key, directory.resolve("planted").toString());
+  }
+
   @Test
   void shouldLayKeysOverAWorkloadOverItsOwnDefaults() throws IOException {
     write("load.yaml", "partitionsPerTopic: 4\nproducerRate: 300\nmessageSize: 100");

@@ -1,6 +1,7 @@
 package io.rvi.reference.kafka.adapter;
 
 import io.rvi.spi.StartException;
+import java.io.File;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -28,18 +29,63 @@ final class AttachLogin {
     String protocol = settings.getString("security.protocol").toUpperCase(Locale.ROOT);
     for (String store : List.of("ssl.truststore", "ssl.keystore")) {
       if (protocol.endsWith("SSL")
-          && "PEM".equals(settings.getString(store + ".type"))
+          && isPem(settings, store)
           && settings.getPassword(store + ".password") != null) {
         throw AttachSettings.refusal("a PEM store has no password; remove " + store + ".password");
       }
+    }
+    // A plug-in that builds the TLS engine has rules of its own.
+    if (protocol.endsWith("SSL") && settings.getClass("ssl.engine.factory.class") == null) {
+      checkStores(settings);
     }
     if (protocol.startsWith("SASL")) {
       checkModules(settings);
       allow(URLS, settings.getString("sasl.oauthbearer.token.endpoint.url"));
       for (String key : List.of("file", "private.key.file", "template.file")) {
-        allow(FILES, settings.getString("sasl.oauthbearer.assertion." + key));
+        String file = settings.getString("sasl.oauthbearer.assertion." + key);
+        // Kafka looks the absolute path up in the list.
+        allow(FILES, file == null ? null : new File(file).getAbsolutePath());
       }
     }
+  }
+
+  /** Refuses the combinations of keys that Kafka's own TLS engine refuses. */
+  private static void checkStores(ProducerConfig settings) throws StartException {
+    require(settings, "ssl.keystore.key", "ssl.keystore.certificate.chain");
+    require(settings, "ssl.keystore.certificate.chain", "ssl.keystore.key");
+    checkStore(settings, "ssl.keystore", "ssl.keystore.key");
+    checkStore(settings, "ssl.truststore", "ssl.truststore.certificates");
+    if (!isPem(settings, "ssl.keystore")) {
+      require(settings, "ssl.keystore.location", "ssl.keystore.password");
+    }
+  }
+
+  /** A store is either a file, or PEM text under the key {@code inline}. */
+  private static void checkStore(ProducerConfig settings, String store, String inline)
+      throws StartException {
+    if (isSet(settings, inline) && !isPem(settings, store)) {
+      throw AttachSettings.refusal(inline + " holds PEM text; set " + store + ".type=PEM");
+    }
+    if (isSet(settings, inline) && isSet(settings, store + ".location")) {
+      throw AttachSettings.refusal(
+          "both " + inline + " and " + store + ".location are set; remove one of them");
+    }
+    require(settings, store + ".password", store + ".location");
+  }
+
+  private static void require(ProducerConfig settings, String key, String companion)
+      throws StartException {
+    if (isSet(settings, key) && !isSet(settings, companion)) {
+      throw AttachSettings.refusal(key + " needs " + companion + "; set both or neither");
+    }
+  }
+
+  private static boolean isSet(ProducerConfig settings, String key) {
+    return settings.values().get(key) != null;
+  }
+
+  private static boolean isPem(ProducerConfig settings, String store) {
+    return "PEM".equals(settings.getString(store + ".type"));
   }
 
   private static void checkModules(ProducerConfig settings) throws StartException {
