@@ -1,19 +1,43 @@
 package io.rvi.bench.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.analysis.internal.engine.Analyses;
+import io.rvi.bench.analysis.internal.experiments.attach.AttachPlan;
+import io.rvi.bench.analysis.internal.experiments.attach.Disturbance;
+import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.analysis.internal.stored.RunFiles;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Section;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reads a bundle with version 1 of {@code attach.json}: a broker was killed at min ISR 3 of 3. */
+/**
+ * Reads bundles of {@code attach}. The stored one has version 1 of {@code attach.json}, and a
+ * broker was killed in it at min ISR 3 of 3.
+ */
 final class AttachBundleTest {
+  private static final long MS = 1_000_000;
+
   private String bundle = "";
 
   @BeforeEach
@@ -56,5 +80,85 @@ final class AttachBundleTest {
         .contains("fault.stall.max")
         .doesNotContain("cost/");
     assertThat(output("cite", bundle, "--style", "bibtex")).contains("own measurement");
+  }
+
+  /**
+   * Writes a bundle whose load stalled for 436 ms before a disturbance, and for 2.1 s during it.
+   */
+  private String unconfirmed(int version, boolean isWatch) throws IOException {
+    Path old = Path.of(bundle);
+    String plan = Files.readString(old.resolve(RunFiles.PLAN));
+    BundleWriter writer =
+        BundleWriter.create(old.resolveSibling("new"), Instant.EPOCH, plan.getBytes(UTF_8));
+    for (String file : List.of("parity.json", "resolved.json", RunFiles.COMMAND)) {
+      writer.add(Section.CONFIG, file, Files.readString(old.resolve("config").resolve(file)));
+    }
+    writer.add(
+        Section.ENV, "environment.json", Files.readString(old.resolve("env/environment.json")));
+    AttachPlan targets =
+        RunFiles.read(Files.readString(old.resolve(RunFiles.ATTACH)), AttachPlan.class);
+    writer.add(
+        Section.CONFIG,
+        AttachPlan.FILE,
+        RunFiles.write(new AttachPlan(version, targets.targets(), 1_024, null)));
+
+    Disturbance found =
+        new Disturbance(
+            4_000 * MS,
+            9_000 * MS,
+            List.of(),
+            false,
+            isWatch ? null : new Disturbance.Commands(0, 0, true, 0, true),
+            0,
+            new Disturbance.Course(
+                "2026-01-01T00:00Z", null, List.of(), List.of(), null, false, 9_000 * MS));
+    writer.add(
+        Section.RAW,
+        "strict/" + AttachPlan.FILE,
+        "{\"loads\": [], \"throttled\": false, \"sweep\": [], \"records\": [], \"disturbances\": [%s]}"
+            .formatted(RunFiles.write(found)));
+    Path raw = writer.raw("strict/f00/" + found.label() + ".csv.gz");
+    try (Writer out =
+        new OutputStreamWriter(new GZIPOutputStream(Files.newOutputStream(raw)), UTF_8)) {
+      out.write("after_last_ns,late_ns,response_ns,outcome\n");
+      for (long ms = 0; ms < 9_000; ms += 10) {
+        long resumedMs = ms >= 5_000 ? 7_100 : ms >= 3_000 ? 3_436 : 0;
+        out.write(
+            (ms == 0 ? 0 : 10 * MS) + ",0," + Math.max(1, resumedMs - ms) * MS + ",committed\n");
+      }
+    }
+
+    RunData run =
+        new RunData(
+            RunFiles.plan(plan),
+            new Findings(List.of(), List.of(), List.of(), true),
+            writer.directory());
+    String digest = BundleCloser.seal(writer, run);
+    var unused =
+        BundleCloser.close(writer, digest, run, Analyses.judge(run, "attach", false), List.of());
+    return writer.directory().toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldLetAnUnconfirmedStallExceedALimitButNotMeetOne(boolean isWatch) throws IOException {
+    String run = unconfirmed(AttachPlan.VERSION, isWatch);
+
+    assertThat(output("show", run)).contains("2100 ms", "unconfirmed");
+    assertThat(output("review", run, "--stall", "1s"))
+        .containsIgnoringWhitespaces("Ruled out: a stall of 2100 ms");
+    assertThat(output("review", run, "--stall", "3s"))
+        .containsIgnoringWhitespaces("does not decide the stall limit");
+    assertThat(output("verify", run)).contains("as it was written");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldDeriveNoUnconfirmedStallInVersionThree(boolean isWatch) throws IOException {
+    assertThat(Bundle.open(Path.of(unconfirmed(3, isWatch))).figures())
+        .filteredOn(figure -> figure.id().metric().endsWith(".stall.max"))
+        .singleElement()
+        .extracting(CitedFigure::value)
+        .isNull();
   }
 }

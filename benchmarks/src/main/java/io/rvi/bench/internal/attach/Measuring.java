@@ -70,6 +70,9 @@ record Measuring(
     onFreshTopics(
         unthrottled(),
         topics -> {
+          for (LoadedTopic topic : topics) {
+            noteIdleBrokers(topic);
+          }
           try {
             work.run(topics);
           } catch (StartException e) {
@@ -78,6 +81,22 @@ record Measuring(
           }
           readBack(topics);
         });
+  }
+
+  private void noteIdleBrokers(LoadedTopic topic) throws InterruptedException {
+    Site site = topic.site;
+    try {
+      List<Integer> idle = PlacementWatch.idle(site, site.cluster.placement(topic.name));
+      if (site.idle.addAll(idle)) {
+        warnings.accept(
+            "warning: the load has no partition led by "
+                + TimelineEntry.brokers(idle, " of " + site.name())
+                + "; raise partitions to measure the whole cluster");
+      }
+    } catch (StartException e) {
+      // This request has a short time limit, and the load does not depend on it.
+      warnings.accept("warning: " + site.name() + " did not report its leaders: " + e.getMessage());
+    }
   }
 
   private static void readBack(List<LoadedTopic> topics) throws InterruptedException {

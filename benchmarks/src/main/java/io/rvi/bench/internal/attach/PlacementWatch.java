@@ -100,9 +100,14 @@ final class PlacementWatch {
 
   /** The brokers that lead no partition, so that their failure may stall nothing. */
   List<Integer> unwatched() {
-    return Stream.concat(latest.brokers().stream(), topic.site.earlier.down().stream())
+    return idle(topic.site, latest);
+  }
+
+  /** The brokers of a site that lead no partition of a topic. */
+  static List<Integer> idle(Site site, Placement placement) {
+    return Stream.concat(placement.brokers().stream(), site.earlier.down().stream())
         .distinct()
-        .filter(id -> latest.partitions().stream().noneMatch(one -> id.equals(one.leader())))
+        .filter(id -> placement.partitions().stream().noneMatch(one -> id.equals(one.leader())))
         .sorted()
         .toList();
   }

@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** One connected target, and what the run has found on it so far. */
@@ -33,6 +35,9 @@ final class Site implements AutoCloseable {
   final List<Disturbance> disturbances = new ArrayList<>();
   final List<LoadFinding.Records> records = new ArrayList<>();
   boolean isThrottled;
+
+  /** The brokers that led no partition in at least one of the undisturbed loads. */
+  final Set<Integer> idle = new TreeSet<>();
 
   /** The cluster's health before the run. Only a watch begins with anything missing. */
   Health earlier = Health.WHOLE;
@@ -156,7 +161,8 @@ final class Site implements AutoCloseable {
   }
 
   TargetFindings findings() {
-    return new TargetFindings(loads, isThrottled, sweep, disturbances, records, failure);
+    return new TargetFindings(
+        loads, isThrottled, sweep, disturbances, records, failure, List.copyOf(idle));
   }
 
   @Override

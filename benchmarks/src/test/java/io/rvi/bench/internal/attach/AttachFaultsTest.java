@@ -204,7 +204,7 @@ final class AttachFaultsTest {
     target("true", "cat secret; cat secret >&2; touch healed");
 
     assertThat(rvi.smoke(ExitCode.FINE, "")).contains("unconfirmed");
-    assertThat(rvi.figure("mine/fault.stall.max").value()).isNull();
+    assertThat(rvi.value("mine/fault.stall.max")).isPositive();
     assertThat(rvi.inputs.resolve("healed")).exists();
   }
 
@@ -230,8 +230,8 @@ final class AttachFaultsTest {
     rvi.awaitOutput("1 leader moved from broker " + order.get(1));
     rvi.process().destroy();
 
-    assertThat(rvi.awaitExit(TERMINATED)).contains("no maintenance was visible");
-    assertThat(rvi.figure("mine/watch.stall.max").value()).isNull();
+    assertThat(rvi.awaitExit(TERMINATED)).contains("maintenance unconfirmed");
+    assertThat(rvi.figure("mine/watch.stall.max").note()).contains("its cause is unconfirmed");
   }
 
   @Test
@@ -273,6 +273,19 @@ final class AttachFaultsTest {
 
     assertThat(rvi.awaitExit(TERMINATED)).contains("did not recover: broker 1 is down");
     assertThat(rvi.value("mine/watch.unrecovered")).isOne();
+  }
+
+  @Test
+  void shouldNameTheBrokersThatALoadLeavesOut() throws Exception {
+    target("true", "true");
+    String options = "-P repetitions=1 -P outageTrials=0 -P replicas=1 -P partitions=";
+
+    assertThat(rvi.smoke(ExitCode.FINE, options + 1))
+        .containsPattern("the load has no partition led by brokers \\d and \\d of mine");
+    assertThat(rvi.run(0, "show attach"))
+        .containsPattern("did not cover every broker: brokers \\d.* and \\d led no partition");
+    assertThat(rvi.run(0, "verify " + rvi.bundle().id())).doesNotContain("error");
+    assertThat(rvi.smoke(ExitCode.FINE, options + 3)).doesNotContain("no partition");
   }
 
   @Test

@@ -12,11 +12,15 @@ import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Judges the measurements of existing clusters. No theory applies to them. */
 public final class AttachAnalysis implements ExperimentAnalysis {
   public static final String NAME = "attach";
+
+  private static final String NO_EVIDENCE =
+      "no broker or in-sync set changed, and no stall was long enough to confirm it";
 
   @Override
   public String name() {
@@ -50,6 +54,12 @@ public final class AttachAnalysis implements ExperimentAnalysis {
       if (!one.found().throttled()) {
         cell.part(LatencyTables.PART).addMarks(LatencyTables.p50(one).marks());
       }
+      List<Integer> idle = Objects.requireNonNullElse(one.found().idle(), List.of());
+      cell.addIf(
+          !idle.isEmpty(),
+          Severity.DEGRADED,
+          "the load did not cover every broker",
+          TimelineEntry.brokers(idle, " led no partition in at least one load"));
       one.found().loads().forEach(cell.part(LatencyTables.PART)::addConsumers);
       StallTrial.of(one)
           .forEach(trial -> judge(trial, sawAnything, cell.part(trial.found().label())));
@@ -81,11 +91,10 @@ public final class AttachAnalysis implements ExperimentAnalysis {
           Severity.DEGRADED,
           "the watch did not cover every broker",
           TimelineEntry.brokers(unwatched, " led no partition"));
-      cell.addIf(!sawAnything, Severity.DEGRADED, "no maintenance was visible");
+      cell.addIf(!sawAnything, Severity.DEGRADED, "maintenance unconfirmed", NO_EVIDENCE);
       return;
     }
-    cell.addIf(
-        !trial.isConfirmed(), Severity.DEGRADED, "fault unconfirmed", "it had no visible effect");
+    cell.addIf(!trial.isConfirmed(), Severity.DEGRADED, "fault unconfirmed", NO_EVIDENCE);
     cell.addIf(
         commands.faultExitCode() != 0,
         Severity.DEGRADED,

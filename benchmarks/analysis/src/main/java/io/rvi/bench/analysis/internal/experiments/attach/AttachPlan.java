@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AttachPlan(
     int version, List<Target> targets, int recordBytes, @Nullable RatePlan sweep) {
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   /** The name of this record's file in {@code config/}, and of each target's in {@code raw/}. */
   public static final String FILE = "attach.json";
@@ -68,6 +68,11 @@ public record AttachPlan(
   /** Whether the latency measurement counts as the lowest step of the sweep. */
   boolean sweepsFromSteadyLoad() {
     return version >= 2;
+  }
+
+  /** Whether the stalls of a trial count even if nothing confirms its fault or maintenance. */
+  boolean keepsUnconfirmedStalls() {
+    return version >= 4;
   }
 
   /** How long a producer with these settings waits for a silent leader. */

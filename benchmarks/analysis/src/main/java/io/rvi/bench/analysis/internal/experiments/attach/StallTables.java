@@ -24,7 +24,7 @@ record StallTables(List<Measured> targets) {
 
   private static final double NS_PER_MS = 1e6;
 
-  private static final String UNCONFIRMED = "unconfirmed: nothing was visible";
+  private static final String UNCONFIRMED = "its cause is unconfirmed";
   private static final String METHOD =
       "A stall is the longest time in which an append waited and its partition acknowledged nothing. It depends on the producer's timeouts, which the facts list.";
 
@@ -42,6 +42,21 @@ record StallTables(List<Measured> targets) {
       return trials.stream().filter(StallTrial::isConfirmed).toList();
     }
 
+    /**
+     * The trials whose stalls are reported. An unconfirmed stall that rvi's own pause or a quota
+     * may explain must not hide the stall of another trial.
+     */
+    List<StallTrial> timed() {
+      if (!of.plan().keepsUnconfirmedStalls()) {
+        return confirmed();
+      }
+      List<StallTrial> sound =
+          trials.stream()
+              .filter(one -> one.isConfirmed() || !(one.isSenderLate() || one.found().throttled()))
+              .toList();
+      return sound.isEmpty() ? trials : sound;
+    }
+
     long sum(ToLongFunction<StallTrial> count) {
       return trials.stream().mapToLong(count).sum();
     }
@@ -51,18 +66,19 @@ record StallTables(List<Measured> targets) {
     }
 
     Figure worst() {
-      List<Gap> gaps = confirmed().stream().map(StallTrial::longest).toList();
-      Figure worst =
-          gaps.isEmpty() ? Figure.missing("ms", UNCONFIRMED) : time(Gap.max(gaps), gaps.size());
-      return marked(
-              worst.atLeast() && stopped() > 0
-                  ? worst.withRemark("writes did not resume until the heal")
-                  : worst,
-              confirmed().stream()
-                  .max(Comparator.comparingLong(one -> one.longest().lengthNs()))
-                  .map(List::of)
-                  .orElse(trials))
-          .withMarks(quota());
+      Optional<StallTrial> longest =
+          timed().stream().max(Comparator.comparingLong(one -> one.longest().lengthNs()));
+      if (longest.isEmpty()) {
+        return marked(Figure.missing("ms", "no trial was confirmed"), trials);
+      }
+      List<Gap> gaps = timed().stream().map(StallTrial::longest).toList();
+      Figure worst = time(Gap.max(gaps), gaps.size());
+      if (worst.atLeast() && stopped() > 0) {
+        worst = worst.withRemark("writes did not resume until the heal");
+      } else if (!longest.get().isConfirmed()) {
+        worst = worst.withRemark(UNCONFIRMED);
+      }
+      return marked(worst, List.of(longest.get())).withMarks(quota());
     }
 
     long stopped() {
@@ -135,12 +151,9 @@ record StallTables(List<Measured> targets) {
         .toList();
   }
 
-  private Stream<StallTrial> confirmed() {
-    return rows().stream().flatMap(row -> row.confirmed().stream());
-  }
-
   private List<PartitionRow> partitions() {
-    return confirmed()
+    return rows().stream()
+        .flatMap(row -> row.timed().stream())
         .flatMap(
             trial ->
                 IntStream.range(0, trial.stalls().size()).mapToObj(i -> new PartitionRow(trial, i)))

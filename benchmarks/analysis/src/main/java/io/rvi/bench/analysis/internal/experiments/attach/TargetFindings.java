@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param throttled whether a quota delayed the load at its first rate, which ended it
  * @param records the read-back of each topic
  * @param failure why the run ended early; null if this cluster was not the cause
+ * @param idle the brokers that led no partition in at least one repetition or in the sweep; null
+ *     before version 4
  */
 public record TargetFindings(
     List<LoadFinding> loads,
@@ -19,7 +21,8 @@ public record TargetFindings(
     List<Rung> sweep,
     List<Disturbance> disturbances,
     List<LoadFinding.Records> records,
-    @Nullable String failure) {
+    @Nullable String failure,
+    @Nullable List<Integer> idle) {
   /** The name of a latency repetition's file of operations, without its extension. */
   public static final String LOAD = "latency";
 
