@@ -14,7 +14,10 @@ public enum ErrorCode {
   UNKNOWN_PARTITION,
   /** The topic already exists with a different partition or replica count. */
   TOPIC_EXISTS,
-  /** The client, log or consumer was closed before the operation completed. */
+  /**
+   * The client, log or consumer was closed before the operation completed, or must be closed
+   * because its cluster was restored from a backup.
+   */
   CLOSED,
   /** The operation missed its deadline, and no more specific cause is known. */
   DEADLINE_EXCEEDED,

@@ -309,7 +309,7 @@ final class Appender {
   private boolean endForGood() {
     String restoreError = topic.restoreError();
     if (restoreError != null) {
-      endAll(ErrorCode.NO_LEADER, restoreError);
+      endAll(ErrorCode.CLOSED, restoreError);
       return true;
     }
     if (topic.certainlyUnknown()) {

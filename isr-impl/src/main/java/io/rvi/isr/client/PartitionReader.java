@@ -153,7 +153,7 @@ final class PartitionReader {
         () -> {
           String restoreError = topic.restoreError();
           if (restoreError != null) {
-            operation.fail(ErrorCode.NO_LEADER, restoreError);
+            operation.fail(ErrorCode.CLOSED, restoreError);
           } else if (topic.certainlyUnknown()) {
             operation.fail(
                 ErrorCode.UNKNOWN_TOPIC, "no topic " + topic.topic() + "; create it first");

@@ -95,7 +95,7 @@ final class TopicRequests {
           if (restoreError == null) {
             then.run();
           } else {
-            operation.fail(ErrorCode.NO_LEADER, restoreError);
+            operation.fail(ErrorCode.CLOSED, restoreError);
           }
         });
   }
