@@ -3,6 +3,9 @@ package io.rvi.raft;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.rvi.raft.link.internal.Transport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -17,10 +20,11 @@ final class AbsentVoterTest {
   /** With gRPC's own backoff, this many attempts take more than twenty minutes. */
   private static final int DIALS = 20;
 
-  @Test
-  void shouldDialAgainAfterEachFailedVoteRequest(@TempDir Path root) throws Exception {
+  @ParameterizedTest
+  @EnumSource(Transport.class)
+  void shouldDialAgainAfterEachFailedVoteRequest(Transport transport, @TempDir Path root) throws Exception {
     AtomicInteger dials = new AtomicInteger();
-    try (ScriptedGroup group = new ScriptedGroup(root);
+    try (ScriptedGroup group = new ScriptedGroup(root, transport);
         ServerSocket absent =
             new ServerSocket(
                 group.endpoint(2).port(), 0, InetAddress.getByName(group.endpoint(2).host()))) {
@@ -30,7 +34,7 @@ final class AbsentVoterTest {
       await(
           DIALS + " attempts to connect",
           () -> {
-            assertThatExceptionOfType(StatusRuntimeException.class)
+            assertThatExceptionOfType(group.failure())
                 .isThrownBy(() -> group.campaign(1, 2));
             return dials.get() >= DIALS;
           });

@@ -2,6 +2,9 @@ package io.rvi.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.rvi.raft.config.RaftSettings;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.contract.FreePorts;
@@ -19,11 +22,12 @@ import org.junit.jupiter.api.Test;
 
 /** The first client of a process, modelled by a class loader that has loaded nothing yet. */
 final class ColdClientTest {
-  private static final String CHANNEL =
-      "org.apache.ratis.thirdparty.io.grpc.internal.ManagedChannelImpl";
+  private static final String SHADED = "org.apache.ratis.thirdparty.io.";
 
-  @Test
-  void shouldLoadGrpcBeforeTheDeadlineOfItsFirstRequestStarts() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"tcp, netty.channel.SingleThreadEventLoop", "grpc, grpc.internal.ManagedChannelImpl"})
+  void shouldLoadItsTransportBeforeTheDeadlineOfItsFirstRequestStarts(String transport, String type)
+      throws Exception {
     // given
     List<URL> classPath = new ArrayList<>();
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
@@ -32,22 +36,22 @@ final class ColdClientTest {
     // Left open, because gRPC's threads still load classes while they shut down.
     ColdLoader loader = new ColdLoader(classPath);
     Callable<?> connect =
-        (Callable<?>) loader.loadClass(Connect.class.getName()).getConstructor().newInstance();
+        (Callable<?>) loader.loadClass(Connect.class.getName()).getConstructor(String.class).newInstance(transport);
 
     // when
     try (AutoCloseable client = (AutoCloseable) connect.call()) {
       // then
       assertThat(client).isNotNull();
-      assertThat(loader.hasLoaded(CHANNEL)).isTrue();
+      assertThat(loader.hasLoaded(SHADED + type)).isTrue();
     }
   }
 
   /** Creates a client, and sends nothing. */
-  public static final class Connect implements Callable<LogClient> {
+  public record Connect(String transport) implements Callable<LogClient> {
     @Override
     public LogClient call() throws Exception {
       var nodes = Map.of(new NodeId(1), FreePorts.next());
-      return new RaftBackend().connect(new ClientSpec("c", "cold", nodes, Settings.defaults()));
+      return new RaftBackend().connect(new ClientSpec("c", "cold", nodes, Settings.resolve(RaftSettings.all(), Map.of("raft.transport", transport))));
     }
   }
 

@@ -3,6 +3,10 @@ package io.rvi.raft;
 import static io.rvi.raft.ScriptedGroup.entries;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import io.rvi.raft.link.internal.Transport;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,7 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How a leader finds the last entry that it shares with a follower whose log has diverged. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(Transport.class)
 final class DivergedFollowerTest {
+  @Parameter private Transport transport;
+
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final long LOG_END = 1_000;
 
@@ -29,7 +37,7 @@ final class DivergedFollowerTest {
 
   @BeforeEach
   void startFollower(@TempDir Path root) throws Exception {
-    group = new ScriptedGroup(root);
+    group = new ScriptedGroup(root, transport);
     follower = group.start(1, 1, 2, 3);
     assertThat(group.send(1, entries(1, 0, 0, LOG_END)).get()).isEqualTo(LOG_END - 1);
   }

@@ -5,6 +5,10 @@ import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import io.rvi.raft.link.internal.Transport;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -30,7 +34,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a real follower stores and acknowledges when its append thread or its disk is delayed. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(Transport.class)
 final class FollowerAppendTest {
+  @Parameter private Transport transport;
+
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final String COMPOSE = "raft.server.log.append-entries.compose.enabled";
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
@@ -57,7 +65,7 @@ final class FollowerAppendTest {
 
   @BeforeEach
   void createGroup(@TempDir Path root) throws IOException {
-    group = new ScriptedGroup(root);
+    group = new ScriptedGroup(root, transport);
   }
 
   @AfterEach
@@ -91,7 +99,7 @@ final class FollowerAppendTest {
   void shouldNotVoteOnALogThatAStalledAppendWillChange() throws Exception {
     CompletableFuture<Long> stalled = stallAfterTermCheck(followerWith(1), entries(1, 1, 1, 2));
 
-    assertThatExceptionOfType(StatusRuntimeException.class)
+    assertThatExceptionOfType(group.failure())
         .isThrownBy(() -> group.requestVote(2, 1));
 
     released.complete(null);

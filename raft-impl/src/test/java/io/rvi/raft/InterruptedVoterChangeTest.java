@@ -6,6 +6,10 @@ import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import io.rvi.raft.link.internal.Transport;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -33,19 +37,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real Ratis servers in the states that a failure during a voter change leaves behind. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(Transport.class)
 final class InterruptedVoterChangeTest {
-  private static final String ON_SEND = "GrpcServicesImpl.sendRequest";
+  @Parameter private Transport transport;
+
 
   private ScriptedGroup group;
 
   @BeforeEach
   void createGroup(@TempDir Path root) throws IOException {
-    group = new ScriptedGroup(root);
+    group = new ScriptedGroup(root, transport);
   }
 
   @AfterEach
   void closeGroup() throws IOException {
-    CodeInjectionForTesting.remove(ON_SEND);
+    SentRequests.release();
     group.close();
   }
 
@@ -86,7 +93,7 @@ final class InterruptedVoterChangeTest {
   void shouldRefuseTheVoteOfAnEmptyJoiningReplica() throws Exception {
     group.start(2, 1, 3);
 
-    assertThatExceptionOfType(StatusRuntimeException.class)
+    assertThatExceptionOfType(group.failure())
         .isThrownBy(() -> group.requestVote(1, 2))
         .withMessageContaining("STARTING");
   }
@@ -104,7 +111,7 @@ final class InterruptedVoterChangeTest {
     assertThat(group.send(2, refill).get()).as("acknowledged index").isEqualTo(-1);
     assertThat(joining.getRaftLog().getNextIndex()).isOne();
 
-    assertThatExceptionOfType(StatusRuntimeException.class)
+    assertThatExceptionOfType(group.failure())
         .isThrownBy(() -> group.requestVote(1, 2))
         .withMessageContaining("STARTING");
     assertThat(joining.getInfo().getCurrentTerm()).isEqualTo(1);
@@ -118,8 +125,7 @@ final class InterruptedVoterChangeTest {
     group.start(4, 1, 2, 3).close();
     group.send(1, entries(1, 0, 0, 1)).get();
     AtomicBoolean failed = new AtomicBoolean();
-    CodeInjectionForTesting.put(
-        ON_SEND,
+    SentRequests.intercept(
         (local, remote, arguments) -> {
           if (arguments[0] instanceof AppendEntriesRequestProto && !failed.getAndSet(true)) {
             throw new IllegalStateException("makes Ratis restart the appender");
@@ -140,8 +146,7 @@ final class InterruptedVoterChangeTest {
   void shouldNotPromoteANodeWhoseAppenderHasFailed() throws Exception {
     RaftServer.Division leader = electDuringRemovalOfNode3();
     group.start(4, 1, 2);
-    CodeInjectionForTesting.put(
-        ON_SEND,
+    SentRequests.intercept(
         (local, remote, arguments) -> {
           if (arguments[0] instanceof AppendEntriesRequestProto request
               && request

@@ -30,14 +30,13 @@ final class LateCreationTest {
 
   @AfterEach
   void removeFault() {
-    CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
+    SentRequests.release();
   }
 
   @Test
   void shouldKeepTheFirstLeaderInsteadOfRiskingAnotherElection() throws Exception {
     // given
-    CodeInjectionForTesting.put(
-        GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST,
+    SentRequests.intercept(
         (local, remote, arguments) -> send(local, arguments[0]));
     try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(3, Map.of())) {
       LogClient client =

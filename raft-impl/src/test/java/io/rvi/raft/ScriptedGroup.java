@@ -2,6 +2,13 @@ package io.rvi.raft;
 
 import static io.rvi.raft.Waits.await;
 
+import io.rvi.raft.link.internal.tcp.Connection;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.time.Duration;
+import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.NodeId;
 import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
@@ -51,15 +58,17 @@ import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Real Ratis servers with a node's transport, on loopback. They start no election by themselves,
- * and the test sends them the messages of their peers over gRPC.
+ * and the test sends them the messages of their peers over that transport.
  */
 final class ScriptedGroup implements AutoCloseable {
   private static final RaftGroupId GROUP = Names.catalog("scripted");
   private static final int NODES = 4;
 
   private final Path root;
+  private final Transport transport;
+  private final NetworkThread network = new NetworkThread("scripted");
   private final List<Endpoint> endpoints = new ArrayList<>();
-  private final List<ManagedChannel> channels = new ArrayList<>();
+  private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
   private final Map<Integer, RaftServer> servers = new ConcurrentHashMap<>();
   private final Map<String, String> settings =
       new HashMap<>(
@@ -71,16 +80,17 @@ final class ScriptedGroup implements AutoCloseable {
               "raft.server.rpc.first-election.timeout.max", "601s"));
 
   ScriptedGroup(Path root) throws IOException {
+    this(root, Transport.TCP);
+  }
+
+  ScriptedGroup(Path root, Transport transport) throws IOException {
     this.root = root;
+    this.transport = transport;
+    set(Transport.KEY, transport.text());
     while (endpoints.size() < NODES) {
       Endpoint endpoint = FreePorts.next();
       if (!endpoints.contains(endpoint)) {
         endpoints.add(endpoint);
-        channels.add(
-            NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-                .proxyDetector(address -> null)
-                .usePlaintext()
-                .build());
       }
     }
   }
@@ -99,9 +109,6 @@ final class ScriptedGroup implements AutoCloseable {
             Settings.resolve(RaftSettings.all(), settings), NODES, endpoints.get(node - 1));
     RatisProperties.storage(properties, root.resolve("n" + node));
     Parameters parameters = new Parameters();
-    GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters,
-        new NodeServices(new OpenedGate(), group -> replica(node).getInfo().getCurrentTerm()));
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(peer(node))
@@ -164,16 +171,30 @@ final class ScriptedGroup implements AutoCloseable {
     return request;
   }
 
-  /** Sends a request as node 3, on a new stream. Yields the acknowledged index, or -1. */
+  /** Sends a request as node 3, on a new connection. Yields the acknowledged index, or -1. */
   CompletableFuture<Long> send(int node, AppendEntriesRequestProto.Builder request) {
     return exchange(node, request)
         .thenApply(reply -> reply.getServerReply().getSuccess() ? reply.getMatchIndex() : -1);
   }
 
-  /** Like {@link #send}, but yields the reply. It is empty if the stream ends without one. */
+  /** Like {@link #send}, but yields the reply. It is empty if the request fails. */
   CompletableFuture<AppendEntriesReplyProto> exchange(
       int node, AppendEntriesRequestProto.Builder request) {
     CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
+    AppendEntriesRequestProto built = request.setServerRequest(header(3, node)).build();
+    if (transport == Transport.TCP) {
+      connect(node)
+          .call(
+              Frame.Kind.APPEND,
+              built,
+              null,
+              (reply, failure) ->
+                  result.complete(
+                      reply instanceof AppendEntriesReplyProto answer
+                          ? answer
+                          : AppendEntriesReplyProto.getDefaultInstance()));
+      return result.orTimeout(30, TimeUnit.SECONDS);
+    }
     StreamObserver<AppendEntriesReplyProto> replies =
         new StreamObserver<>() {
           @Override
@@ -191,22 +212,46 @@ final class ScriptedGroup implements AutoCloseable {
             result.complete(AppendEntriesReplyProto.getDefaultInstance());
           }
         };
-    RaftServerProtocolServiceGrpc.newStub(channels.get(node - 1))
+    RaftServerProtocolServiceGrpc.newStub(channel(node))
         .appendEntries(replies)
-        .onNext(request.setServerRequest(header(3, node)).build());
+        .onNext(built);
     return result.orTimeout(30, TimeUnit.SECONDS);
   }
 
   /** Requests a vote for term 2, for a candidate whose log holds only the first entry of term 1. */
-  RequestVoteReplyProto requestVote(int candidate, int voter) {
-    return RaftServerProtocolServiceGrpc.newBlockingStub(channels.get(voter - 1))
-        .withDeadlineAfter(30, TimeUnit.SECONDS)
-        .requestVote(
-            RequestVoteRequestProto.newBuilder()
-                .setServerRequest(header(candidate, voter))
-                .setCandidateTerm(2)
-                .setCandidateLastEntry(TermIndex.valueOf(1, 0).toProto())
-                .build());
+  RequestVoteReplyProto requestVote(int candidate, int voter) throws IOException {
+    RequestVoteRequestProto request =
+        RequestVoteRequestProto.newBuilder()
+            .setServerRequest(header(candidate, voter))
+            .setCandidateTerm(2)
+            .setCandidateLastEntry(TermIndex.valueOf(1, 0).toProto())
+            .build();
+    return transport == Transport.TCP
+        ? (RequestVoteReplyProto)
+            connect(voter).await(Frame.Kind.VOTE, request, Duration.ofSeconds(30))
+        : RaftServerProtocolServiceGrpc.newBlockingStub(channel(voter))
+            .withDeadlineAfter(30, TimeUnit.SECONDS)
+            .requestVote(request);
+  }
+
+  /** What a vote request throws if it gets no reply. */
+  Class<? extends Exception> failure() {
+    return transport == Transport.TCP ? IOException.class : StatusRuntimeException.class;
+  }
+
+  /** A new TCP connection to a node. */
+  Connection connect(int node) {
+    return new Connection(network, endpoint(node), 1 << 20, new Connection.Listener() {});
+  }
+
+  private ManagedChannel channel(int node) {
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress(endpoint(node).host(), endpoint(node).port())
+            .proxyDetector(address -> null)
+            .usePlaintext()
+            .build();
+    channels.add(channel);
+    return channel;
   }
 
   /** Has a running node ask another for its vote, over the node's own transport. */
@@ -247,7 +292,7 @@ final class ScriptedGroup implements AutoCloseable {
         .isSuccess();
   }
 
-  private static RaftRpcRequestProto.Builder header(int from, int to) {
+  static RaftRpcRequestProto.Builder header(int from, int to) {
     return RaftRpcRequestProto.newBuilder()
         .setRequestorId(peer(from).toByteString())
         .setReplyId(peer(to).toByteString())
@@ -257,6 +302,7 @@ final class ScriptedGroup implements AutoCloseable {
   @Override
   public void close() throws IOException {
     channels.forEach(ManagedChannel::shutdownNow);
+    network.release();
     servers.keySet().forEach(node -> replica(node).close());
     for (RaftServer server : servers.values()) {
       server.close();

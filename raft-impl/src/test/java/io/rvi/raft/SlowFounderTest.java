@@ -61,8 +61,7 @@ final class SlowFounderTest {
     for (NodeId node : nodes) {
       endpoints.put(node, unusedEndpoint());
     }
-    CodeInjectionForTesting.put(
-        GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST,
+    SentRequests.intercept(
         (local, remote, arguments) -> arguments[0] instanceof RequestVoteRequestProto r && see(r));
     Map<NodeId, Endpoint> unreachable = new HashMap<>(endpoints);
     unreachable.put(nodes.get(1), unusedEndpoint());
@@ -76,7 +75,7 @@ final class SlowFounderTest {
 
   @AfterEach
   void stopCluster() {
-    CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
+    SentRequests.release();
     running.values().parallelStream().forEach(LogNode::halt);
   }
 

@@ -20,15 +20,14 @@ final class SlowVotesTest {
 
   @AfterEach
   void removeDelay() {
-    CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
+    SentRequests.release();
   }
 
   @Test
   void shouldElectFirstLeadersAlthoughEveryVoteOutlastsTheConfiguredTimeout() throws Exception {
     // given
     Random random = new Random(SEED);
-    CodeInjectionForTesting.put(
-        GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST,
+    SentRequests.intercept(
         (local, remote, arguments) ->
             arguments[0] instanceof RequestVoteRequestProto
                 && delay(3 * FIRST_ELECTION_MAX_MS + random.nextInt(FIRST_ELECTION_MAX_MS)));

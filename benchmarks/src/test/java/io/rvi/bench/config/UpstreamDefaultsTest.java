@@ -47,6 +47,7 @@ final class UpstreamDefaultsTest {
 
     assertThat(raft.settings())
         .filteredOn(setting -> setting.key().startsWith("raft."))
+        .filteredOn(setting -> !setting.key().equals("raft.transport"))
         .isNotEmpty()
         .allSatisfy(
             setting -> {
@@ -55,6 +56,8 @@ final class UpstreamDefaultsTest {
                   .as("%s; set it in UpstreamDefaults", setting.key())
                   .isEqualTo(setting.parse(jar.getOrDefault(setting.key(), "")));
             });
+    assertThat(raft.derivedSettings(config.settingsOf("raft"), 3))
+        .containsEntry("raft.transport", "grpc");
     assertThat(jar).containsEntry("raft.server.log.unsafe-flush.enabled", "false");
     assertThat(config.grid().flushes()).containsExactly(Flush.GROUP, Flush.NONE);
     assertThat(config.settingsOf("raft").given())

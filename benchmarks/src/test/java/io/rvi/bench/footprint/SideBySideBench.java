@@ -1,5 +1,14 @@
 package io.rvi.bench.footprint;
 
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import java.util.stream.IntStream;
+import io.rvi.api.NodeId;
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.internal.Payloads;
@@ -19,82 +28,128 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
+import java.util.Objects;
 
 /**
- * Closed-loop latency and throughput of several warm three-node clusters, in interleaved rounds, as
- * ratios to the last cluster. Records are 1 KiB and the flush class is {@code none}.
+ * Warm-up, latency and throughput of several three-node clusters, measured in interleaved rounds and
+ * printed as ratios to the last cluster. Records are 1 KiB and the flush class is {@code none}.
  *
- * <p>Arguments: {@code ROUNDS DIRECTORY BACKEND,WARMUP_S[,key=value|,-JvmFlag...]...}.
+ * <p>Arguments: {@code ROUNDS DIRECTORY PARTITIONS BACKEND[,key=value|,-JvmFlag...]...}. With more
+ * than one partition, throughput is also measured on a topic of that size. The clusters warm up in
+ * the order given, so a later one may find its client's code compiled.
  */
 final class SideBySideBench {
   private static final int NODES = 3;
   private static final int IN_FLIGHT = 2_048;
+  private static final Arrivals IDLE_RATE = new Arrivals.Constant(100);
   private static final Duration WINDOW = Duration.ofSeconds(2);
+  private static final Duration DEADLINE = Duration.ofSeconds(30);
+  private static final WarmUpLimits WARM_UP = new WarmUpLimits(Duration.ZERO, Duration.ofMinutes(5));
+
+  /** Another load reaches new code, which is compiled in these rounds. */
+  private static final int UNCOUNTED_ROUNDS = 2;
+
   private static final Payloads RECORDS = new Payloads(1_024, 1);
 
-  private SideBySideBench() {}
+  /** One cluster, with a topic on all its nodes and one on that topic's leader alone. */
+  private record Subject(String name, LogClient client, Operation three, Operation one) {}
+
+  /** One measurement of one cluster. */
+  private interface Figure {
+    double of(Subject subject) throws Exception;
+  }
+
+  private final int rounds;
+  private final List<Subject> subjects = new ArrayList<>();
+
+  private SideBySideBench(int rounds) {
+    this.rounds = rounds;
+  }
 
   public static void main(String[] args) throws Exception {
-    int rounds = Integer.parseInt(args[0]);
-    List<String> names = List.of(args).subList(2, args.length);
+    SideBySideBench bench = new SideBySideBench(Integer.parseInt(args[0]));
     try (Lab lab = Lab.open(Path.of(args[1]))) {
-      List<ReplicatedLog> logs = new ArrayList<>();
-      for (String name : names) {
-        logs.add(warm(lab, name.split(",", -1)));
+      for (String name : List.of(args).subList(3, args.length)) {
+        bench.subjects.add(warm(lab, name));
       }
-      double[][] p50 = new double[logs.size()][rounds];
-      double[][] p99 = new double[logs.size()][rounds];
-      double[][] rate = new double[logs.size()][rounds];
-      for (int round = 0; round < rounds; round++) {
-        for (int i = 0; i < logs.size(); i++) {
-          Histogram latency = load(logs.get(i), 1).service();
-          p50[i][round] = latency.getValueAtPercentile(50) / 1e3;
-          p99[i][round] = latency.getValueAtPercentile(99) / 1e3;
-        }
-      }
-      for (int round = 0; round < rounds; round++) {
-        for (int i = 0; i < logs.size(); i++) {
-          rate[i][round] = load(logs.get(i), IN_FLIGHT).committedPerSecond();
-          sync();
-        }
-      }
-      print("p50, us", names, p50);
-      print("p99, us", names, p99);
-      print("records/s", names, rate);
+      bench.measure(Integer.parseInt(args[2]));
     }
   }
 
-  private static ReplicatedLog warm(Lab lab, String[] words) throws Exception {
+  private void measure(int partitions) throws Exception {
+    compare("one at a time, 3 replicas, p50 us", s -> p50(WarmUpLoad.closedLoop(s.three(), DEADLINE)));
+    compare("100/s, 3 replicas, p50 us", s -> p50(WarmUpLoad.openLoop(s.three(), IDLE_RATE, DEADLINE)));
+    compare("one at a time, 1 replica, p50 us", s -> p50(WarmUpLoad.closedLoop(s.one(), DEADLINE)));
+    compare("100/s, 1 replica, p50 us", s -> p50(WarmUpLoad.openLoop(s.one(), IDLE_RATE, DEADLINE)));
+    compare("records/s, 1 partition", s -> throughput(s.three()));
+    if (partitions > 1) {
+      Map<Subject, Operation> many = new HashMap<>();
+      for (Subject subject : subjects) {
+        subject.client().createTopic("many", partitions, NODES).get();
+        many.put(subject, roundRobin(subject.client(), "many", partitions));
+      }
+      compare(
+          "records/s, " + partitions + " partitions",
+          s -> throughput(Objects.requireNonNull(many.get(s))));
+    }
+  }
+
+  private static Subject warm(Lab lab, String name) throws Exception {
+    String[] words = name.split(",", -1);
     // Long enough that a saturated machine causes no failover.
-    Map<String, String> settings = new HashMap<>(Map.of("flush", "none", "failureDetection", "3s"));
+    Map<String, String> settings =
+        new HashMap<>(Map.of("flush", "none", "failureDetection", "3s", "request.deadline", "60s"));
     List<String> flags = new ArrayList<>(JvmSpec.DEFAULT.flags());
-    for (String word : List.of(words).subList(2, words.length)) {
+    for (String word : List.of(words).subList(1, words.length)) {
       if (word.startsWith("-")) {
         flags.add(word);
       } else {
         settings.put(word.split("=", 2)[0], word.split("=", 2)[1]);
       }
     }
-    ClusterSpec spec =
-        ClusterSpec.of(words[0], NODES, Topology.PROCESSES)
-            .withSettings(settings)
-            .withJvm(new JvmSpec(JvmSpec.DEFAULT.heapMiB(), flags));
-    LogClient client = lab.start(spec).connect("producer", Map.of());
-    Topics.create(client, "t", NODES);
-    ReplicatedLog log = client.open("t", 0);
-    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(Integer.parseInt(words[1]));
-    for (int window = 0; System.nanoTime() - endNanos < 0; window++) {
-      load(log, window % 8 == 3 ? IN_FLIGHT : 1);
-    }
+    Cluster cluster =
+        lab.start(
+            ClusterSpec.of(words[0], NODES, Topology.PROCESSES)
+                .withSettings(settings)
+                .withJvm(new JvmSpec(JvmSpec.DEFAULT.heapMiB(), flags)));
+    LogClient client = cluster.connect("producer", Map.of());
+    Topics.create(client, "three", NODES);
+    Topics.create(client, "one", 1);
+    NodeId alone = cluster.leader("one", 0).orElseThrow();
+    client.transferLeadership("three", 0, alone).get();
+    Operation three = roundRobin(client, "three", 1);
+    WarmUpCurve curve = ClusterWarmUp.forClosedLoop(cluster, WARM_UP, three, 1, DEADLINE);
+    System.out.printf(
+        Locale.ROOT, "%s after %.0f s  %s%n", curve.steady() ? "warm" : "NOT warm", curve.seconds(), name);
     sync();
-    return log;
+    return new Subject(name, client, three, roundRobin(client, "one", 1));
   }
 
-  private static ClosedLoop.Result load(ReplicatedLog log, int inFlight) throws Exception {
-    ClosedLoopPlan plan =
-        new ClosedLoopPlan(inFlight, Duration.ofMillis(300), WINDOW, Duration.ofSeconds(10));
-    return new ClosedLoop(plan, index -> log.append(RECORDS.stamped(index))).saturate();
+  private static Operation roundRobin(LogClient client, String topic, int partitions) {
+    List<ReplicatedLog> logs =
+        IntStream.range(0, partitions).mapToObj(i -> client.open(topic, i)).toList();
+    return index -> logs.get((int) (index % partitions)).append(RECORDS.stamped(index));
+  }
+
+  private void compare(String title, Figure figure) throws Exception {
+    double[][] values = new double[subjects.size()][rounds];
+    for (int round = -UNCOUNTED_ROUNDS; round < rounds; round++) {
+      for (int i = 0; i < subjects.size(); i++) {
+        values[i][Math.max(0, round)] = figure.of(subjects.get(i));
+      }
+    }
+    print(title, subjects.stream().map(Subject::name).toList(), values);
+  }
+
+  private static double p50(WarmUpLoad load) throws InterruptedException {
+    return load.driver().run(WINDOW).p50Ns() / 1e3;
+  }
+
+  private static double throughput(Operation append) throws Exception {
+    ClosedLoopPlan plan = new ClosedLoopPlan(IN_FLIGHT, Duration.ofMillis(300), WINDOW, DEADLINE);
+    double perSecond = new ClosedLoop(plan, append).saturate().committedPerSecond();
+    sync();
+    return perSecond;
   }
 
   /** Write-back left by one cluster would throttle the next. */
@@ -112,7 +167,7 @@ final class SideBySideBench {
       Arrays.sort(ratios);
       System.out.printf(
           Locale.ROOT,
-          "%-10s %9.0f  ratio %.2f (%.2f to %.2f)  %s%n",
+          "%-34s %9.0f  ratio %.2f (%.2f to %.2f)  %s%n",
           figure,
           own[own.length / 2],
           ratios[own.length / 2],

@@ -221,7 +221,8 @@ final class LeaderTracker {
   private String silence() {
     return "no leader responds among the replicas on "
         + replicas
-        + "; check that a majority is running";
+        + "; check that a majority is running"
+        + links.transportAdvice();
   }
 
   /** Asks the nodes why there is no leader. */

@@ -1,5 +1,8 @@
 package io.rvi.raft.client;
 
+import io.rvi.raft.link.internal.Dialer;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
@@ -18,14 +21,24 @@ import org.apache.ratis.conf.RaftProperties;
  */
 final class Links {
   private final ClientSpec spec;
-  private final RaftProperties properties;
+  private final NetworkThread network;
+  private final Dialer dialer;
   private final Map<NodeId, NodeLink> shared = new HashMap<>();
   private final Set<NodeLink> open = new HashSet<>();
   private boolean closed;
 
   Links(ClientSpec spec) {
     this.spec = spec;
-    this.properties = RatisProperties.client(spec.settings());
+    RaftProperties properties = RatisProperties.client(spec.settings());
+    this.network = new NetworkThread("raft-client-" + spec.clientId());
+    this.dialer = new Dialer(properties, network::retain);
+  }
+
+  /** What else to check if no node responds; empty if this client adapts to the nodes. */
+  String transportAdvice() {
+    return RaftSettings.requiredTransport(spec.settings())
+        .map(own -> ", and that the nodes use " + Transport.KEY + "=" + own.text() + " as this client does")
+        .orElse("");
   }
 
   /** The shared connection to a node. A broken one is replaced. */
@@ -61,7 +74,7 @@ final class Links {
       throw new IllegalStateException(
           "no address for node " + node + "; this client knows " + spec.nodes().keySet());
     }
-    NodeLink link = NodeLink.to(node, endpoint, properties);
+    NodeLink link = NodeLink.to(node, endpoint, dialer);
     if (closed) {
       link.close();
     } else {
@@ -81,10 +94,14 @@ final class Links {
   void close() {
     Set<NodeLink> rest;
     synchronized (this) {
+      if (closed) {
+        return;
+      }
       closed = true;
       rest = new HashSet<>(open);
       open.clear();
     }
     rest.forEach(NodeLink::close);
+    network.release();
   }
 }

@@ -49,8 +49,8 @@ public final class RaftLogClient implements LogClient {
     List<NodeId> nodes = spec.nodes().keySet().stream().sorted().toList();
     this.topics = new Topics(spec.cluster(), nodes, links, clock, calls);
     this.moves = new PartitionMoves(nodes, topics, links, clock);
-    // Load gRPC now. Otherwise the first request would block its caller and use up part of its
-    // deadline while gRPC loads.
+    // Load the transport now. Otherwise the first request would block its caller and use up part of
+    // its deadline.
     nodes.stream().findFirst().map(links::shared).ifPresent(NodeLink::prepare);
   }
 

@@ -1,5 +1,6 @@
 package io.rvi.raft.config;
 
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.Flush;
 import io.rvi.raft.tuning.RatisInternals;
 import io.rvi.spi.CommonSettings;
@@ -55,10 +56,13 @@ public final class RaftParity {
             + RatisProperties.attemptTimeout(settings).toMillis()
             + " ms");
     stated.put(ParityItem.ACK_POINT, "a majority of the replicas, the leader among them");
-    stated.put(ParityItem.TRANSPORT, "gRPC over TCP, by Ratis with rvi's interceptors");
+    boolean isGrpc = RaftSettings.transportOfNewCluster(settings) == Transport.GRPC;
+    stated.put(
+        ParityItem.TRANSPORT,
+        isGrpc ? "gRPC over TCP, by Ratis with rvi's interceptors" : "frames of its own over TCP, by Netty");
     int window = CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT);
     stated.put(ParityItem.REPLICATION_WINDOW, Integer.toString(window));
-    stated.put(ParityItem.IMPLEMENTATION, implementation(settings));
+    stated.put(ParityItem.IMPLEMENTATION, implementation(settings, isGrpc));
     return stated;
   }
 
@@ -78,28 +82,36 @@ public final class RaftParity {
   }
 
   /** The changes on the measured path; docs/internals/raft.md lists all of them. */
-  private static String implementation(Settings settings) {
+  private static String implementation(Settings settings, boolean isGrpc) {
     return "Ratis "
         + RatisInternals.VERSION
-        + ", modified by rvi: its own client with batching, retries and deduplication, which"
-        + " lets more than 24 partitions take turns at an overloaded node; an appender that "
-        + (settings.get(RaftSettings.EAGER_APPENDER)
-            ? "sends without Ratis's minimum wait and "
-            : "")
-        + "resets its backoff when a follower responds; a fence between appends and votes; a flush"
-        + " check before acknowledgements; its own leadership check for linearizable reads; no"
-        + " metrics"
-        + (settings.get(RaftSettings.EAGER_APPENDER)
-            ? "; routine appends and replies handled without thread handoffs"
-            : "")
+        + ", modified by rvi, on "
+        + (isGrpc ? "gRPC" : "framed TCP")
+        + ": its own client with batching, retries and deduplication, which"
+        + " lets more than 24 partitions take turns at an overloaded node; "
+        + (isGrpc
+            ? grpcChanges(settings)
+            : "its own TCP transport and appender in place of gRPC, which handle routine appends"
+                + " on the network thread and tell followers of commits in batches; above 24"
+                + " replicas per node, longer election timeouts after pauses")
+        + "; a fence between appends and votes; a flush check before acknowledgements; its own"
+        + " leadership check for linearizable reads; no metrics"
         + (settings.get(RaftSettings.BACKGROUND_FSYNC)
             ? ""
             : "; under flush none, no fsync after each write, so appends wait for one only when a segment closes")
-        + (settings.get(RaftSettings.SHARED_APPENDER)
-            ? "; with many partitions, shared heartbeats, paced retries, slower polls of a full stream and, above 24 replicas per node, longer election timeouts after pauses"
-            : "")
         + ". docs/internals/raft.md also lists the changes to elections and recovery"
         + ". Settings marked \"rvi default\" may differ from Ratis's defaults";
+  }
+
+  private static String grpcChanges(Settings settings) {
+    boolean isEager = settings.get(RaftSettings.EAGER_APPENDER);
+    return "a gRPC appender that "
+        + (isEager ? "sends without Ratis's minimum wait and " : "")
+        + "resets its backoff when a follower responds"
+        + (isEager ? "; routine appends and replies handled without thread handoffs" : "")
+        + (settings.get(RaftSettings.SHARED_APPENDER)
+            ? "; with many partitions, shared heartbeats, paced retries, slower polls of a full stream and, above 24 replicas per node, longer election timeouts after pauses"
+            : "");
   }
 
   /**
@@ -150,6 +162,7 @@ public final class RaftParity {
         values.put(setting.key(), normalized(setting, text));
       }
     }
+    values.put(Transport.KEY, RaftSettings.transportOfNewCluster(settings).text());
     // Each node chooses this anew for every partition that it opens.
     String segment = RaftSettings.SEGMENT_BYTES.key();
     values.put(segment, settings.given().getOrDefault(segment, "derived per partition"));

@@ -1,5 +1,9 @@
 package io.rvi.raft.config;
 
+import java.util.Optional;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.spi.CommonSettings;
@@ -119,6 +123,41 @@ public final class RaftSettings {
           "true",
           "Whether many groups share heartbeats, pace retries and stretch timeouts. Not a Ratis key.");
 
+  /** The value is only a default: see {@link #requiredTransport}. */
+  static final Setting<Transport> TRANSPORT =
+      Setting.of(
+          Transport.KEY,
+          SettingType.oneOf(Transport.class),
+          "tcp",
+          "Transport between nodes and for clients, tcp or grpc. If it is not set, an existing cluster"
+              + " keeps its transport. Not a Ratis key.");
+
+  private static final Setting<Duration> APPENDER_WAIT =
+      duration(
+          "raft.server.log.appender.wait-time.min",
+          "1ms",
+          "Minimum gap between sends to a follower while entries are in flight.");
+
+  private static final Setting<Boolean> HEARTBEAT_CHANNEL =
+      flag(
+          "raft.grpc.server.heartbeat.channel",
+          "true",
+          "Whether heartbeats use a separate connection.");
+
+  private static final Setting<Integer> FLOW_CONTROL_WINDOW =
+      bytes("raft.grpc.flow.control.window", "1MiB", "gRPC flow control window.");
+
+  /** Setting one of these selects gRPC, because TCP would ignore it in whole or in part. */
+  private static final List<Setting<?>> GRPC_KEYS =
+      List.of(
+          MESSAGE_BYTES_MAX,
+          APPENDS_IN_FLIGHT,
+          HEARTBEAT_CHANNEL,
+          FLOW_CONTROL_WINDOW,
+          APPENDER_WAIT,
+          EAGER_APPENDER,
+          SHARED_APPENDER);
+
   /** Keys passed on as they are. */
   private static final List<Setting<?>> PLAIN =
       List.of(
@@ -134,10 +173,7 @@ public final class RaftSettings {
               "raft.server.log.read.lock.enabled",
               "false",
               "Whether log reads take the log's lock."),
-          duration(
-              "raft.server.log.appender.wait-time.min",
-              "1ms",
-              "Minimum gap between sends to a follower while entries are in flight."),
+          APPENDER_WAIT,
           count(
               "raft.server.log.queue.element-limit",
               "16384",
@@ -185,14 +221,12 @@ public final class RaftSettings {
           EAGER_APPENDER,
           SHARED_APPENDER,
           BACKGROUND_FSYNC,
-          flag(
-              "raft.grpc.server.heartbeat.channel",
-              "true",
-              "Whether heartbeats use a separate connection."),
-          bytes("raft.grpc.flow.control.window", "1MiB", "gRPC flow control window."));
+          HEARTBEAT_CHANNEL,
+          FLOW_CONTROL_WINDOW);
 
   private static final List<Setting<?>> DERIVED =
       List.of(
+          TRANSPORT,
           TIMEOUT_MIN,
           TIMEOUT_MAX,
           REQUEST_TIMEOUT,
@@ -215,6 +249,34 @@ public final class RaftSettings {
     all.addAll(DERIVED);
     all.addAll(PLAIN);
     return List.copyOf(all);
+  }
+
+  /**
+   * The transport that the settings name or imply; empty if they leave the choice to the cluster.
+   *
+   * @throws SettingException if they name TCP and set a key of gRPC
+   */
+  public static Optional<Transport> requiredTransport(Settings settings) {
+    Optional<Setting<?>> grpcKey = GRPC_KEYS.stream().filter(settings::isSet).findFirst();
+    if (!settings.isSet(TRANSPORT)) {
+      return grpcKey.map(key -> Transport.GRPC);
+    }
+    if (grpcKey.isPresent() && settings.get(TRANSPORT) == Transport.TCP) {
+      throw new SettingException(
+          grpcKey.get().key(),
+          "applies only to gRPC, but " + Transport.KEY + " is tcp; remove one of the two keys");
+    }
+    return Optional.of(settings.get(TRANSPORT));
+  }
+
+  /** The same settings, which also require a transport. */
+  public static Settings requiring(Settings settings, Transport transport) {
+    return settings.with(TRANSPORT, transport);
+  }
+
+  /** The transport of a new cluster with these settings. */
+  static Transport transportOfNewCluster(Settings settings) {
+    return requiredTransport(settings).orElse(settings.get(TRANSPORT));
   }
 
   /** The keys that go to Ratis as they are. */

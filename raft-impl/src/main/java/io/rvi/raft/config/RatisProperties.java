@@ -1,5 +1,9 @@
 package io.rvi.raft.config;
 
+import io.rvi.raft.link.internal.tcp.Frame;
+import java.util.Optional;
+import io.rvi.raft.transport.internal.tcp.TcpTransport;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.Flush;
 import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.raft.wire.AppendRequest;
@@ -45,7 +49,8 @@ public final class RatisProperties {
   private RatisProperties() {}
 
   /**
-   * The configuration of a server.
+   * The configuration of a server. It uses gRPC unless the settings require TCP; a node decides on
+   * its transport before it calls this.
    *
    * @param nodes how many nodes the cluster has
    * @param listen what to bind
@@ -58,17 +63,19 @@ public final class RatisProperties {
     }
     requireRoom(properties, RaftSettings.WRITE_BUFFER_BYTES, Long.BYTES);
     requireRoom(properties, RaftSettings.MESSAGE_BYTES_MAX, MIB);
-    RaftConfigKeys.Rpc.setType(properties, new PacedGrpc());
     putTimeouts(properties, settings, nodes);
     putFlush(properties, settings);
-    put(
-        properties,
-        RaftSettings.APPENDS_IN_FLIGHT,
-        CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT));
+    int window = CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT);
+    put(properties, RaftSettings.APPENDS_IN_FLIGHT, window);
     RaftServerConfigKeys.Log.setCorruptionPolicy(
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
-    GrpcConfigKeys.Server.setHost(properties, listen.host());
-    GrpcConfigKeys.Server.setPort(properties, listen.port());
+    if (Transport.requiredBy(properties).equals(Optional.of(Transport.TCP))) {
+      TcpTransport.select(properties, listen, window);
+    } else {
+      RaftConfigKeys.Rpc.setType(properties, new PacedGrpc());
+      GrpcConfigKeys.Server.setHost(properties, listen.host());
+      GrpcConfigKeys.Server.setPort(properties, listen.port());
+    }
     return properties;
   }
 
@@ -135,11 +142,12 @@ public final class RatisProperties {
         properties,
         RaftSettings.WRITE_BUFFER_BYTES,
         orDerived(settings, RaftSettings.WRITE_BUFFER_BYTES, appender + ENVELOPE_BYTES));
-    put(
-        properties,
-        RaftSettings.MESSAGE_BYTES_MAX,
-        orDerived(
-            settings, RaftSettings.MESSAGE_BYTES_MAX, Math.max(64 * MIB, appender + 2 * MIB)));
+    int message =
+        orDerived(settings, RaftSettings.MESSAGE_BYTES_MAX, Math.max(64 * MIB, appender + 2 * MIB));
+    put(properties, RaftSettings.MESSAGE_BYTES_MAX, message);
+    properties.setInt(Frame.BODY_BYTES_MAX_KEY, message);
+    RaftSettings.requiredTransport(settings)
+        .ifPresent(transport -> properties.set(Transport.KEY, transport.text()));
     return properties;
   }
 

@@ -26,6 +26,11 @@ public final class Addresses {
         : AnyHostResolver.target(endpoint);
   }
 
+  /** The endpoint of a target that {@link #of} has written. */
+  public static Endpoint parse(String target) {
+    return AnyHostResolver.endpoint(target).orElseGet(() -> Endpoint.parse(target));
+  }
+
   private static boolean hasUriHost(String address) {
     try {
       return new URI("//" + address).getHost() != null;

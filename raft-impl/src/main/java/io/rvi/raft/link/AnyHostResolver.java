@@ -1,5 +1,6 @@
 package io.rvi.raft.link;
 
+import java.util.Optional;
 import io.rvi.spi.Endpoint;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,6 +33,16 @@ public final class AnyHostResolver extends NameResolverProvider {
 
   static String target(Endpoint endpoint) {
     return SCHEME + ":///" + encoded(endpoint);
+  }
+
+  /** The inverse of {@link #target}; empty for a target of another form. */
+  static Optional<Endpoint> endpoint(String target) {
+    String prefix = SCHEME + ":///";
+    return target.startsWith(prefix)
+        ? Optional.of(
+            Endpoint.parse(
+                URLDecoder.decode(target.substring(prefix.length()), StandardCharsets.UTF_8)))
+        : Optional.empty();
   }
 
   private static String encoded(Endpoint endpoint) {

@@ -1,5 +1,8 @@
 package io.rvi.raft.link;
 
+import io.rvi.raft.link.internal.ClientRpc;
+import io.rvi.raft.link.internal.Dialer;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.api.NodeId;
 import io.rvi.raft.tuning.DirectReplies;
 import io.rvi.raft.wire.Names;
@@ -34,17 +37,17 @@ import org.slf4j.LoggerFactory;
 /**
  * One connection to one node. Requests reach the node's groups in the order in which they are sent.
  *
- * <p>Ratis ends the stream under a link when any request on it fails (not when it is answered with
- * an error), so a link that is {@link #broken} is of no more use: close it and open another.
+ * <p>A link on which a request has failed (not one that was answered with an error) is {@link
+ * #broken} and of no more use: close it and open another.
  */
 public final class NodeLink {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeLink.class);
 
   /** The log index that every replica has reached: asks a replica as it is. */
   private static final long ANY_INDEX = -1;
 
   private final RaftPeerId peer;
-  private final RaftClientRpc rpc;
+  private final ClientRpc rpc;
+  private final Runnable onBreak;
   private final ClientId clientId;
   private final AtomicLong calls = new AtomicLong();
 
@@ -53,10 +56,11 @@ public final class NodeLink {
 
   private volatile boolean broken;
 
-  private NodeLink(RaftPeerId peer, ClientId clientId, RaftClientRpc rpc) {
+  private NodeLink(RaftPeerId peer, ClientId clientId, ClientRpc rpc, Runnable onBreak) {
     this.peer = peer;
     this.clientId = clientId;
     this.rpc = rpc;
+    this.onBreak = onBreak;
   }
 
   /**
@@ -66,24 +70,24 @@ public final class NodeLink {
    * @param properties the Ratis configuration of a client
    */
   public static NodeLink to(NodeId node, Endpoint endpoint, RaftProperties properties) {
+    return to(node, endpoint, new Dialer(properties, NetworkThread::shared));
+  }
+
+  /** Like the other method, for the backend's own client, which has its own network thread. */
+  public static NodeLink to(NodeId node, Endpoint endpoint, Dialer dialer) {
     ClientId clientId = ClientId.randomId();
-    RaftClientRpc rpc = new GrpcFactory(new Parameters()).newRaftClientRpc(clientId, properties);
-    RaftPeerId peer = Names.peer(node);
-    rpc.addRaftPeers(
-        List.of(RaftPeer.newBuilder().setId(peer).setAddress(Addresses.of(endpoint)).build()));
-    return new NodeLink(peer, clientId, rpc);
+    RaftPeer peer =
+        RaftPeer.newBuilder().setId(Names.peer(node)).setAddress(Addresses.of(endpoint)).build();
+    ClientRpc rpc = dialer.open(peer, endpoint, clientId);
+    return new NodeLink(peer.getId(), clientId, rpc, () -> dialer.forget(endpoint));
   }
 
   /**
-   * Builds the channel without connecting. The first channel of a process loads gRPC and Netty,
-   * which takes seconds on a busy machine.
+   * Loads the transport without connecting. That takes seconds for the first link of a process on a
+   * busy machine.
    */
   public void prepare() {
-    try {
-      var unused = ((GrpcClientRpc) rpc).getProxies().getProxy(peer);
-    } catch (IOException | IllegalArgumentException e) {
-      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request reports it again.
-    }
+    rpc.prepare();
   }
 
   /**
@@ -91,11 +95,7 @@ public final class NodeLink {
    * before the first request.
    */
   public void completeDirectly() {
-    try {
-      DirectReplies.fromServer((GrpcClientRpc) rpc, peer);
-    } catch (IOException | IllegalArgumentException e) {
-      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request reports it again.
-    }
+    rpc.completeDirectly();
   }
 
   /** Whether a request on it failed. */
@@ -173,36 +173,23 @@ public final class NodeLink {
 
   private RaftClientReply administer(RaftClientRequest request) throws IOException {
     try {
-      return rpc.sendRequest(request);
+      return rpc.administer(request);
     } catch (IOException e) {
-      broken = true;
+      markBroken();
       throw e;
-    } catch (StatusRuntimeException e) {
-      broken = true; // Its channel waits longer and longer before it connects again.
-      throw new IOException(peer + " did not respond: " + e.getStatus(), e);
     }
   }
 
-  /**
-   * Ends the link and every request on it, at once.
-   *
-   * <p>Ratis shuts a channel down by waiting up to 3 s for the other side to agree, and 2 s more by
-   * force: a paused node would hold up whoever closes. An interrupted thread does not wait, so the
-   * channel is dropped with the interrupt flag up.
-   */
+  /** Ends the link and every request on it, at once. */
   public void close() {
     broken = true;
-    boolean interrupted = Thread.interrupted();
-    Thread.currentThread().interrupt();
-    rpc.handleException(peer, new IOException("closed"), true);
-    Thread.interrupted();
-    try {
-      rpc.close();
-    } catch (IOException e) {
-      LOG.debug("closing the link to {}: {}", peer, e.toString());
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
+    rpc.close();
+  }
+
+  private void markBroken() {
+    if (!broken) {
+      broken = true;
+      onBreak.run();
     }
   }
 
@@ -217,11 +204,11 @@ public final class NodeLink {
   }
 
   private CompletableFuture<RaftClientReply> send(RaftClientRequest request) {
-    return rpc.sendRequestAsyncUnordered(request)
+    return rpc.send(request)
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {
-                broken = true;
+                markBroken();
               }
             });
   }

@@ -18,7 +18,7 @@ import org.apache.ratis.util.ProtoUtils;
  * CatalogReconciler} therefore keeps the gate shut until the other nodes have their replicas.
  * Rejecting a pre-vote is always safe. Thread-safe.
  */
-final class FoundingGate implements ServerInterceptor {
+final class FoundingGate {
   private final RaftGroupId catalog;
   private volatile boolean shut;
 
@@ -34,38 +34,7 @@ final class FoundingGate implements ServerInterceptor {
     shut = false;
   }
 
-  @Override
-  public <Q, R> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    if (!shut) {
-      return next.startCall(call, headers);
-    }
-    return next.startCall(
-        new SimpleForwardingServerCall<Q, R>(call) {
-          @Override
-          public void sendMessage(R message) {
-            super.sendMessage(filter(message));
-          }
-        },
-        headers);
-  }
-
-  @SuppressWarnings("unchecked") // The result has the same class as the message.
-  private <R> R filter(R message) {
-    return message instanceof RequestVoteReplyProto reply && isFirstPreVote(reply)
-        ? (R) rejected(reply)
-        : message;
-  }
-
-  /** Granting a real vote raises the term, so a vote granted in term 0 is a pre-vote. */
-  private boolean isFirstPreVote(RequestVoteReplyProto reply) {
-    return reply.getTerm() == 0
-        && ProtoUtils.toRaftGroupId(reply.getServerReply().getRaftGroupId()).equals(catalog);
-  }
-
-  private static RequestVoteReplyProto rejected(RequestVoteReplyProto reply) {
-    return reply.toBuilder()
-        .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
-        .build();
+  boolean delays(RaftGroupId group) {
+    return shut && group.equals(catalog);
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.NodeId;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * A node's data directory, locked for exclusive use and checked to belong to this node.
  *
  * <p>It holds {@code identity} (backend, cluster, node), {@code nodes} (the cluster's nodes),
- * {@code lock}, {@code groups.list} (see {@link GroupRegistry}), {@code groups} (a Ratis directory
+ * {@code transport} (see {@link TransportChoice}), {@code lock}, {@code groups.list} (see {@link GroupRegistry}), {@code groups} (a Ratis directory
  * per group), {@code marks} (see {@link NewestSegments}) and {@code none}, which stays empty.
  *
  * <p>The node list is fixed because a node recomputes replica placement from the list when it
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 final class NodeDirectory implements AutoCloseable {
   private static final String IDENTITY = "identity";
   private static final String NODES = "nodes";
+  private static final String TRANSPORT = "transport";
 
   /** A directory that holds only these files still counts as empty. */
   private static final Set<String> IGNORED = Set.of("lock", IDENTITY + ".new", "lost+found");
@@ -61,6 +63,26 @@ final class NodeDirectory implements AutoCloseable {
     } catch (StartException e) {
       directory.close();
       throw e;
+    }
+  }
+
+  /** The transport that the node last used. Releases that had only gRPC did not record it. */
+  Transport transport() throws StartException {
+    Path file = root.resolve(TRANSPORT);
+    try {
+      boolean isTcp =
+          Files.exists(file) && MetadataFile.TRANSPORT.read(file).strip().equals(Transport.TCP.text());
+      return isTcp ? Transport.TCP : Transport.GRPC;
+    } catch (IOException e) {
+      throw unusable(root, e);
+    }
+  }
+
+  void recordTransport(Transport transport) throws StartException {
+    try {
+      MetadataFile.replace(root.resolve(TRANSPORT), transport.text() + "\n");
+    } catch (IOException e) {
+      throw unusable(root, e);
     }
   }
 

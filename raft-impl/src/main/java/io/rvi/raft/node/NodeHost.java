@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.transport.OpenedGate;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.machine.ReplicaHost;
 import io.rvi.raft.node.internal.LogHeap;
@@ -46,7 +47,10 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
       ElectionGuard elections,
       UnreadableLogs unreadable,
       SoleVoters soleVoters,
-      Reconnector reconnector) {}
+      Reconnector reconnector,
+      FoundingGate founding,
+      OpenedGate opened,
+      TransportMismatch mismatch) {}
 
   NodeHost(
       Executor readers,
@@ -220,6 +224,21 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     return isCandidate && parts.get().unreadable().contains(group) && !elections.isOffline(group)
         ? OptionalLong.of(replica.getInfo().getCurrentTerm())
         : elections.veto(replica, request);
+  }
+
+  @Override
+  public boolean delaysFirstElection(RaftGroupId group) {
+    return parts.get().founding().delays(group);
+  }
+
+  @Override
+  public boolean hasOpenedGroups() {
+    return parts.get().opened().isOpen();
+  }
+
+  @Override
+  public void transportMismatch(String advice) {
+    parts.get().mismatch().seen(advice, System.nanoTime());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.machine.CatalogMachine;
@@ -66,6 +67,7 @@ public final class RaftNode implements LogNode {
   private final ExecutorService changes;
   private final CatalogCalls catalog;
   private final OpenedGate gate = new OpenedGate();
+  private final TransportMismatch mismatch = new TransportMismatch();
   private final FoundingGate founding;
   private final LeadershipChecks leadership = new LeadershipChecks();
   private final SharedHeartbeats heartbeats;
@@ -184,7 +186,8 @@ public final class RaftNode implements LogNode {
         NodeDirectory.open(spec.dataDir(), spec.cluster(), spec.id(), spec.peers().keySet());
     RaftNode node;
     try {
-      node = new RaftNode(spec, directory, GroupRegistry.read(directory.registry()));
+      GroupRegistry registry = GroupRegistry.read(directory.registry());
+      node = new RaftNode(TransportChoice.apply(spec, directory, registry), directory, registry);
     } catch (SettingException e) {
       directory.close();
       throw new StartException(
@@ -224,7 +227,9 @@ public final class RaftNode implements LogNode {
               + ": is the port in use? Free it or choose another listen address",
           e);
     }
-    heartbeats.start();
+    if (Transport.requiredBy(server.getProperties()).orElseThrow() == Transport.GRPC) {
+      heartbeats.start(); // The TCP transport has its own timer.
+    }
     localReplicas.introduceAll();
     // Only now does the node read its logs. Its peers wait longer for one that answers.
     localReplicas.loadCommitPoints();
@@ -243,12 +248,12 @@ public final class RaftNode implements LogNode {
 
   private Parameters parameters() {
     Parameters parameters = new Parameters();
-    NodeServices services = new NodeServices(gate, this::currentTerm);
+    NodeServices services = new NodeServices(gate);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         (builder, types) ->
             services
-                .customize(builder.intercept(founding), types)
+                .customize(builder, types)
                 .addService(heartbeats.service()));
     leadership.putInto(parameters);
     heartbeats.putInto(parameters);
@@ -265,7 +270,10 @@ public final class RaftNode implements LogNode {
         elections,
         unreadable,
         soleVoters,
-        reconnector);
+        reconnector,
+        founding,
+        gate,
+        mismatch);
   }
 
   private void disconnect(RaftPeerId peer) {
@@ -276,18 +284,6 @@ public final class RaftNode implements LogNode {
       server.getServerRpc().handleException(peer, new IOException("it was unreachable"), true);
     } finally {
       Thread.interrupted();
-    }
-  }
-
-  /** Reads the term under the division's lock, which Ratis holds while it decides on a vote. */
-  private long currentTerm(RaftGroupId group) {
-    try {
-      RaftServer.Division division = server.getDivision(group);
-      synchronized (division) {
-        return division.getInfo().getCurrentTerm();
-      }
-    } catch (IOException notCarried) {
-      return 0;
     }
   }
 
@@ -324,7 +320,7 @@ public final class RaftNode implements LogNode {
         Stream.concat(
                 unreadable.details(),
                 Stream.of(
-                    heap.refusalAsLeader().orElse(""), repairs.overdue(), elections.skippedLogs()))
+                    mismatch.detail(System.nanoTime()), heap.refusalAsLeader().orElse(""), repairs.overdue(), elections.skippedLogs()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "));
     return new NodeStatus(NodeStatus.State.RUNNING, detail);

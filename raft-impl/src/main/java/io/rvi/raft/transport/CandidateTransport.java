@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import io.rvi.raft.transport.internal.Candidacy;
 import io.rvi.raft.tuning.PeerChannels;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -21,8 +22,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport as Ratis's candidates see it: a vote request that {@link ReplicaChecks} vetoes is
- * rejected without being sent, and one that fails makes its channel dial again. All other calls are
+ * The transport as Ratis's candidates see it: a vote request passes through {@link Candidacy}, and one that fails makes its channel dial again. All other calls are
  * forwarded unchanged.
  */
 final class CandidateTransport implements InvocationHandler {
@@ -55,45 +55,21 @@ final class CandidateTransport implements InvocationHandler {
   public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     try {
       return method.getName().equals("requestVote")
-          ? requestVote((RequestVoteRequestProto) arguments[0])
+          ? Candidacy.requestVote(server, checks, (RequestVoteRequestProto) arguments[0], this::send)
           : method.invoke(transport, arguments);
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
     }
   }
 
-  private RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-    RaftRpcRequestProto header = request.getServerRequest();
-    RaftServer.Division replica =
-        server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
-    OptionalLong veto = checks.veto(replica, request);
-    if (veto.isPresent()) {
-      return rejection(request, veto.getAsLong());
-    }
-    RaftPeerId voter = RaftPeerId.valueOf(header.getReplyId());
+  private RequestVoteReplyProto send(RequestVoteRequestProto request) throws IOException {
     try {
-      RequestVoteReplyProto reply = transport.requestVote(request);
-      checks.contacted(replica, voter);
-      return reply;
+      return transport.requestVote(request);
     } catch (StatusRuntimeException e) {
       // Only a leader's appenders do this in Ratis, and gRPC's backoff grows to two minutes.
-      PeerChannels.skipBackoff((GrpcServicesImpl) transport, voter);
-      checks.unanswered(voter);
+      PeerChannels.skipBackoff(
+          (GrpcServicesImpl) transport, RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
       throw e;
     }
-  }
-
-  static RequestVoteReplyProto rejection(RequestVoteRequestProto request, long term) {
-    RaftRpcRequestProto header = request.getServerRequest();
-    return RequestVoteReplyProto.newBuilder()
-        .setServerReply(
-            RaftRpcReplyProto.newBuilder()
-                .setRequestorId(header.getRequestorId())
-                .setReplyId(header.getReplyId())
-                .setRaftGroupId(header.getRaftGroupId())
-                .setCallId(header.getCallId())
-                .setSuccess(false))
-        .setTerm(term)
-        .build();
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -32,13 +33,14 @@ public final class LeadershipChecks {
   /**
    * Makes the node's appenders report here.
    *
-   * @param parameters the node's, before it is built with {@link PacedGrpc}
+   * @param parameters the node's, before it is built
    */
   public void putInto(Parameters parameters) {
     parameters.put(KEY, this, LeadershipChecks.class);
   }
 
-  static LeadershipChecks of(Parameters parameters) {
+  /** The checks that were {@linkplain #putInto put into} the parameters, or else new ones. */
+  public static LeadershipChecks of(Parameters parameters) {
     return Objects.requireNonNullElseGet(
         parameters.get(KEY, LeadershipChecks.class), LeadershipChecks::new);
   }
@@ -55,8 +57,19 @@ public final class LeadershipChecks {
     return rounds(division).ask(division);
   }
 
-  LeadershipRounds rounds(LogAppender appender) {
-    return rounds(appender.getServer());
+  /** An appender has started, and can confirm leadership from now on. */
+  public void started(LogAppender appender) {
+    rounds(appender.getServer()).started(appender);
+  }
+
+  /** An appender has received a reply from its follower. */
+  public void heard(LogAppender appender, AppendEntriesReplyProto reply) {
+    rounds(appender.getServer()).heard(appender, reply);
+  }
+
+  /** An appender has stopped, which fails the open questions of its group. */
+  public void ended(LogAppender appender) {
+    rounds(appender.getServer()).ended(appender);
   }
 
   private LeadershipRounds rounds(RaftServer.Division division) {

@@ -9,26 +9,20 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 /** Puts what a node adds to Ratis's gRPC services in front of them. */
 public final class NodeServices implements GrpcServices.Customizer {
   private final OpenedGate gate;
-  private final ToLongFunction<RaftGroupId> terms;
 
-  /**
-   * For one node.
-   *
-   * @param gate of that node
-   * @param terms the current term of a group, none of whose votes is being decided meanwhile; 0 or
-   *     less when the node does not carry it; asked by several threads
-   */
-  public NodeServices(OpenedGate gate, ToLongFunction<RaftGroupId> terms) {
+  /** For the node that has this gate. */
+  public NodeServices(OpenedGate gate) {
     this.gate = gate;
-    this.terms = terms;
+  }
+
+  /** Like the other constructor. The transport reads the terms itself, and ignores {@code terms}. */
+  public NodeServices(OpenedGate gate, ToLongFunction<RaftGroupId> terms) {
+    this(gate);
   }
 
   @Override
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-    return builder
-        .intercept(gate)
-        .intercept(new EmptyLogVotes())
-        .intercept(new FencedAcknowledgements(terms));
+    return builder.intercept(gate);
   }
 }

@@ -22,7 +22,7 @@ final class ObservedLeaderState implements LeaderState {
   @Override
   public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
     leader.onAppendEntriesReply(appender, reply);
-    checks.rounds(appender).heard(appender, reply);
+    checks.heard(appender, reply);
     ((PacedAppender) appender).ownReply(reply);
   }
 

@@ -26,6 +26,10 @@ public final class OpenedGate implements ServerInterceptor {
     opened = true;
   }
 
+  public boolean isOpen() {
+    return opened;
+  }
+
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {

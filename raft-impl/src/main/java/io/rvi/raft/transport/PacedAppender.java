@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import io.rvi.raft.transport.internal.AppenderLifecycle;
 import io.rvi.raft.tuning.DirectReplies;
 import io.rvi.raft.tuning.PeerChannels;
 import java.io.IOException;
@@ -57,8 +58,7 @@ final class PacedAppender extends GrpcLogAppender {
   /** Shared rounds, each half a minimum election timeout, that entries may go unacknowledged. */
   private static final int STUCK_ROUNDS_MAX = 4;
 
-  private final LeadershipChecks checks;
-  private final ReplicaChecks replicas;
+  private final AppenderLifecycle lifecycle;
   private final boolean isEager;
   private final long timeoutMinMs;
   private final @Nullable PeerHeartbeats shared;
@@ -93,8 +93,7 @@ final class PacedAppender extends GrpcLogAppender {
       PeerSilence silence,
       @Nullable PeerHeartbeats shared) {
     super(server, new ObservedLeaderState(state, checks), follower);
-    this.checks = checks;
-    this.replicas = replicas;
+    this.lifecycle = new AppenderLifecycle(this, checks, replicas);
     this.isEager = PacedGrpc.isEager(server.getRaftServer().getProperties());
     this.timeoutMinMs = PacedGrpc.timeoutMinMs(server);
     this.silence = silence;
@@ -108,25 +107,14 @@ final class PacedAppender extends GrpcLogAppender {
     return CandidateTransport.unwrap(getServer().getRaftServer().getServerRpc());
   }
 
-  /**
-   * Ratis removes a joining node's failed appender, finds no lagging follower left, and makes the
-   * node a voter without its log. Here that appender ends normally, so that its follower still
-   * counts as lagging, and the leader abandons the voter change by stepping down.
-   */
   @Override
   public void run() throws IOException {
     try {
       super.run();
     } catch (IOException | RuntimeException | Error e) {
-      if (e instanceof RaftLogIOException unreadable && isRunning()) {
-        replicas.appenderReadFailed(getServer().getMemberId().getGroupId(), unreadable);
-      }
-      if (!isStaging()) {
+      if (!lifecycle.failed(e)) {
         throw e;
       }
-      LoggerFactory.getLogger(PacedAppender.class)
-          .warn("{} failed; stepping down: {}", this, e.toString());
-      StepDown.request(getServer());
     }
   }
 
@@ -164,81 +152,21 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   public void start() {
-    if (!getLeaderState().isFollowerBootstrapping(getFollower()) && !followerIsVoter()) {
-      // A leader elected during a removal completes it but keeps the removed node's appender, and
-      // then can never add that node again. For a non-voter, restart only removes the appender.
-      getLeaderState().restart(this);
-      return;
-    }
-    super.start();
-    if (shared != null) {
-      shared.add(this);
-    }
-    checks.rounds(this).started(this);
-    if (!isRunning()) {
-      unregister(); // It was stopped, or its group closed, before it was registered.
-    }
-    scheduleStagingCheck();
+    lifecycle.start(
+        () -> {
+          super.start();
+          if (shared != null) {
+            shared.add(this);
+          }
+        });
   }
 
-  /**
-   * Ratis times out a new voter only while the group is idle, so under load an unresponsive one
-   * blocks every later voter change. This uses a timer because sending to it can block the
-   * appender.
-   */
-  private void scheduleStagingCheck() {
-    if (isStaging()) {
-      TimeoutExecutor.getInstance()
-          .onTimeout(
-              RaftServerConfigKeys.stagingTimeout(getServer().getRaftServer().getProperties()),
-              this::checkStaging,
-              LoggerFactory.getLogger(PacedAppender.class),
-              () -> this + ": can't check the progress of a new voter");
-    }
-  }
-
-  private void checkStaging() {
-    if (isStaging()) {
-      // Despite its name, this acknowledges nothing: it queues Ratis's check of the progress.
-      getLeaderState().onFollowerSuccessAppendEntries(getFollower());
-      scheduleStagingCheck();
-    }
-  }
-
-  private boolean isStaging() {
-    return isRunning()
-        && getLeaderState().isFollowerBootstrapping(getFollower())
-        && !followerIsVoter();
-  }
-
-  /**
-   * When Ratis gives up on a new voter, it also drops every appender that it has restarted, and
-   * those voters receive nothing until the next election. Another restart is no cure: Ratis would
-   * then add no voter while this follower is down.
-   */
   @Override
   public CompletableFuture<LifeCycle.State> stopAsync() {
-    boolean stillNeeded = isRunning() && followerIsVoter();
-    CompletableFuture<LifeCycle.State> end = super.stopAsync();
-    unregister();
-    if (getFollower().getLastRpcSendTime().compareTo(getFollower().getLastRpcResponseTime()) > 0) {
-      replicas.unanswered(getFollowerId());
-    }
-    if (stillNeeded) {
-      StepDown.request(getServer());
-    }
-    return end;
-  }
-
-  private void unregister() {
-    checks.rounds(this).ended(this);
     if (shared != null) {
       shared.remove(this);
     }
-  }
-
-  private boolean followerIsVoter() {
-    return getServer().getRaftConf().getCurrentPeers().contains(getFollower().getPeer());
+    return lifecycle.stop(super::stopAsync);
   }
 
   /** Whether {@link SharedHeartbeats} keeps this follower's election timer from expiring. */

@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import io.rvi.raft.transport.internal.FencedServer;
 import io.rvi.raft.tuning.DirectReplies;
 import io.rvi.raft.tuning.DirectRequests;
 import java.time.Duration;
@@ -71,10 +72,7 @@ public final class PacedGrpc implements RpcType {
     Factory(Parameters parameters) {
       super(parameters);
       this.checks = LeadershipChecks.of(parameters);
-      this.replicas =
-          Objects.requireNonNullElse(
-              parameters.get(ReplicaChecks.class.getName(), ReplicaChecks.class),
-              new ReplicaChecks() {});
+      this.replicas = ReplicaChecks.of(parameters);
       this.services =
           Objects.requireNonNullElse(
               GrpcConfigKeys.Server.servicesCustomizer(parameters),
@@ -84,14 +82,15 @@ public final class PacedGrpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      FencedServer fenced = new FencedServer(server, replicas);
+      FencedServer fenced = new FencedServer(server, replicas, isEager(server.getProperties()));
+      RaftServer proxy = FencedProxy.of(server, fenced);
       if (heartbeats != null) {
         heartbeats.deliverTo(fenced);
       }
       GrpcServices transport =
           isEager(server.getProperties())
-              ? withoutHandoffs(fenced.proxy(), new DirectRequests(server, fenced::isFenced))
-              : super.newRaftServerRpc(fenced.proxy());
+              ? withoutHandoffs(proxy, new DirectRequests(server, fenced::isFenced))
+              : super.newRaftServerRpc(proxy);
       return CandidateTransport.around(transport, server, replicas);
     }
 

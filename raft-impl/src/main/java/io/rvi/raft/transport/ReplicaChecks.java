@@ -1,5 +1,6 @@
 package io.rvi.raft.transport;
 
+import java.util.Objects;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,10 +50,29 @@ public interface ReplicaChecks {
     return true;
   }
 
+  /** Whether a replica must reject pre-votes for its group's first term. */
+  default boolean delaysFirstElection(RaftGroupId group) {
+    return false;
+  }
+
+  /** Whether the node has opened all its groups, and so can say which it has. */
+  default boolean hasOpenedGroups() {
+    return true;
+  }
+
+  /** A peer or client uses the other transport; {@code advice} is for the node's status. */
+  default void transportMismatch(String advice) {}
+
   /** A leader could not read the entries that a follower needs. */
   default void appenderReadFailed(RaftGroupId group, IOException cause) {}
 
-  /** Makes a node that is built with these parameters and {@link PacedGrpc} use these checks. */
+  /** The checks that were {@linkplain #putInto put into} the parameters, or else none. */
+  static ReplicaChecks of(Parameters parameters) {
+    return Objects.requireNonNullElse(
+        parameters.get(ReplicaChecks.class.getName(), ReplicaChecks.class), new ReplicaChecks() {});
+  }
+
+  /** Makes the transport of a node that is built with these parameters use these checks. */
   default void putInto(Parameters parameters) {
     parameters.put(ReplicaChecks.class.getName(), this, ReplicaChecks.class);
   }

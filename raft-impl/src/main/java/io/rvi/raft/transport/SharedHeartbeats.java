@@ -1,5 +1,10 @@
 package io.rvi.raft.transport;
 
+import java.util.ArrayList;
+import io.rvi.raft.transport.internal.FencedServer;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
 import io.rvi.spi.Endpoint;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * them, and once they are late, the elections that follow make them later still.
  *
  * <p>Only the transport differs. The heartbeats are Ratis's own, keep its interval, and pass
- * through the follower's {@link AppendFence}. A reply tells the leader only that the follower is
+ * through the follower's {@link FencedServer}. A reply tells the leader only that the follower is
  * alive and what it has committed: it acknowledges no entry and confirms no read. After any reply
  * but success, the group sends its own heartbeats until one succeeds.
  */
@@ -114,11 +119,34 @@ public final class SharedHeartbeats {
     }
   }
 
+  /**
+   * Delivers the heartbeats of many groups; no reply fails. One that could hold up the rest is
+   * declined: to a replica that is being opened, or that it would move to another term or role.
+   */
+  private static List<CompletableFuture<AppendEntriesReplyProto>> deliver(
+      FencedServer server, List<AppendEntriesRequestProto> requests) {
+    Map<RaftGroupId, RaftServer.Division> following = server.following();
+    List<CompletableFuture<AppendEntriesReplyProto>> replies = new ArrayList<>();
+    for (AppendEntriesRequestProto request : requests) {
+      RaftServer.Division replica =
+          following.get(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+      boolean routine =
+          replica != null
+              && request.getEntriesCount() == 0
+              && request.getLeaderTerm() == replica.getInfo().getCurrentTerm();
+      replies.add(
+          routine
+              ? server.append(request).exceptionally(failure -> HeartbeatRpc.DECLINED)
+              : CompletableFuture.completedFuture(HeartbeatRpc.DECLINED));
+    }
+    return replies;
+  }
+
   private void receive(
       List<AppendEntriesRequestProto> requests, StreamObserver<List<AppendEntriesReplyProto>> out) {
     FencedServer server = receiver;
     List<CompletableFuture<AppendEntriesReplyProto>> replies =
-        server == null ? List.of() : server.heartbeats(requests);
+        server == null ? List.of() : deliver(server, requests);
     // One slow group must not withhold the replies of the others.
     replies.forEach(
         reply -> {

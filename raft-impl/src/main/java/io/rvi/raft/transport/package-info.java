@@ -1,6 +1,7 @@
 /**
- * Extends Ratis's gRPC transport. The extensions work around defects in that transport, share
- * heartbeats between Raft groups, and confirm leadership for linearizable reads.
+ * Extends Ratis's gRPC transport, and declares what either transport needs from its node: {@link
+ * io.rvi.raft.transport.ReplicaChecks} and {@link io.rvi.raft.transport.LeadershipChecks}. For gRPC,
+ * read {@link io.rvi.raft.transport.PacedGrpc} first.
  */
 @NullMarked
 package io.rvi.raft.transport;

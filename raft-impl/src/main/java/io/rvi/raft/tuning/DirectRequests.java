@@ -1,5 +1,6 @@
 package io.rvi.raft.tuning;
 
+import io.rvi.raft.tuning.internal.RoutineAppends;
 import java.io.IOException;
 import java.util.function.Predicate;
 import org.apache.ratis.conf.RaftProperties;
@@ -24,34 +25,22 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles routine appends on the network thread that received them.
  *
- * <p>That thread serves many connections, so it must not wait. An append waits if it changes a
- * replica's term or role, overlaps the log, arrives during a vote, or fills the log writer's queue.
- * Such appends, and all other requests, go to a pool. A slow disk thus moves its own appends off
- * the network thread. The check takes no lock, so an append that races with a vote or a failed
- * write can still wait for that one disk operation.
+ * <p>That thread serves many connections, so it must not wait. Appends that are not {@link
+ * RoutineAppends routine} or arrive during a vote, and all other requests, go to a pool. The check
+ * takes no lock, so an append that races with a vote or a failed write can still wait for that one
+ * disk operation.
  */
 public final class DirectRequests implements ServerInterceptor {
-  private static final int BACKLOG_MAX = 16;
-
-  /** What a segment roll adds to the log writer's queue. */
-  private static final int ROLL_TASKS = 2;
-
   private final RaftServer server;
   private final Predicate<RaftServer.Division> isFenced;
 
-  /** Unwritten entries, those of the message included, that are sure to fit in the queue. */
-  private final long backlogMax;
+  private final RoutineAppends routine;
 
   /** {@code isFenced} tells, without waiting, whether a vote or append holds up a replica. */
   public DirectRequests(RaftServer server, Predicate<RaftServer.Division> isFenced) {
     this.server = server;
     this.isFenced = isFenced;
-    RaftProperties properties = server.getProperties();
-    long largestEntries =
-        RaftServerConfigKeys.Log.queueByteLimit(properties).getSize()
-            / RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSize();
-    long tasks = RaftServerConfigKeys.Log.queueElementLimit(properties);
-    this.backlogMax = Math.min(BACKLOG_MAX, Math.min(largestEntries, tasks / (1 + ROLL_TASKS)));
+    this.routine = new RoutineAppends(server.getProperties());
   }
 
   /** Must come after all other interceptors, so that their listeners run on the same thread. */
@@ -88,28 +77,7 @@ public final class DirectRequests implements ServerInterceptor {
 
   /** Whether a replica can take this append without waiting. */
   public boolean isRoutine(RaftServer.Division replica, Object append) {
-    DivisionInfo info = replica.getInfo();
-    if (info.getLifeCycleState() != LifeCycle.State.RUNNING || isFenced.test(replica)) {
-      return false;
-    }
-    try {
-      RaftLog log = replica.getRaftLog();
-      long next = log.getNextIndex();
-      long room = backlogMax - (next - 1 - log.getFlushIndex());
-      if (append instanceof AppendEntriesRequestProto request) {
-        return info.isFollower()
-            && info.getCurrentTerm() == request.getLeaderTerm()
-            && info.getLeaderId() != null
-            && request.getEntriesCount() < room
-            && (request.getEntriesCount() == 0 || request.getEntries(0).getIndex() == next);
-      }
-      // A leader that has been removed sleeps with its lock held.
-      return info.isLeaderReady()
-          && room > 0
-          && replica.getRaftConf().getPeer(replica.getId()) != null;
-    } catch (IllegalStateException closed) {
-      return false;
-    }
+    return !isFenced.test(replica) && routine.test(replica, append);
   }
 
   /** The callbacks of one call. */

@@ -29,6 +29,13 @@ final class AddressesTest {
     assertThat(Addresses.of(new Endpoint(host, 9_000))).isEqualTo(host + ":9000");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", "[::1]", "[fe80::1%eth0]", "app_node_1", "dns", "127.1"})
+  void shouldReadTheAddressesThatItWrites(String host) {
+    Endpoint endpoint = new Endpoint(host, 9_000);
+    assertThat(Addresses.parse(Addresses.of(endpoint))).isEqualTo(endpoint);
+  }
+
   /** Building a channel neither looks the name up nor connects. */
   @ParameterizedTest
   @ValueSource(strings = {"app_node_1", "node.1a", "dns", "unix"})

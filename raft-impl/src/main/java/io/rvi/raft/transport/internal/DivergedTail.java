@@ -1,4 +1,4 @@
-package io.rvi.raft.transport;
+package io.rvi.raft.transport.internal;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;

@@ -1,4 +1,4 @@
-package io.rvi.raft.transport;
+package io.rvi.raft.transport.internal;
 
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;

@@ -1,5 +1,7 @@
-package io.rvi.raft.transport;
+package io.rvi.raft.transport.internal;
 
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -22,15 +24,15 @@ final class ResentEntries {
   /** Delivers a request with entries. If they overlap the log, no other append may be in flight. */
   static CompletableFuture<AppendEntriesReplyProto> deliver(
       RaftServer.Division replica, AppendEntriesRequestProto request) throws IOException {
-    RaftServer server = replica.getRaftServer();
-    TermIndex last = TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
+    RaftServerAsynchronousProtocol server = (RaftServerAsynchronousProtocol) replica;
+    LogEntryProto last = request.getEntries(request.getEntriesCount() - 1);
     if (replica.getRaftConf().getLogEntryIndex() <= last.getIndex()
-        || !replica.getRaftLog().contains(last)) {
+        || !replica.getRaftLog().contains(TermIndex.valueOf(last))) {
       return server.appendEntriesAsync(request);
     }
     return server
         .appendEntriesAsync(
-            request.toBuilder().clearEntries().setPreviousLog(last.toProto()).build())
+            request.toBuilder().clearEntries().setPreviousLog(TermIndex.valueOf(last).toProto()).build())
         .thenApply(reply -> asReplyToBatch(reply, last.getIndex()));
   }
 

@@ -1,5 +1,7 @@
-package io.rvi.raft.transport;
+package io.rvi.raft.transport.internal;
 
+import io.rvi.raft.transport.ReplicaChecks;
+import java.util.function.Supplier;
 import io.rvi.raft.tuning.VoteFile;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -41,10 +43,11 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server as its gRPC services see it: appends, votes and election requests pass through the
- * replica's {@link AppendFence}, and all other calls are forwarded.
+ * The Ratis server as a transport sees it. Appends, votes and election requests pass through the
+ * node's {@link ReplicaChecks} and the replica's {@link AppendFence}. Every method may block, except
+ * where it says otherwise. Thread-safe.
  */
-final class FencedServer implements InvocationHandler {
+public final class FencedServer {
   private final RaftServer server;
   private final ReplicaChecks checks;
   private final long timeoutNanos;
@@ -55,38 +58,18 @@ final class FencedServer implements InvocationHandler {
 
   private record Guards(AppendFence fence, Refill refill, DivergedTail tail) {}
 
-  FencedServer(RaftServer server, ReplicaChecks checks) {
+  /** With {@code isEager}, a client's request stays on the thread that submits it. */
+  public FencedServer(RaftServer server, ReplicaChecks checks, boolean isEager) {
     this.server = server;
     this.checks = checks;
-    this.isEager = PacedGrpc.isEager(server.getProperties());
+    this.isEager = isEager;
     this.timeoutNanos =
         RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
             .toLong(TimeUnit.NANOSECONDS);
   }
 
-  RaftServer proxy() {
-    return (RaftServer)
-        Proxy.newProxyInstance(
-            RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, this);
-  }
-
-  @Override
-  public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-    try {
-      return switch (method.getName()) {
-        case "appendEntriesAsync" -> append((AppendEntriesRequestProto) arguments[0]);
-        case "submitClientRequestAsync" -> submit((RaftClientRequest) arguments[0]);
-        case "requestVote" -> vote((RequestVoteRequestProto) arguments[0]);
-        case "startLeaderElection" -> campaign((StartLeaderElectionRequestProto) arguments[0]);
-        default -> method.invoke(server, arguments);
-      };
-    } catch (InvocationTargetException e) {
-      throw e.getTargetException();
-    }
-  }
-
   /** Ratis would pass the request to a pool, and block this thread until the pool has taken it. */
-  private CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
+  public CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
     try {
       Optional<ByteString> answer =
           request.is(TypeCase.STALEREAD)
@@ -109,16 +92,30 @@ final class FencedServer implements InvocationHandler {
     }
   }
 
-  private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
+  /** Delivers a leader's entries or heartbeat. */
+  public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) {
     try {
-      RaftServer.Division replica = replica(request.getServerRequest());
+      return append(replica(request.getServerRequest()), request);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Delivers a leader's entries or heartbeat to the replica that they are for. */
+  public CompletableFuture<AppendEntriesReplyProto> append(
+      RaftServer.Division replica, AppendEntriesRequestProto request) {
+    try {
       checks.admit(replica, request);
       Guards own = guards(replica);
       RaftLog log = replica.getRaftLog();
       return own.refill()
           .append(replica, own.fence(), request)
-          .thenApply(reply -> ifTermIsStored(replica, reply))
-          .thenApply(reply -> own.tail().withResumeIndex(log, request, reply));
+          .thenApply(
+              reply ->
+                  FencedAcknowledgements.check(
+                      replica,
+                      request.getLeaderTerm(),
+                      own.tail().withResumeIndex(log, request, ifTermIsStored(replica, reply))));
     } catch (IOException | IllegalStateException e) { // The latter: its log is not open.
       return CompletableFuture.failedFuture(e);
     }
@@ -134,30 +131,8 @@ final class FencedServer implements InvocationHandler {
     return reply;
   }
 
-  /**
-   * Delivers the heartbeats of many groups; no reply fails. One that could hold up the rest is
-   * declined: to a replica that is being opened, or that it would move to another term or role.
-   */
-  List<CompletableFuture<AppendEntriesReplyProto>> heartbeats(
-      List<AppendEntriesRequestProto> requests) {
-    Map<RaftGroupId, RaftServer.Division> following = following();
-    List<CompletableFuture<AppendEntriesReplyProto>> replies = new ArrayList<>();
-    for (AppendEntriesRequestProto request : requests) {
-      RaftServer.Division replica =
-          following.get(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
-      boolean routine =
-          replica != null
-              && request.getEntriesCount() == 0
-              && request.getLeaderTerm() == replica.getInfo().getCurrentTerm();
-      replies.add(
-          routine
-              ? append(request).exceptionally(failure -> HeartbeatRpc.DECLINED)
-              : CompletableFuture.completedFuture(HeartbeatRpc.DECLINED));
-    }
-    return replies;
-  }
-
-  private synchronized Map<RaftGroupId, RaftServer.Division> following() {
+  /** The running followers that have had a request. Does not wait for a replica that is opening. */
+  public synchronized Map<RaftGroupId, RaftServer.Division> following() {
     Map<RaftGroupId, RaftServer.Division> following = new HashMap<>();
     for (RaftServer.Division replica : guards.keySet()) {
       DivisionInfo info = replica.getInfo();
@@ -168,7 +143,8 @@ final class FencedServer implements InvocationHandler {
     return following;
   }
 
-  private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+  /** Answers a candidate. */
+  public RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
     RaftServer.Division replica = replica(request.getServerRequest());
     if (replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
       enableVoting(replica, request);
@@ -176,7 +152,7 @@ final class FencedServer implements InvocationHandler {
     checks.contacted(replica, RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
     OptionalLong veto = checks.veto(replica, request);
     if (veto.isPresent()) {
-      return CandidateTransport.rejection(request, veto.getAsLong());
+      return Candidacy.rejection(request, veto.getAsLong());
     }
     RequestVoteReplyProto reply =
         request.getPreVote()
@@ -184,9 +160,13 @@ final class FencedServer implements InvocationHandler {
             : guards(replica)
                 .fence()
                 .exclusively(() -> UnknownCandidates.vote(server, replica, request));
+    // Granting a real vote raises the term, so a vote granted in term 0 is a pre-vote.
+    if (reply.getTerm() == 0 && checks.delaysFirstElection(replica.getMemberId().getGroupId())) {
+      return Candidacy.rejection(request, 0);
+    }
     // Ratis shuts down a candidate that is not a voter, even one that is waiting to be added.
     // Only the catalog decides when a replica is no longer needed.
-    return reply.toBuilder().setShouldShutdown(false).build();
+    return EmptyLogVotes.counted(reply).toBuilder().setShouldShutdown(false).build();
   }
 
   /**
@@ -216,7 +196,8 @@ final class FencedServer implements InvocationHandler {
                 .build());
   }
 
-  private StartLeaderElectionReplyProto campaign(StartLeaderElectionRequestProto request)
+  /** Answers a leader that is transferring its leadership here. */
+  public StartLeaderElectionReplyProto campaign(StartLeaderElectionRequestProto request)
       throws IOException {
     RaftServer.Division replica = replica(request.getServerRequest());
     if (!checks.mayTakeOver(replica.getMemberId().getGroupId())) {
@@ -228,12 +209,21 @@ final class FencedServer implements InvocationHandler {
   }
 
   /** Whether an append to this replica would have to wait for its fence. */
-  synchronized boolean isFenced(RaftServer.Division replica) {
+  public synchronized boolean isFenced(RaftServer.Division replica) {
     Guards own = guards.get(replica);
     return own != null && own.fence().isLocked();
   }
 
-  private RaftServer.Division replica(RaftRpcRequestProto request) throws IOException {
+  /**
+   * Runs a call while no vote of the replica can begin, and so none can make the call wait for the
+   * disk. Returns null at once if a vote or an append is being delivered.
+   */
+  public <T> @Nullable T ifUnfenced(RaftServer.Division replica, Supplier<@Nullable T> call) {
+    return guards(replica).fence().ifFree(call);
+  }
+
+  /** The replica that a request is for. Waits while it is being opened. */
+  public RaftServer.Division replica(RaftRpcRequestProto request) throws IOException {
     return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
   }
 

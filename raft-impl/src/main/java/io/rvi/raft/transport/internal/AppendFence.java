@@ -1,5 +1,8 @@
-package io.rvi.raft.transport;
+package io.rvi.raft.transport.internal;
 
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -71,6 +74,18 @@ final class AppendFence {
     return delivery.isLocked();
   }
 
+  /** Runs a call while no vote can begin. Returns null at once if a vote or append has the fence. */
+  <T> @Nullable T ifFree(Supplier<@Nullable T> call) {
+    if (!delivery.tryLock()) {
+      return null;
+    }
+    try {
+      return call.get();
+    } finally {
+      delivery.unlock();
+    }
+  }
+
   /** Runs a call that may raise the term, with no append in flight. */
   <T> T exclusively(CheckedSupplier<T, IOException> call) throws IOException {
     lock();
@@ -86,7 +101,7 @@ final class AppendFence {
       RaftServer.Division replica, AppendEntriesRequestProto request) throws IOException {
     RaftLog log = replica.getRaftLog();
     CheckedSupplier<CompletableFuture<AppendEntriesReplyProto>, IOException> deliver =
-        () -> replica.getRaftServer().appendEntriesAsync(withVerifiedCommit(log, request));
+        () -> ((RaftServerAsynchronousProtocol) replica).appendEntriesAsync(withVerifiedCommit(log, request));
     return (canAdvanceTerm(replica, request) ? exclusively(deliver) : deliver.get())
         .thenApply(reply -> withMatchIndex(log, request, reply));
   }
@@ -126,7 +141,8 @@ final class AppendFence {
       RaftLog log, AppendEntriesRequestProto heartbeat, AppendEntriesReplyProto reply) {
     long previous = heartbeat.getPreviousLog().getIndex();
     // In this order: an append joins inFlight before it releases the lock.
-    boolean flushed = !delivery.isLocked() && inFlight.isDone() && log.getFlushIndex() >= previous;
+    boolean delivering = delivery.isLocked() && !delivery.isHeldByCurrentThread();
+    boolean flushed = !delivering && inFlight.isDone() && log.getFlushIndex() >= previous;
     return flushed && heartbeat.hasPreviousLog() && reply.getResult() == AppendResult.SUCCESS
         ? reply.toBuilder().setMatchIndex(previous).build()
         : reply;

@@ -1,4 +1,4 @@
-package io.rvi.raft.transport;
+package io.rvi.raft.transport.internal;
 
 import io.rvi.raft.storage.RefillMarker;
 import java.io.IOException;

@@ -1,8 +1,11 @@
-package io.rvi.raft.transport;
+package io.rvi.raft.transport.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.raft.transport.FencedAcknowledgements.Fence;
+import org.apache.ratis.server.DivisionInfo;
+import io.rvi.raft.Fakes;
+import java.util.Map;
+import org.apache.ratis.server.RaftServer;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -20,10 +23,9 @@ final class FencedAcknowledgementsTest {
   @Test
   void shouldNotAcknowledgeEntriesToALeaderAgainstWhichItHasVoted() {
     // given a follower that took entries in term 1 and voted in term 2 before they were in its log
-    Fence fence = fence(1, 2);
 
     // when
-    AppendEntriesReplyProto sent = fence.fenced(reply(AppendResult.SUCCESS, 1));
+    AppendEntriesReplyProto sent = check(1, 2, reply(AppendResult.SUCCESS, 1));
 
     // then the old leader learns of the term, and of which of its messages this is the answer
     assertThat(sent.getResult()).isEqualTo(AppendResult.NOT_LEADER);
@@ -37,9 +39,8 @@ final class FencedAcknowledgementsTest {
     AppendEntriesReplyProto success = reply(AppendResult.SUCCESS, 1);
     AppendEntriesReplyProto lacking = reply(AppendResult.INCONSISTENCY, 1);
 
-    assertThat(fence(1, 1).fenced(success)).isSameAs(success);
-    assertThat(fence(1, 0).fenced(success)).as("a replica that is gone").isSameAs(success);
-    assertThat(fence(1, 2).fenced(lacking)).isSameAs(lacking);
+    assertThat(check(1, 1, success)).isSameAs(success);
+    assertThat(check(1, 2, lacking)).isSameAs(lacking);
   }
 
   @Test
@@ -47,13 +48,14 @@ final class FencedAcknowledgementsTest {
     // given a follower that names the term which it was in when the entries came
     AppendEntriesReplyProto success = reply(AppendResult.SUCCESS, 1);
 
-    assertThat(fence(2, 2).fenced(success)).isSameAs(success);
+    assertThat(check(2, 2, success)).isSameAs(success);
   }
 
-  private static Fence fence(long leaderTerm, long currentTerm) {
-    Fence fence = new Fence(group -> group.equals(GROUP) ? currentTerm : 0);
-    fence.onRequest(AppendEntriesRequestProto.newBuilder().setLeaderTerm(leaderTerm).build());
-    return fence;
+  private static AppendEntriesReplyProto check(
+      long leaderTerm, long currentTerm, AppendEntriesReplyProto reply) {
+    DivisionInfo info = Fakes.answering(DivisionInfo.class, Map.of("getCurrentTerm", currentTerm));
+    return FencedAcknowledgements.check(
+        Fakes.answering(RaftServer.Division.class, Map.of("getInfo", info)), leaderTerm, reply);
   }
 
   private static AppendEntriesReplyProto reply(AppendResult result, long term) {

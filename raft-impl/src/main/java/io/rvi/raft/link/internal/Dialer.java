@@ -1,0 +1,111 @@
+package io.rvi.raft.link.internal;
+
+import java.util.ArrayList;
+import java.util.concurrent.BlockingQueue;
+import org.apache.ratis.protocol.ClientId;
+import java.util.Collection;
+import java.util.concurrent.ConcurrentHashMap;
+import io.rvi.raft.link.internal.tcp.Connection;
+import java.time.Duration;
+import io.rvi.spi.Endpoint;
+import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.link.internal.tcp.GrpcPeerException;
+import java.io.IOException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.List;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.conf.RaftProperties;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.Uninterruptibles;
+import org.apache.ratis.client.RaftClientConfigKeys;
+
+/**
+ * Opens connections to nodes, on the transport that the settings require. If they require none, it
+ * uses the transport that each node speaks, so that a client of an older cluster needs no new
+ * setting. Thread-safe.
+ */
+public final class Dialer {
+  /** A node that accepts a connection answers at once, unless it is paused or starved. */
+  private static final Duration DETECTION_MAX = Duration.ofSeconds(3);
+
+  private final RaftProperties properties;
+  private final Supplier<NetworkThread> network;
+
+  /** The nodes that have answered in gRPC, until a connection to them breaks. */
+  private final Set<Endpoint> grpcNodes = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Opens nothing yet.
+   *
+   * @param properties the Ratis configuration of a client
+   * @param network supplies a reference, which the connection releases when it closes
+   */
+  public Dialer(RaftProperties properties, Supplier<NetworkThread> network) {
+    this.properties = properties;
+    this.network = network;
+  }
+
+  /** A transport that connects with its first request. */
+  public ClientRpc open(RaftPeer node, Endpoint endpoint, ClientId client) {
+    Transport required = Transport.requiredBy(properties).orElse(null);
+    if (required == Transport.GRPC || grpcNodes.contains(endpoint)) {
+      return new GrpcRpc(node, client, properties);
+    }
+    Duration timeout =
+        Duration.ofNanos(
+            RaftClientConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.NANOSECONDS));
+    ClientRpc tcp = new TcpRpc(network.get(), endpoint, timeout, Frame.bodyBytesMax(properties));
+    return required == Transport.TCP
+        ? tcp
+        : new NegotiatingRpc(
+            tcp,
+            () -> {
+              grpcNodes.add(endpoint);
+              return new GrpcRpc(node, client, properties);
+            });
+  }
+
+  /** A request to a node has failed. The node may return with the other transport. */
+  public void forget(Endpoint endpoint) {
+    grpcNodes.remove(endpoint);
+  }
+
+  /** The transport of the first of these nodes to answer; empty if none does. Blocks. */
+  public static Optional<Transport> detect(Collection<Endpoint> nodes) {
+    NetworkThread network = NetworkThread.shared();
+    BlockingQueue<Optional<Transport>> answers = new LinkedBlockingQueue<>();
+    List<Connection> connections = new ArrayList<>();
+    try {
+      for (Endpoint node : nodes) {
+        Connection connection = new Connection(network, node, 0, new Connection.Listener() {});
+        connections.add(connection);
+        connection.call(
+            Frame.Kind.PING,
+            Empty.getDefaultInstance(),
+            DETECTION_MAX,
+            (reply, failure) -> answers.add(transportOf(failure)));
+      }
+      Optional<Transport> found = Optional.empty();
+      for (int i = 0; i < nodes.size() && found.isEmpty(); i++) {
+        found = Uninterruptibles.takeUninterruptibly(answers);
+      }
+      return found;
+    } finally {
+      connections.forEach(Connection::close);
+      network.release();
+    }
+  }
+
+  private static Optional<Transport> transportOf(@Nullable IOException failure) {
+    if (failure == null) {
+      return Optional.of(Transport.TCP);
+    }
+    return failure instanceof GrpcPeerException ? Optional.of(Transport.GRPC) : Optional.empty();
+  }
+}

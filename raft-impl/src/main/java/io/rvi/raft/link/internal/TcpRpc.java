@@ -1,0 +1,100 @@
+package io.rvi.raft.link.internal;
+
+import io.rvi.raft.link.internal.tcp.ClientReplies;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import io.rvi.raft.link.internal.tcp.Connection;
+import java.time.Duration;
+import io.rvi.spi.Endpoint;
+import java.util.concurrent.Executor;
+import io.rvi.raft.link.internal.tcp.Frame;
+import org.apache.ratis.protocol.GroupListRequest;
+import java.io.IOException;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecutors;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
+
+/** One TCP connection from a client to a node. */
+final class TcpRpc implements ClientRpc {
+  private final NetworkThread network;
+  private final Connection connection;
+  private final Duration timeout;
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  /** Completes the requests in order. It is a pool's, because callers' callbacks may block. */
+  private volatile Executor completions;
+
+  /** Takes over one reference to {@code network}. */
+  TcpRpc(NetworkThread network, Endpoint endpoint, Duration timeout, int frameBytesMax) {
+    this.network = network;
+    this.connection = new Connection(network, endpoint, frameBytesMax, new Connection.Listener() {});
+    this.timeout = timeout;
+    this.completions = MoreExecutors.newSequentialExecutor(network.blocking());
+  }
+
+  @Override
+  public CompletableFuture<RaftClientReply> send(RaftClientRequest request) {
+    Executor executor = completions;
+    CompletableFuture<RaftClientReply> result = new CompletableFuture<>();
+    connection.call(
+        Frame.Kind.CLIENT,
+        ClientProtoUtils.toRaftClientRequestProto(request),
+        timeout,
+        (reply, failure) -> executor.execute(() -> complete(result, request, reply, failure)));
+    return result;
+  }
+
+  private static void complete(
+      CompletableFuture<RaftClientReply> result,
+      RaftClientRequest request,
+      @Nullable MessageLite reply,
+      @Nullable IOException failure) {
+    if (reply instanceof RaftClientReplyProto proto) {
+      try {
+        result.complete(ClientReplies.fromProto(request, proto));
+      } catch (RuntimeException malformed) {
+        result.completeExceptionally(new IOException("the reply is malformed", malformed));
+      }
+    } else {
+      result.completeExceptionally(Objects.requireNonNull(failure));
+    }
+  }
+
+  @Override
+  public RaftClientReply administer(RaftClientRequest request) throws IOException {
+    if (request instanceof SetConfigurationRequest voters) {
+      MessageLite proto = ClientProtoUtils.toSetConfigurationRequestProto(voters);
+      return ClientProtoUtils.toRaftClientReply(
+          (RaftClientReplyProto) connection.await(Frame.Kind.SET_VOTERS, proto, timeout));
+    }
+    MessageLite proto = ClientProtoUtils.toGroupListRequestProto((GroupListRequest) request);
+    return ClientProtoUtils.toGroupListReply(
+        (GroupListReplyProto) connection.await(Frame.Kind.LIST_GROUPS, proto, timeout));
+  }
+
+  @Override
+  public void prepare() {
+    Frame.Kind.CLIENT.parser(); // Initializes the classes of Ratis's messages.
+  }
+
+  @Override
+  public void completeDirectly() {
+    completions = Runnable::run;
+  }
+
+  @Override
+  public void close() {
+    if (closed.compareAndSet(false, true)) {
+      connection.close();
+      network.release();
+    }
+  }
+}

@@ -1,0 +1,284 @@
+package io.rvi.raft.link.internal.tcp;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import io.rvi.spi.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import java.net.UnknownHostException;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
+import java.util.concurrent.Future;
+import org.apache.ratis.util.IOUtils;
+import java.util.Iterator;
+
+/**
+ * An outgoing connection, which is dialled by its first request and never again. Requests leave in
+ * the order of the calls. Each ends exactly once: with its reply, its timeout or the end of the
+ * connection.
+ *
+ * <p>Any thread may call and close. All state and all callbacks belong to the network thread.
+ */
+public final class Connection {
+  /** Senders bound their own requests. This limit only catches one that fails to. */
+  private static final int PENDING_MAX = 65_536;
+
+  /** A new dial does not inherit TCP's backoff. Slow links get time for a retransmission. */
+  private static final Duration CONNECT_MAX = Duration.ofSeconds(4);
+
+  /** Receives either the reply to a request or its failure. Must not block. */
+  public interface Callback {
+    /** A reply has the class that belongs to the kind of its request. */
+    void ended(@Nullable MessageLite reply, @Nullable IOException failure);
+  }
+
+  /** Hears of changes of the connection. Must not block. */
+  public interface Listener {
+    /** The connection {@link #hasRoom has room} again. */
+    default void drained() {}
+
+    /** The connection has ended, and all its requests are about to fail. */
+    default void ended(Connection connection, IOException cause) {}
+  }
+
+  private record Call(Frame.Kind kind, Callback callback, @Nullable Future<?> timeout) {}
+
+  private final NetworkThread network;
+  private final Endpoint endpoint;
+  private final int bodyBytesMax;
+  private final Listener listener;
+  private final Map<Long, Call> pending = new LinkedHashMap<>();
+
+  /** The requests that wait for the dial or for the end of this turn of the loop. */
+  private final Queue<Frame> unsent = new ArrayDeque<>();
+
+  private long nextId;
+  private boolean dialled;
+  private @Nullable Channel channel;
+  private boolean connected;
+  private boolean flushQueued;
+  private @Nullable IOException end;
+
+  /** Does not dial yet. */
+  public Connection(NetworkThread network, Endpoint endpoint, int bodyBytesMax, Listener listener) {
+    this.network = network;
+    this.endpoint = endpoint;
+    this.bodyBytesMax = bodyBytesMax;
+    this.listener = listener;
+  }
+
+  /**
+   * Sends a request. If the network thread has ended, the caller's thread reports the failure.
+   *
+   * @param timeout null to wait for as long as the connection lasts
+   */
+  public void call(
+      Frame.Kind kind, MessageLite request, @Nullable Duration timeout, Callback callback) {
+    if (network.loop().inEventLoop()) {
+      start(kind, request, timeout, callback);
+    } else if (!network.submit(() -> start(kind, request, timeout, callback))) {
+      callback.ended(null, closed());
+    }
+  }
+
+  /** Sends a request and waits for its reply. Not for the network thread. */
+  public MessageLite await(Frame.Kind kind, MessageLite request, Duration timeout)
+      throws IOException {
+    CompletableFuture<MessageLite> result = new CompletableFuture<>();
+    call(
+        kind,
+        request,
+        timeout,
+        (reply, failure) -> {
+          if (reply != null) {
+            result.complete(reply);
+          } else {
+            result.completeExceptionally(Objects.requireNonNull(failure));
+          }
+        });
+    return IOUtils.getFromFuture(result, () -> kind + " to " + endpoint);
+  }
+
+  /** Whether the peer keeps up with what was sent. Only for the network thread. */
+  public boolean hasRoom() {
+    return !connected || Objects.requireNonNull(channel).isWritable();
+  }
+
+  /** Fails every request in flight, without waiting. */
+  public void close() {
+    if (network.loop().inEventLoop()) {
+      end(closed());
+    } else {
+      var unused = network.submit(() -> end(closed()));
+    }
+  }
+
+  private IOException closed() {
+    return new IOException("the connection to " + endpoint + " was closed");
+  }
+
+  private void start(
+      Frame.Kind kind, MessageLite request, @Nullable Duration timeout, Callback callback) {
+    if (end == null && network.loop().isShuttingDown()) {
+      end(closed());
+    }
+    if (end != null || pending.size() >= PENDING_MAX) {
+      callback.ended(
+          null, end != null ? end : new IOException(endpoint + " has too many open requests"));
+      return;
+    }
+    long id = nextId++;
+    pending.put(id, new Call(kind, callback, timeout == null ? null : limit(id, timeout)));
+    unsent.add(new Frame(kind, id, request));
+    if (connected && !flushQueued) {
+      flushQueued = network.submit(this::flush);
+    } else if (!dialled) {
+      dialled = true;
+      network.opened(this);
+      network.blocking().execute(this::resolve);
+    }
+  }
+
+  private Future<?> limit(long id, Duration timeout) {
+    return network
+        .loop()
+        .schedule(
+            () -> fail(id, new TimeoutIOException(endpoint + " did not respond in " + timeout.toMillis() + " ms")),
+            timeout.toNanos(),
+            TimeUnit.NANOSECONDS);
+  }
+
+  /** The requests of one turn of the loop leave in one system call. */
+  private void flush() {
+    flushQueued = false;
+    Channel open = Objects.requireNonNull(channel);
+    for (Frame frame = unsent.poll(); frame != null; frame = unsent.poll()) {
+      try {
+        if (pending.containsKey(frame.id())) { // Otherwise it timed out during the dial.
+          var unused = open.write(frame.encode(open.alloc(), bodyBytesMax), open.voidPromise());
+        }
+      } catch (IOException tooLarge) {
+        fail(frame.id(), tooLarge);
+      } catch (OutOfMemoryError e) {
+        end(new IOException("no memory for a message to " + endpoint, e));
+      }
+    }
+    open.flush();
+  }
+
+  /** Runs on the pool, because a lookup can block. */
+  private void resolve() {
+    try {
+      Iterator<InetAddress> addresses = List.of(InetAddress.getAllByName(endpoint.host())).iterator();
+      var unused = network.submit(() -> dial(addresses));
+    } catch (UnknownHostException e) {
+      var unused = network.submit(() -> end(new IOException("unknown host " + endpoint.host(), e)));
+    }
+  }
+
+  private void dial(Iterator<InetAddress> addresses) {
+    if (end != null) {
+      return;
+    }
+    InetSocketAddress address = new InetSocketAddress(addresses.next(), endpoint.port());
+    ChannelFuture dial = network.connect(address, CONNECT_MAX, bodyBytesMax, new Replies());
+    channel = dial.channel();
+    // Without a free file descriptor, the listener runs on another thread.
+    var unused = dial.addListener(done -> network.submit(() -> dialEnded(done.cause(), addresses)));
+  }
+
+  private void dialEnded(@Nullable Throwable failure, Iterator<InetAddress> addresses) {
+    if (failure == null && end == null) {
+      connected = true;
+      flush();
+    } else if (failure != null && addresses.hasNext()) {
+      dial(addresses);
+    } else if (failure != null) {
+      end(new IOException("can't connect to " + endpoint + ": " + failure.getMessage(), failure));
+    }
+  }
+
+  private @Nullable Call remove(long id) {
+    Call call = pending.remove(id);
+    if (call != null && call.timeout() != null) {
+      call.timeout().cancel(false);
+    }
+    return call;
+  }
+
+  private void fail(long id, IOException cause) {
+    Call call = remove(id);
+    if (call != null) {
+      call.callback().ended(null, cause);
+    }
+  }
+
+  private void end(IOException cause) {
+    if (end != null) {
+      return;
+    }
+    end = cause;
+    network.ended(this);
+    unsent.clear();
+    if (channel != null && channel.isRegistered()) {
+      var unused = channel.close();
+    }
+    listener.ended(this, cause);
+    List.copyOf(pending.keySet()).forEach(id -> fail(id, cause));
+  }
+
+  /** The inbound side of the channel. */
+  private final class Replies extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      Frame frame = (Frame) message;
+      Call call = pending.get(frame.id());
+      if (call == null) {
+        return; // It has timed out.
+      }
+      if (frame.body() instanceof StringValue cause) {
+        fail(frame.id(), new IOException(endpoint + " failed: " + cause.getValue()));
+      } else if (frame.kind() == call.kind().reply()) {
+        var unused = remove(frame.id());
+        call.callback().ended(frame.body(), null);
+      } else {
+        end(new IOException(endpoint + " answered " + call.kind() + " with " + frame.kind()));
+      }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+      if (context.channel().isWritable()) {
+        // Netty can report this from within a write.
+        var unused = network.submit(listener::drained);
+      }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      end(new IOException(endpoint + " closed the connection"));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      end(
+          cause instanceof GrpcPeerException mismatch
+              ? mismatch
+              : new IOException("the connection to " + endpoint + " failed: " + cause, cause));
+    }
+  }
+}

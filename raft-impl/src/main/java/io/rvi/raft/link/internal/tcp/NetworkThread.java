@@ -1,0 +1,190 @@
+package io.rvi.raft.link.internal.tcp;
+
+import java.util.function.Function;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.time.Duration;
+import io.rvi.spi.Endpoint;
+import java.util.concurrent.Executor;
+import java.util.HashSet;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.netty.bootstrap.Bootstrap;
+import org.apache.ratis.thirdparty.io.netty.bootstrap.ServerBootstrap;
+import org.apache.ratis.thirdparty.io.netty.buffer.PooledByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.channel.AdaptiveRecvByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInitializer;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoop;
+import org.apache.ratis.thirdparty.io.netty.channel.WriteBufferWaterMark;
+import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.SocketChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioSocketChannel;
+import org.apache.ratis.thirdparty.io.netty.handler.flush.FlushConsolidationHandler;
+import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+
+/**
+ * One Netty event loop, with a pool for the work that may block. A node or client uses a single
+ * loop for all its connections, so that a request and the messages that it causes need no handoff.
+ * It uses NIO, whose sockets other threads may safely write to. It ends when its last reference is released. Thread-safe.
+ */
+public final class NetworkThread {
+  /** A connection counts as full above the upper mark, until it has drained to the lower one. */
+  private static final WriteBufferWaterMark UNSENT_BYTES =
+      new WriteBufferWaterMark(512 << 10, 1 << 20);
+
+  private static final int READ_BYTES_MIN = 2 << 10;
+  private static final int READ_BYTES_MAX = 1 << 20;
+  private static final int BACKLOG = 1_024;
+  private static final long IDLE_THREAD_S = 2;
+  private static final long CLOSE_MAX_S = 5;
+
+  /** Guarded by the class. */
+  private static @Nullable NetworkThread shared;
+
+  private final EventLoop loop;
+  private final ThreadPoolExecutor blocking;
+  private final AtomicInteger references = new AtomicInteger(1);
+
+  /** The outgoing connections that have yet to end. Only for the loop. */
+  private final Set<Connection> connections = new HashSet<>();
+
+  /** Creates one with a single reference. Its threads start when they are first needed. */
+  public NetworkThread(String name) {
+    ThreadFactory threads = new DefaultThreadFactory(name + "-network", true);
+    this.loop = new NioEventLoopGroup(1, threads).next();
+    this.blocking =
+        new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            IDLE_THREAD_S,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            new ThreadFactoryBuilder().setDaemon(true).setNameFormat(name.replace("%", "%%") + "-worker-%d").build(),
+            (task, closed) -> task.run());
+  }
+
+  /** A reference to the one that the JVM's occasional requests between nodes share. */
+  public static synchronized NetworkThread shared() {
+    if (shared == null || shared.references.getAndUpdate(n -> n == 0 ? 0 : n + 1) == 0) {
+      shared = new NetworkThread("raft-links");
+    }
+    return shared;
+  }
+
+  /** Adds a reference, unless this has ended. */
+  public NetworkThread retain() {
+    references.updateAndGet(n -> n == 0 ? 0 : n + 1);
+    return this;
+  }
+
+  /** Drops a reference. The last one closes all connections, without waiting. */
+  public void release() {
+    if (references.getAndUpdate(n -> Math.max(0, n - 1)) == 1) {
+      loop.execute(this::end);
+    }
+  }
+
+  /** Netty would close the channels, but not fail the requests that still wait for a dial. */
+  private void end() {
+    var unused = loop.parent().shutdownGracefully(0, CLOSE_MAX_S, TimeUnit.SECONDS);
+    List.copyOf(connections).forEach(Connection::close);
+    blocking.shutdown();
+  }
+
+  void opened(Connection connection) {
+    connections.add(connection);
+  }
+
+  void ended(Connection connection) {
+    connections.remove(connection);
+  }
+
+  /** Waits, for a bounded time, until the last release has closed all connections. */
+  public void awaitEnd() {
+    var unused = loop.terminationFuture().awaitUninterruptibly(CLOSE_MAX_S, TimeUnit.SECONDS);
+  }
+
+  public EventLoop loop() {
+    return loop;
+  }
+
+  /** Queues a task for the loop. Returns false, and drops the task, if the loop has ended. */
+  public boolean submit(Runnable task) {
+    try {
+      loop.execute(task);
+      return true;
+    } catch (RejectedExecutionException ended) {
+      return false;
+    }
+  }
+
+  /**
+   * Runs each task on a thread of its own, so callers must bound their tasks. After the last
+   * release, the caller's thread runs the task.
+   */
+  public Executor blocking() {
+    return blocking;
+  }
+
+  /** Accepts connections, each of which delivers its frames to a new handler. Blocks. */
+  public void listen(Endpoint endpoint, int bodyBytesMax, Function<Channel, ChannelHandler> handlers)
+      throws IOException {
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loop)
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_BACKLOG, BACKLOG)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childHandler(initializer(bodyBytesMax, handlers))
+            .bind(new InetSocketAddress(endpoint.host(), endpoint.port()))
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      throw new IOException("can't listen at " + endpoint, bound.cause());
+    }
+  }
+
+  ChannelFuture connect(
+      InetSocketAddress address, Duration timeout, int bodyBytesMax, ChannelHandler handler) {
+    return new Bootstrap()
+        .group(loop)
+        .channel(NioSocketChannel.class)
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(timeout.toMillis()))
+        .handler(initializer(bodyBytesMax, channel -> handler))
+        .connect(address);
+  }
+
+  private static ChannelHandler initializer(int bodyBytesMax, Function<Channel, ChannelHandler> handlers) {
+    return new ChannelInitializer<SocketChannel>() {
+      @Override
+      protected void initChannel(SocketChannel channel) {
+        channel
+            .config()
+            .setTcpNoDelay(true)
+            .setKeepAlive(true)
+            .setAllocator(PooledByteBufAllocator.DEFAULT)
+            .setWriteBufferWaterMark(UNSENT_BYTES)
+            .setRecvByteBufAllocator(
+                new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_MIN, READ_BYTES_MAX));
+        channel
+            .pipeline()
+            .addLast(
+                new FrameDecoder(bodyBytesMax),
+                handlers.apply(channel));
+      }
+    };
+  }
+}

@@ -1,0 +1,48 @@
+package io.rvi.raft.node;
+import io.rvi.raft.link.internal.Dialer;
+import io.rvi.spi.Endpoint;
+import java.util.HashMap;
+import java.util.Map;
+import io.rvi.api.NodeId;
+import io.rvi.spi.NodeSpec;
+import io.rvi.raft.config.RaftSettings;
+import io.rvi.spi.StartException;
+import io.rvi.raft.link.internal.Transport;
+
+
+/**
+ * Decides which transport a node uses, so that an upgrade with unchanged settings splits no cluster.
+ *
+ * <p>The settings come first. Otherwise a node that holds groups keeps the transport that its
+ * directory records, or gRPC if an earlier release created it. A node without groups is new or was
+ * wiped: it follows its running peers, and uses TCP if none answers.
+ */
+final class TransportChoice {
+  private TransportChoice() {}
+
+  /** Returns the spec with settings that require the chosen transport, and records the choice. */
+  static NodeSpec apply(NodeSpec spec, NodeDirectory directory, GroupRegistry registry)
+      throws StartException {
+    Transport stored = directory.transport();
+    Transport chosen =
+        RaftSettings.requiredTransport(spec.settings())
+            .orElseGet(() -> registry.entries().isEmpty() ? ofPeers(spec) : stored);
+    if (chosen != stored) {
+      directory.recordTransport(chosen);
+    }
+    return new NodeSpec(
+        spec.cluster(),
+        spec.id(),
+        spec.listen(),
+        spec.peers(),
+        spec.dataDir(),
+        spec.services(),
+        RaftSettings.requiring(spec.settings(), chosen));
+  }
+
+  private static Transport ofPeers(NodeSpec spec) {
+    Map<NodeId, Endpoint> others = new HashMap<>(spec.peers());
+    others.remove(spec.id());
+    return Dialer.detect(others.values()).orElse(Transport.TCP);
+  }
+}

@@ -1,0 +1,129 @@
+package io.rvi.raft.transport.internal;
+import org.apache.ratis.server.leader.FollowerInfo;
+import io.rvi.raft.transport.LeadershipChecks;
+import org.apache.ratis.server.leader.LogAppender;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.raft.transport.StepDown;
+import java.util.function.Supplier;
+import org.apache.ratis.util.TimeoutExecutor;
+
+
+/**
+ * Starts and stops one appender of either transport. It registers the appender for leadership
+ * checks, and corrects how Ratis's leader handles appenders during a voter change. Thread-safe.
+ */
+public final class AppenderLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(AppenderLifecycle.class);
+
+  private final LogAppender appender;
+  private final LeadershipChecks checks;
+  private final ReplicaChecks replicas;
+
+  /** Does not call the appender, which may still be under construction. */
+  public AppenderLifecycle(LogAppender appender, LeadershipChecks checks, ReplicaChecks replicas) {
+    this.appender = appender;
+    this.checks = checks;
+    this.replicas = replicas;
+  }
+
+  /** Runs {@code begin}, unless the follower is neither a voter nor about to become one. */
+  public void start(Runnable begin) {
+    if (!isBootstrapping() && !followerIsVoter()) {
+      // A leader elected during a removal completes it but keeps the removed node's appender, and
+      // then can never add that node again. For a non-voter, restart only removes the appender.
+      appender.getLeaderState().restart(appender);
+      return;
+    }
+    begin.run();
+    checks.started(appender);
+    if (!appender.isRunning()) {
+      checks.ended(appender); // It was stopped, or its group closed, before it was registered.
+    }
+    scheduleStagingCheck();
+  }
+
+  /**
+   * Stops the appender through {@code end}.
+   *
+   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted, and
+   * those voters receive nothing until the next election. Another restart is no cure: Ratis would
+   * then add no voter while this follower is down. The leader therefore steps down.
+   */
+  public <T> T stop(Supplier<T> end) {
+    boolean stillNeeded = appender.isRunning() && followerIsVoter();
+    T result = end.get();
+    checks.ended(appender);
+    FollowerInfo follower = appender.getFollower();
+    if (follower.getLastRpcSendTime().compareTo(follower.getLastRpcResponseTime()) > 0) {
+      replicas.unanswered(follower.getId());
+    }
+    if (stillNeeded) {
+      StepDown.request(appender.getServer());
+    }
+    return result;
+  }
+
+  /**
+   * Reports that the appender could not read or send, and returns whether the leader steps down.
+   *
+   * <p>Ratis removes a joining node's failed appender, finds no lagging follower left, and makes the
+   * node a voter without its log. Such an appender must therefore not throw, so that its follower
+   * still counts as lagging. The leader abandons the voter change by stepping down.
+   */
+  public boolean failed(Throwable cause) {
+    if (cause instanceof RaftLogIOException unreadable && appender.isRunning()) {
+      replicas.appenderReadFailed(appender.getServer().getMemberId().getGroupId(), unreadable);
+    }
+    if (!isStaging()) {
+      return false;
+    }
+    LOG.warn("{} failed; stepping down: {}", appender, cause.toString());
+    StepDown.request(appender.getServer());
+    return true;
+  }
+
+  /**
+   * Ratis times out a new voter only while the group is idle, so under load an unresponsive one
+   * blocks every later voter change. This uses a timer because sending to it can block the
+   * appender.
+   */
+  private void scheduleStagingCheck() {
+    if (isStaging()) {
+      TimeoutExecutor.getInstance()
+          .onTimeout(
+              RaftServerConfigKeys.stagingTimeout(
+                  appender.getServer().getRaftServer().getProperties()),
+              this::checkStaging,
+              LOG,
+              () -> appender + ": can't check the progress of a new voter");
+    }
+  }
+
+  private void checkStaging() {
+    if (isStaging()) {
+      // Despite its name, this acknowledges nothing: it queues Ratis's check of the progress.
+      appender.getLeaderState().onFollowerSuccessAppendEntries(appender.getFollower());
+      scheduleStagingCheck();
+    }
+  }
+
+  private boolean isStaging() {
+    return appender.isRunning() && isBootstrapping() && !followerIsVoter();
+  }
+
+  private boolean isBootstrapping() {
+    return appender.getLeaderState().isFollowerBootstrapping(appender.getFollower());
+  }
+
+  private boolean followerIsVoter() {
+    return appender
+        .getServer()
+        .getRaftConf()
+        .getCurrentPeers()
+        .contains(appender.getFollower().getPeer());
+  }
+}

@@ -1,0 +1,57 @@
+package io.rvi.raft.transport.internal;
+import org.apache.ratis.util.function.CheckedFunction;
+import java.io.IOException;
+import java.util.OptionalLong;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.server.RaftServer;
+import io.rvi.raft.transport.ReplicaChecks;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+
+
+/** Applies a node's {@link ReplicaChecks} to the vote requests of its own candidates. */
+public final class Candidacy {
+  private Candidacy() {}
+
+  /** Rejects a vetoed request without sending it, and tells the node whether the voter answered. */
+  public static RequestVoteReplyProto requestVote(
+      RaftServer server,
+      ReplicaChecks checks,
+      RequestVoteRequestProto request,
+      CheckedFunction<RequestVoteRequestProto, RequestVoteReplyProto, IOException> send)
+      throws IOException {
+    RaftRpcRequestProto header = request.getServerRequest();
+    RaftServer.Division replica =
+        server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
+    OptionalLong veto = checks.veto(replica, request);
+    if (veto.isPresent()) {
+      return rejection(request, veto.getAsLong());
+    }
+    RaftPeerId voter = RaftPeerId.valueOf(header.getReplyId());
+    try {
+      RequestVoteReplyProto reply = send.apply(request);
+      checks.contacted(replica, voter);
+      return reply;
+    } catch (IOException | RuntimeException e) {
+      checks.unanswered(voter);
+      throw e;
+    }
+  }
+
+  static RequestVoteReplyProto rejection(RequestVoteRequestProto request, long term) {
+    RaftRpcRequestProto header = request.getServerRequest();
+    return RequestVoteReplyProto.newBuilder()
+        .setServerReply(
+            RaftRpcReplyProto.newBuilder()
+                .setRequestorId(header.getRequestorId())
+                .setReplyId(header.getReplyId())
+                .setRaftGroupId(header.getRaftGroupId())
+                .setCallId(header.getCallId())
+                .setSuccess(false))
+        .setTerm(term)
+        .build();
+  }
+}

@@ -1,0 +1,25 @@
+package io.rvi.raft.transport.internal;
+
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+
+/**
+ * Makes a candidate count the vote of a replica whose log is empty, as Raft does.
+ *
+ * <p>A Ratis candidate that has commits ignores such a vote (RATIS-1995), because it cannot tell a
+ * replica that lost its log from one that has not received anything yet. A group of three whose
+ * leader fails before it has filled the last new replica would then wait for that leader's node.
+ * Here a wiped replica is never a voter, so the rule has nothing to guard against. The reply of an
+ * empty log omits the last entry, which a candidate takes for the reply of an older version.
+ */
+final class EmptyLogVotes {
+  private EmptyLogVotes() {}
+
+  static RequestVoteReplyProto counted(RequestVoteReplyProto reply) {
+    return reply.getLastEntry().getTerm() > 0 ? reply : reply.toBuilder().clearLastEntry().build();
+  }
+}

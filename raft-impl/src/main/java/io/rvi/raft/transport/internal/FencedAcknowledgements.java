@@ -1,0 +1,47 @@
+package io.rvi.raft.transport.internal;
+
+import org.apache.ratis.server.RaftServer;
+import java.util.function.ToLongFunction;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * Keeps a follower from acknowledging entries to a leader after it has voted in a later term.
+ *
+ * <p>{@link AppendFence} keeps messages from raising the term during an append. This check covers
+ * what it does not order: replies to heartbeats, and a candidate that raises its own term just as
+ * entries arrive, which Ratis 3.3.0 does without the replica's lock.
+ *
+ * <p>The term in a reply is no help, because a follower that learns of a term from the entries
+ * still names the previous one. The term of the request counts.
+ */
+final class FencedAcknowledgements {
+  private FencedAcknowledgements() {}
+
+  static AppendEntriesReplyProto check(
+      RaftServer.Division replica, long leaderTerm, AppendEntriesReplyProto reply) {
+    if (reply.getResult() != AppendResult.SUCCESS) {
+      return reply;
+    }
+    long term;
+    synchronized (replica) { // Ratis holds this lock while it decides on a vote.
+      term = replica.getInfo().getCurrentTerm();
+    }
+    return term <= leaderTerm
+        ? reply
+        : reply.toBuilder()
+            .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
+            .setResult(AppendResult.NOT_LEADER)
+            .setTerm(term)
+            .build();
+  }
+}

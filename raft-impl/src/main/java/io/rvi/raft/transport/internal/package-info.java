@@ -1,0 +1,5 @@
+/** The corrections to Ratis's leader and follower that both transports apply. Read {@link io.rvi.raft.transport.internal.FencedServer} first. */
+@NullMarked
+package io.rvi.raft.transport.internal;
+
+import org.jspecify.annotations.NullMarked;

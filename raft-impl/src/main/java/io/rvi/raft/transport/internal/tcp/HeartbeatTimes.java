@@ -1,0 +1,35 @@
+package io.rvi.raft.transport.internal.tcp;
+import java.time.Duration;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import java.util.concurrent.TimeUnit;
+
+
+/**
+ * When heartbeats are due. Ratis sends one once a follower has been silent for half the minimum
+ * election timeout, and at most every quarter. Here all are sent on the ticks of one timer, so that
+ * those of many groups share a system call.
+ *
+ * @param timeoutMinNanos as configured, because a follower may not have lengthened its own
+ */
+record HeartbeatTimes(long timeoutMinNanos) {
+  /** An idle follower learns of a commit within two ticks, however long the timeouts are. */
+  private static final Duration TICK_MAX = Duration.ofMillis(30);
+
+  private static final Duration TICK_MIN = Duration.ofMillis(1);
+
+  static HeartbeatTimes of(RaftProperties properties) {
+    return new HeartbeatTimes(
+        RaftServerConfigKeys.Rpc.timeoutMin(properties).toLong(TimeUnit.NANOSECONDS));
+  }
+
+  long tickNanos() {
+    return Math.max(TICK_MIN.toNanos(), Math.min(TICK_MAX.toNanos(), timeoutMinNanos / 8));
+  }
+
+  /** Whether a heartbeat that waited for the next tick would be late. */
+  boolean isDue(long silentNanos, long sinceHeartbeatNanos) {
+    return silentNanos + tickNanos() >= timeoutMinNanos / 2
+        && sinceHeartbeatNanos + tickNanos() >= timeoutMinNanos / 4;
+  }
+}

@@ -1,0 +1,89 @@
+package io.rvi.raft.transport.internal.tcp;
+import java.util.concurrent.ConcurrentHashMap;
+import io.rvi.raft.link.internal.tcp.Connection;
+import io.rvi.spi.Endpoint;
+import io.rvi.raft.link.internal.tcp.GrpcPeerException;
+import java.io.IOException;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import io.rvi.raft.transport.ReplicaChecks;
+import java.util.Set;
+
+
+/**
+ * The two connections from a node to one peer, which all groups share. One carries entries. The
+ * other carries heartbeats and votes, which therefore never queue behind entries.
+ *
+ * <p>They end together. If the peer's host restarts, only a connection that sends something learns
+ * of it, and the one for entries may be waiting for replies. Thread-safe.
+ */
+final class Peer implements Connection.Listener {
+  private final NetworkThread network;
+  private final Endpoint endpoint;
+  private final int bodyBytesMax;
+  private final ReplicaChecks checks;
+  private final Set<TcpAppender> appenders = ConcurrentHashMap.newKeySet();
+
+  /** Replaced only on the network thread. */
+  private volatile Connections connections;
+
+  private record Connections(Connection entries, Connection control) {}
+
+  Peer(NetworkThread network, Endpoint endpoint, int bodyBytesMax, ReplicaChecks checks) {
+    this.network = network;
+    this.endpoint = endpoint;
+    this.bodyBytesMax = bodyBytesMax;
+    this.checks = checks;
+    this.connections = undialled();
+  }
+
+  private Connections undialled() {
+    return new Connections(
+        new Connection(network, endpoint, bodyBytesMax, this),
+        new Connection(network, endpoint, bodyBytesMax, this));
+  }
+
+  NetworkThread network() {
+    return network;
+  }
+
+  Connection entries() {
+    return connections.entries();
+  }
+
+  Connection control() {
+    return connections.control();
+  }
+
+  /** Drops both connections. The next request dials again. */
+  void disconnect() {
+    control().close();
+  }
+
+  /** Lets an appender take part in the ticks, until it has stopped. */
+  void add(TcpAppender appender) {
+    appenders.add(appender);
+  }
+
+  void tick() {
+    appenders.removeIf(appender -> !appender.isRunning());
+    appenders.forEach(TcpAppender::tick);
+  }
+
+  @Override
+  public void drained() {
+    appenders.forEach(TcpAppender::sendWhatIsDue);
+  }
+
+  @Override
+  public void ended(Connection connection, IOException cause) {
+    if (cause instanceof GrpcPeerException mismatch) {
+      checks.transportMismatch(String.valueOf(mismatch.getMessage()));
+    }
+    Connections old = connections;
+    if (connection.equals(old.entries()) || connection.equals(old.control())) {
+      connections = undialled();
+      old.entries().close();
+      old.control().close();
+    }
+  }
+}

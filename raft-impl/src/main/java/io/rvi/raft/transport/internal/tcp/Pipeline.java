@@ -1,0 +1,158 @@
+package io.rvi.raft.transport.internal.tcp;
+
+import java.util.function.IntToLongFunction;
+
+/**
+ * What a leader knows of the messages in flight to one follower, and what it may send next. Not
+ * thread-safe.
+ *
+ * <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the
+ * window. A refusal or a failure ends that. The leader then waits until no entries are in flight,
+ * and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So
+ * a follower that is down or has diverged costs no entries.
+ *
+ * <p>No timer resends anything: a connection delivers in order or fails, and the follower answers
+ * every request. Each setback begins a new <i>generation</i>. The replies to older messages still
+ * acknowledge entries, but their refusals describe a state that has been dealt with.
+ */
+final class Pipeline {
+  /** Bounds what a paused follower accumulates, and still covers a round trip of seconds. */
+  private static final int HEARTBEATS_IN_FLIGHT_MAX = 32;
+
+  /**
+   * A message in flight.
+   *
+   * @param firstIndex the follower's next index when the message was built
+   * @param entries how many it carries; 0 for a heartbeat
+   * @param verifies whether it asks the follower to confirm the entry before {@code firstIndex}
+   */
+  record Sent(long generation, long firstIndex, int entries, boolean verifies) {}
+
+  private final int window;
+  private final IntToLongFunction backoffNanos;
+  private long generation;
+  private boolean streaming;
+
+  /** Whether a heartbeat of this generation that verifies is in flight, while not streaming. */
+  private boolean probing;
+
+  /** Messages with entries, of any generation: {@code 0 <= batchesInFlight <= window}. */
+  private int batchesInFlight;
+
+  private int heartbeatsInFlight;
+
+  /** Setbacks without progress since the follower last accepted entries. */
+  private int failures;
+
+  private long retryAtNanos;
+
+  /**
+   * Creates one with nothing in flight.
+   *
+   * @param streaming whether to assume that the follower has all entries before its next index
+   * @param backoffNanos the pause after a given number of failures
+   */
+  Pipeline(int window, boolean streaming, IntToLongFunction backoffNanos, long nowNanos) {
+    this.window = window;
+    this.streaming = streaming;
+    this.backoffNanos = backoffNanos;
+    this.retryAtNanos = nowNanos;
+  }
+
+  boolean maySendEntries() {
+    return streaming && batchesInFlight < window;
+  }
+
+  boolean maySendHeartbeat() {
+    return heartbeatsInFlight < HEARTBEATS_IN_FLIGHT_MAX;
+  }
+
+  boolean isStreaming() {
+    return streaming;
+  }
+
+  boolean isIdle() {
+    return streaming && batchesInFlight == 0;
+  }
+
+  boolean needsProbe(long nowNanos) {
+    return !streaming && !probing && batchesInFlight == 0 && nowNanos - retryAtNanos >= 0;
+  }
+
+  long generation() {
+    return generation;
+  }
+
+  /** A heartbeat can overtake entries, so it verifies nothing while any are in flight. */
+  boolean verifies(int entries) {
+    return entries > 0 || batchesInFlight == 0;
+  }
+
+  Sent send(long firstIndex, int entries) {
+    boolean verifies = verifies(entries);
+    if (entries > 0) {
+      batchesInFlight++;
+    } else {
+      heartbeatsInFlight++;
+      probing |= verifies && !streaming;
+    }
+    return new Sent(generation, firstIndex, entries, verifies);
+  }
+
+  void accepted(Sent sent, long nowNanos) {
+    if (end(sent)) {
+      streaming |= nowNanos - retryAtNanos >= 0;
+      failures = sent.entries() > 0 ? 0 : failures;
+    }
+  }
+
+  /**
+   * The follower's log does not fit the message. Returns whether to continue at {@code nextIndex}.
+   */
+  boolean refused(Sent sent, long nextIndex, long nowNanos) {
+    if (!end(sent)) {
+      return false;
+    }
+    if (nextIndex == sent.firstIndex()) {
+      backOff(nowNanos);
+    } else {
+      restart(nowNanos);
+    }
+    return true;
+  }
+
+  /** A message got no reply. Returns whether to continue at its first index. */
+  boolean failed(Sent sent, long nowNanos) {
+    // The failure of a heartbeat says nothing about the entries that were sent after it.
+    if (!end(sent) || (streaming && sent.entries() == 0)) {
+      return false;
+    }
+    backOff(nowNanos);
+    return true;
+  }
+
+  /** Stops streaming, and delays the next probe. */
+  void backOff(long nowNanos) {
+    failures = Math.max(failures, failures + 1); // Saturates instead of overflowing.
+    restart(nowNanos + backoffNanos.applyAsLong(failures));
+  }
+
+  private void restart(long atNanos) {
+    generation++;
+    streaming = false;
+    probing = false;
+    retryAtNanos = atNanos;
+  }
+
+  /** Takes a message out of flight, and returns whether its outcome describes the present. */
+  private boolean end(Sent sent) {
+    if (sent.entries() > 0) {
+      batchesInFlight--;
+    } else {
+      heartbeatsInFlight--;
+    }
+    boolean current = sent.generation() == generation && sent.verifies();
+    probing &= !current;
+    return current;
+  }
+}

@@ -1,0 +1,150 @@
+package io.rvi.raft.transport.internal.tcp;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import io.rvi.raft.link.internal.tcp.ClientReplies;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import io.rvi.raft.transport.internal.FencedServer;
+import io.rvi.raft.link.internal.tcp.Frame;
+import java.io.IOException;
+import java.util.Map;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.server.RaftServer;
+import io.rvi.raft.transport.ReplicaChecks;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import io.rvi.raft.tuning.internal.RoutineAppends;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.SetConfigurationRequestProto;
+import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
+import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
+
+/** Passes the requests of all connections to the node's server. Thread-safe. */
+final class RequestHandler {
+  private final RaftServer server;
+  private final ReplicaChecks checks;
+  private final FencedServer fenced;
+  private final RoutineAppends routine;
+
+  /** The replicas that have had an append, by group. Ratis's own lookup waits for an opening one. */
+  private final Map<ByteString, RaftServer.Division> replicas = new ConcurrentHashMap<>();
+
+  /** The leaders' requests that await a reply. Ratis never answers those of a closed replica. */
+  private final Map<CompletableFuture<?>, RaftServer.Division> unanswered =
+      new ConcurrentHashMap<>();
+
+  RequestHandler(RaftServer server, ReplicaChecks checks) {
+    this.server = server;
+    this.checks = checks;
+    this.fenced = new FencedServer(server, checks, true);
+    this.routine = new RoutineAppends(server.getProperties());
+  }
+
+  /** The id of the group that a request is for; empty if it is for none. */
+  static ByteString group(MessageLite request) {
+    return header(request).getRaftGroupId().getId();
+  }
+
+  private static RaftRpcRequestProto header(MessageLite request) {
+    if (request instanceof AppendEntriesRequestProto append) {
+      return append.getServerRequest();
+    } else if (request instanceof RaftClientRequestProto client) {
+      return client.getRpcRequest();
+    } else if (request instanceof RequestVoteRequestProto vote) {
+      return vote.getServerRequest();
+    } else if (request instanceof StartLeaderElectionRequestProto takeOver) {
+      return takeOver.getServerRequest();
+    } else if (request instanceof InstallSnapshotRequestProto snapshot) {
+      return snapshot.getServerRequest();
+    } else if (request instanceof SetConfigurationRequestProto voters) {
+      return voters.getRpcRequest();
+    }
+    return RaftRpcRequestProto.getDefaultInstance();
+  }
+
+  /** Handles a request if that is sure not to block; otherwise returns null and does nothing. */
+  @Nullable CompletableFuture<? extends MessageLite> handleIfRoutine(Frame request) {
+    MessageLite body = request.body();
+    RaftServer.Division replica = isAppend(body) ? replicas.get(group(body)) : null;
+    return replica == null
+        ? null
+        : fenced.ifUnfenced(
+            replica, () -> routine.test(replica, body) ? append(replica, body) : null);
+  }
+
+  private static boolean isAppend(MessageLite request) {
+    return request instanceof AppendEntriesRequestProto
+        || (request instanceof RaftClientRequestProto client && client.hasWrite());
+  }
+
+  /** Handles any request. May block. */
+  CompletableFuture<? extends MessageLite> handle(Frame request) throws IOException {
+    MessageLite body = request.body();
+    if (isAppend(body)) {
+      RaftServer.Division replica = fenced.replica(header(body));
+      replicas.put(group(body), replica);
+      return append(replica, body);
+    }
+    return switch (request.kind()) {
+      case CLIENT -> submit((RaftClientRequestProto) body);
+      case VOTE -> completedFuture(fenced.vote((RequestVoteRequestProto) body));
+      case TAKE_OVER -> completedFuture(fenced.campaign((StartLeaderElectionRequestProto) body));
+      case SNAPSHOT -> completedFuture(server.installSnapshot((InstallSnapshotRequestProto) body));
+      case SET_VOTERS ->
+          server
+              .setConfigurationAsync(
+                  ClientProtoUtils.toSetConfigurationRequest((SetConfigurationRequestProto) body))
+              .thenApply(ClientProtoUtils::toRaftClientReplyProto);
+      case LIST_GROUPS -> completedFuture(listGroups((GroupListRequestProto) body));
+      case PING -> completedFuture(Empty.getDefaultInstance());
+      default -> throw new IOException(request.kind() + " is not a request");
+    };
+  }
+
+  private CompletableFuture<? extends MessageLite> append(
+      RaftServer.Division replica, MessageLite request) {
+    if (request instanceof RaftClientRequestProto write) {
+      return submit(write);
+    }
+    CompletableFuture<AppendEntriesReplyProto> reply =
+        fenced.append(replica, (AppendEntriesRequestProto) request);
+    unanswered.put(reply, replica);
+    var unused = reply.whenComplete((answer, failure) -> unanswered.remove(reply));
+    return reply;
+  }
+
+  private CompletableFuture<RaftClientReplyProto> submit(RaftClientRequestProto request) {
+    return fenced
+        .submit(ClientProtoUtils.toRaftClientRequest(request))
+        .thenApply(ClientReplies::toProto);
+  }
+
+  /** A restarting node must not say that it has no groups, or a peer may found a new cluster. */
+  private GroupListReplyProto listGroups(GroupListRequestProto request) throws IOException {
+    if (!checks.hasOpenedGroups()) {
+      throw new IOException("groups are being opened");
+    }
+    return ClientProtoUtils.toGroupListReplyProto(
+        server.getGroupList(ClientProtoUtils.toGroupListRequest(request)));
+  }
+
+  /** Forgets the replicas that have closed, and fails the requests that they left unanswered. */
+  void releaseClosedReplicas() {
+    replicas.values().removeIf(replica -> !replica.getInfo().isAlive());
+    unanswered.forEach(
+        (reply, replica) -> {
+          if (!replica.getInfo().isAlive()) {
+            reply.completeExceptionally(new IOException(replica.getMemberId() + " has closed"));
+          }
+        });
+  }
+}

@@ -1,0 +1,361 @@
+package io.rvi.raft.transport.internal.tcp;
+
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import io.rvi.raft.transport.internal.AppenderLifecycle;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.leader.FollowerInfo;
+import io.rvi.raft.link.internal.tcp.Frame;
+import java.io.IOException;
+import org.apache.ratis.server.leader.LeaderState;
+import io.rvi.raft.transport.LeadershipChecks;
+import org.apache.ratis.util.LifeCycle;
+import java.util.List;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import org.jspecify.annotations.Nullable;
+import java.util.OptionalLong;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import io.rvi.raft.transport.ReplicaChecks;
+import org.apache.ratis.server.protocol.TermIndex;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.retry.RetryPolicy;
+
+/**
+ * Sends a leader's log to one follower, as its {@link Pipeline} allows. Ratis decides what the
+ * acknowledgements commit.
+ *
+ * <p>It has no thread. Its state belongs to the node's network thread, which usually has just
+ * appended the client's entry and so sends it without a handoff. Only the newest entry is sure to
+ * be in memory, so a pool reads any backlog.
+ *
+ * <p>Ratis follows each commit with a message that announces it. Here the announced index
+ * advances once per tick, so that followers apply entries in batches. The next entries carry it, or
+ * a heartbeat if a whole tick passes without any.
+ */
+final class TcpAppender extends LogAppenderBase {
+  private static final Logger LOG = LoggerFactory.getLogger(TcpAppender.class);
+
+  private final Peer peer;
+  private final NetworkThread network;
+  private final LeadershipChecks leadership;
+  private final AppenderLifecycle lifecycle;
+  private final AppendMessages messages;
+  private final HeartbeatTimes times;
+  private final long messageBytesMax;
+  private final AtomicLong callId = new AtomicLong();
+  private final AtomicBoolean wakeQueued = new AtomicBoolean();
+  private final AtomicBoolean heartbeatRequested = new AtomicBoolean();
+  private volatile boolean started;
+
+  // The remaining fields belong to the network thread.
+  private final Pipeline pipeline;
+  private OptionalLong readingSinceNanos = OptionalLong.empty();
+  private long commitAtTick = RaftLog.INVALID_LOG_INDEX;
+  private long commitSent = RaftLog.INVALID_LOG_INDEX;
+  private long followerCommit = RaftLog.INVALID_LOG_INDEX;
+  private boolean sentSinceTick;
+
+  TcpAppender(
+      RaftServer.Division server,
+      LeaderState state,
+      FollowerInfo follower,
+      Peer peer,
+      LeadershipChecks leadership,
+      ReplicaChecks replicas) {
+    super(server, state, follower);
+    RaftProperties properties = server.getRaftServer().getProperties();
+    this.peer = peer;
+    this.network = peer.network();
+    this.leadership = leadership;
+    this.lifecycle = new AppenderLifecycle(this, leadership, replicas);
+    this.messages = new AppendMessages(server, follower.getId());
+    this.times = HeartbeatTimes.of(properties);
+    this.messageBytesMax = RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSize();
+    RetryPolicy retries =
+        RetryPolicy.parse(
+            RaftServerConfigKeys.Log.Appender.retryPolicy(properties),
+            RaftServerConfigKeys.Log.Appender.RETRY_POLICY_KEY);
+    this.pipeline =
+        new Pipeline(
+            TcpTransport.window(properties),
+            !state.isFollowerBootstrapping(follower),
+            failures ->
+                retries
+                    .handleAttemptFailure(() -> failures)
+                    .getSleepTime()
+                    .toLong(TimeUnit.NANOSECONDS),
+            System.nanoTime());
+  }
+
+  @Override
+  public void start() {
+    lifecycle.start(
+        () -> {
+          // Without a snapshot to send, this marks a joining follower as needing none.
+          var unused = shouldInstallSnapshot();
+          started = true;
+          peer.add(this);
+          wake();
+        });
+  }
+
+  @Override
+  public void run() {
+    throw new IllegalStateException(this + " never starts a thread");
+  }
+
+  @Override
+  public CompletableFuture<LifeCycle.State> stopAsync() {
+    return lifecycle.stop(super::stopAsync);
+  }
+
+  @Override
+  public long getCallId() {
+    return callId.get();
+  }
+
+  @Override
+  public Comparator<Long> getCallIdComparator() {
+    return Comparator.naturalOrder();
+  }
+
+  /** Ratis also calls this after each commit, when there is usually nothing to send. */
+  @Override
+  public void notifyLogAppender() {
+    if (!started || !hasUnsentEntries()) {
+      return;
+    }
+    if (network.loop().inEventLoop()) {
+      sendEntries();
+    } else {
+      wake();
+    }
+  }
+
+  private boolean hasUnsentEntries() {
+    try {
+      return hasAppendEntries();
+    } catch (IllegalStateException closed) {
+      return false;
+    }
+  }
+
+  @Override
+  public void triggerHeartbeat() {
+    heartbeatRequested.set(true);
+    wake();
+  }
+
+  private void wake() {
+    if (wakeQueued.compareAndSet(false, true)) {
+      var unused =
+          network.submit(
+              () -> {
+                wakeQueued.set(false);
+                sendWhatIsDue();
+              });
+    }
+  }
+
+  void tick() {
+    FollowerInfo follower = getFollower();
+    // No append waits for this, and it costs as much as the rest of a reply.
+    getLeaderState().onFollowerCommitIndex(follower, followerCommit);
+    commitAtTick = getRaftLog().getLastCommittedIndex();
+    boolean announcesCommit = !sentSinceTick && pipeline.isIdle() && commitSent < commitAtTick;
+    sentSinceTick = false;
+    if (announcesCommit
+        || times.isDue(
+            follower.getLastRpcResponseTime().elapsedTime().toLong(TimeUnit.NANOSECONDS),
+            follower.getLastHeartbeatSendTime().elapsedTime().toLong(TimeUnit.NANOSECONDS))) {
+      heartbeatRequested.set(true);
+      getLeaderState().checkHealth(follower);
+    }
+    sendWhatIsDue();
+  }
+
+  void sendWhatIsDue() {
+    if (!started || !isRunning()) {
+      return;
+    }
+    sendEntries();
+    long now = System.nanoTime();
+    if ((heartbeatRequested.get() || pipeline.needsProbe(now))
+        && pipeline.maySendHeartbeat()
+        && !isReadHung(now)) {
+      heartbeatRequested.set(false);
+      send(List.of());
+    }
+  }
+
+  /** A leader that cannot read its log must fall silent, so that its group elects another. */
+  private boolean isReadHung(long nowNanos) {
+    return nowNanos - readingSinceNanos.orElse(nowNanos) > times.timeoutMinNanos();
+  }
+
+  private void sendEntries() {
+    if (!pipeline.maySendEntries() || readingSinceNanos.isPresent() || !peer.entries().hasRoom()) {
+      return;
+    }
+    try {
+      long next = getFollower().getNextIndex();
+      long end = getRaftLog().getNextIndex();
+      if (next == end - 1) {
+        send(read(next, end));
+      } else if (next < end) {
+        readingSinceNanos = OptionalLong.of(System.nanoTime());
+        long generation = pipeline.generation();
+        network.blocking().execute(() -> readBacklog(generation, next, end));
+      }
+    } catch (RaftLogIOException | RuntimeException e) {
+      failed(e);
+    }
+  }
+
+  /** Runs on the pool. */
+  private void readBacklog(long generation, long next, long end) {
+    Runnable result;
+    try {
+      List<LogEntryProto> entries = read(next, end);
+      result =
+          () -> {
+            if (generation == pipeline.generation()) {
+              send(entries);
+            }
+          };
+    } catch (RaftLogIOException | RuntimeException | OutOfMemoryError e) {
+      result = () -> failed(e);
+    }
+    Runnable outcome = result;
+    var unused =
+        network.submit(
+            () -> {
+              readingSinceNanos = OptionalLong.empty();
+              outcome.run();
+              sendWhatIsDue();
+            });
+  }
+
+  /** Reads at least one entry, and then as many as fit in a message. */
+  private List<LogEntryProto> read(long first, long end) throws RaftLogIOException {
+    List<LogEntryProto> entries = new ArrayList<>();
+    long bytes = 0;
+    for (long index = first; index < end; index++) {
+      LogEntryProto entry = getRaftLog().get(index);
+      if (entry == null) {
+        throw new RaftLogIOException("entry " + index + " is missing");
+      }
+      bytes += entry.getSerializedSize();
+      if (bytes > messageBytesMax && !entries.isEmpty()) {
+        break;
+      }
+      entries.add(entry);
+    }
+    return entries;
+  }
+
+  private void failed(Throwable cause) {
+    pipeline.backOff(System.nanoTime());
+    if (isRunning()) { // Otherwise the term has ended, or the log has closed.
+      LOG.warn("{} can't send: {}", this, cause.toString());
+      network.blocking().execute(() -> lifecycle.failed(cause));
+    }
+  }
+
+  private void send(List<LogEntryProto> entries) {
+    FollowerInfo follower = getFollower();
+    long next = follower.getNextIndex();
+    AppendEntriesRequestProto request;
+    try {
+      request =
+          messages.build(
+              callId.getAndIncrement(),
+              pipeline.verifies(entries.size()) ? getPrevious(next) : null,
+              entries,
+              commitAtTick,
+              getLeaderState().isFollowerBootstrapping(follower));
+      CodeInjectionForTesting.execute(
+          TcpServer.ON_SEND, getServer().getId(), follower.getId(), request);
+    } catch (RuntimeException e) {
+      failed(e);
+      return;
+    }
+    if (!isRunning()) {
+      return;
+    }
+    Pipeline.Sent sent = pipeline.send(next, entries.size());
+    follower.increaseNextIndex(next + entries.size());
+    follower.updateLastRpcSendTime(entries.isEmpty());
+    commitSent = Math.max(commitSent, request.getLeaderCommit());
+    sentSinceTick |= !entries.isEmpty();
+    (entries.isEmpty() ? peer.control() : peer.entries())
+        .call(Frame.Kind.APPEND, request, null, (reply, failure) -> ended(sent, reply, failure));
+  }
+
+  private void ended(
+      Pipeline.Sent sent, @Nullable MessageLite reply, @Nullable IOException failure) {
+    if (!isRunning()) {
+      return;
+    }
+    if (reply instanceof AppendEntriesReplyProto answer) {
+      try {
+        answered(sent, answer);
+      } catch (IllegalStateException e) { // It must not end a connection that other groups share.
+        failed(e);
+      }
+      if (!pipeline.isStreaming() || heartbeatRequested.get() || hasUnsentEntries()) {
+        wake();
+      }
+    } else if (pipeline.failed(sent, System.nanoTime())) { // A later tick probes the follower.
+      LOG.debug("{}: {}", this, String.valueOf(failure));
+      resumeAt(sent.firstIndex());
+    }
+  }
+
+  private void answered(Pipeline.Sent sent, AppendEntriesReplyProto reply) {
+    FollowerInfo follower = getFollower();
+    long now = System.nanoTime();
+    follower.updateLastRpcResponseTime();
+    if (reply.getResult() == AppendResult.SUCCESS) {
+      pipeline.accepted(sent, now);
+      if (follower.updateMatchIndex(reply.getMatchIndex())) {
+        getLeaderState().onFollowerSuccessAppendEntries(follower);
+      }
+      followerCommit = reply.getFollowerCommit();
+    } else if (reply.getResult() == AppendResult.INCONSISTENCY) {
+      // The follower is believed even below its match index, because it may have been rolled back.
+      if (pipeline.refused(sent, reply.getNextIndex(), now)) {
+        resumeAt(Math.min(reply.getNextIndex(), getRaftLog().getNextIndex()));
+      }
+    } else {
+      if (pipeline.failed(sent, now)) {
+        resumeAt(sent.firstIndex());
+      }
+      // This takes the replica's lock, which is held while a vote is stored.
+      network.blocking().execute(() -> onFollowerTerm(reply.getTerm()));
+    }
+    leadership.heard(this, reply);
+  }
+
+  private void resumeAt(long index) {
+    commitSent = RaftLog.INVALID_LOG_INDEX;
+    if (index != getFollower().getNextIndex()) {
+      getFollower().setNextIndex(index);
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package io.rvi.raft.transport.internal.tcp;
+
+import io.rvi.raft.link.Addresses;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.rvi.raft.transport.internal.Candidacy;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import java.util.Collection;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import io.rvi.spi.Endpoint;
+import io.rvi.raft.link.internal.tcp.Frame;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerRpc;
+import io.rvi.raft.transport.ReplicaChecks;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+
+/** A node's port, its connections to its peers, and the one timer of all its appenders. */
+public final class TcpServer implements RaftServerRpc {
+  /** The hook that Ratis's transports offer to tests before each request to a peer. */
+  public static final String ON_SEND = "TcpServer.sendRequest";
+
+  private static final Logger LOG = LoggerFactory.getLogger(TcpServer.class);
+
+  private final RpcType type;
+  private final RaftServer server;
+  private final ReplicaChecks checks;
+  private final Endpoint listen;
+  private final Duration requestTimeout;
+  private final RequestHandler handler;
+  private final Map<RaftPeerId, Peer> peers = new ConcurrentHashMap<>();
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private final NetworkThread network;
+
+  TcpServer(RpcType type, RaftServer server, ReplicaChecks checks) {
+    this.type = type;
+    this.server = server;
+    this.checks = checks;
+    this.listen = TcpTransport.listen(server.getProperties());
+    this.requestTimeout =
+        Duration.ofNanos(
+            RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
+                .toLong(TimeUnit.NANOSECONDS));
+    this.handler = new RequestHandler(server, checks);
+    this.network = new NetworkThread("raft-" + listen.port());
+  }
+
+  @Override
+  public void start() throws IOException {
+    int bodyBytesMax = Frame.bodyBytesMax(server.getProperties());
+    network.listen(
+        listen, bodyBytesMax, channel -> new InboundRequests(network, handler, checks, new ReplyWriter(channel, bodyBytesMax)));
+    long tickNanos = HeartbeatTimes.of(server.getProperties()).tickNanos();
+    var unused =
+        network.loop().scheduleWithFixedDelay(this::tick, tickNanos, tickNanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void tick() {
+    try {
+      peers.values().forEach(Peer::tick);
+      handler.releaseClosedReplicas();
+    } catch (RuntimeException | OutOfMemoryError e) { // Uncaught, it would cancel all later ticks.
+      LOG.warn("{}: can't send heartbeats", server.getId(), e);
+    }
+  }
+
+  @Override
+  public void addRaftPeers(Collection<RaftPeer> added) {
+    added.forEach(this::peer);
+  }
+
+  /** As in Ratis, the first address of a peer stays. */
+  Peer peer(RaftPeer peer) {
+    return peers.computeIfAbsent(
+        peer.getId(),
+        id ->
+            new Peer(
+                network,
+                Addresses.parse(peer.getAddress()),
+                Frame.bodyBytesMax(server.getProperties()),
+                checks));
+  }
+
+  @Override
+  public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    return Candidacy.requestVote(
+        server,
+        checks,
+        request,
+        vote -> (RequestVoteReplyProto) call(Frame.Kind.VOTE, vote.getServerRequest(), vote));
+  }
+
+  @Override
+  public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+      throws IOException {
+    return (StartLeaderElectionReplyProto)
+        call(Frame.Kind.TAKE_OVER, request.getServerRequest(), request);
+  }
+
+  @Override
+  public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request)
+      throws IOException {
+    return (AppendEntriesReplyProto) call(Frame.Kind.APPEND, request.getServerRequest(), request);
+  }
+
+  @Override
+  public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request)
+      throws IOException {
+    return (InstallSnapshotReplyProto)
+        call(Frame.Kind.SNAPSHOT, request.getServerRequest(), request);
+  }
+
+  private MessageLite call(Frame.Kind kind, RaftRpcRequestProto header, MessageLite request)
+      throws IOException {
+    RaftPeerId id = RaftPeerId.valueOf(header.getReplyId());
+    CodeInjectionForTesting.execute(ON_SEND, server.getId(), id, request);
+    Peer peer = peers.get(id);
+    if (peer == null) {
+      throw new IOException(server.getId() + " has no address for " + id);
+    }
+    return peer.control().await(kind, request, requestTimeout);
+  }
+
+  @Override
+  public void handleException(RaftPeerId id, Exception failure, boolean reconnect) {
+    Peer peer = peers.get(id);
+    if (peer != null && reconnect) {
+      peer.disconnect();
+    }
+  }
+
+  @Override
+  public InetSocketAddress getInetSocketAddress() {
+    return new InetSocketAddress(listen.host(), listen.port());
+  }
+
+  @Override
+  public RpcType getRpcType() {
+    return type;
+  }
+
+  @Override
+  public void close() {
+    if (closed.compareAndSet(false, true)) {
+      network.release();
+    }
+    network.awaitEnd();
+  }
+}

@@ -1,0 +1,22 @@
+package io.rvi.raft;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import java.util.List;
+import io.rvi.raft.transport.internal.tcp.TcpServer;
+
+/** Lets a test see, delay or fail the requests that the nodes in this JVM send to each other. */
+final class SentRequests {
+  private static final List<String> HOOKS =
+      List.of(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, TcpServer.ON_SEND);
+
+  private SentRequests() {}
+
+  /** On either transport, the code gets the sender first and the request as its only argument. */
+  static void intercept(CodeInjectionForTesting.Code code) {
+    HOOKS.forEach(hook -> CodeInjectionForTesting.put(hook, code));
+  }
+
+  static void release() {
+    HOOKS.forEach(CodeInjectionForTesting::remove);
+  }
+}

@@ -1,0 +1,188 @@
+package io.rvi.raft;
+
+import static io.rvi.raft.ScriptedGroup.entries;
+import static io.rvi.raft.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.junit.jupiter.api.BeforeEach;
+import org.apache.ratis.protocol.ClientId;
+import java.util.concurrent.CompletableFuture;
+import io.rvi.raft.link.internal.tcp.Connection;
+import java.time.Duration;
+import io.rvi.raft.link.internal.tcp.Frame;
+import java.io.IOException;
+import java.util.List;
+import org.apache.ratis.protocol.Message;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.Path;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.server.RaftServer;
+import java.net.Socket;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.HexFormat;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+
+/** On the TCP transport, a bad connection or a slow disk holds up nothing but itself. */
+final class TcpIsolationTest {
+  private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+
+  private final Disk disk = new Disk();
+  private ScriptedGroup group;
+
+  /** Holds up Ratis's log writer. */
+  private static final class Disk extends BaseStateMachine {
+    volatile CompletableFuture<Void> flush = CompletableFuture.completedFuture(null);
+
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+      return flush;
+    }
+  }
+
+  @BeforeEach
+  void createGroup(@TempDir Path root) throws IOException {
+    group = new ScriptedGroup(root);
+  }
+
+  @AfterEach
+  void closeGroup() throws IOException {
+    SentRequests.release();
+    disk.flush.complete(null);
+    group.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "474554202f20485454502f312e31", // An HTTP request.
+        "72020200000000000000010000000000", // A later version.
+        "72010400000000000000017fffffff", // Too long.
+        "72010400000000000000010000000107", // An invalid body.
+        "720103000000000000000100000000" // A reply.
+      })
+  void shouldCloseOnlyTheConnectionOfAMalformedFrame(String hex) throws Exception {
+    group.start(1, 1, 2, 3);
+    Connection other = group.connect(1);
+    assertThat(append(other, entries(1, 0, 0, 1)).get()).isZero();
+
+    try (Socket bad = new Socket(group.endpoint(1).host(), group.endpoint(1).port())) {
+      bad.setSoTimeout((int) WAIT_MAX.toMillis());
+      bad.getOutputStream().write(HexFormat.of().parseHex(hex));
+      assertThat(bad.getInputStream().read()).isEqualTo(-1);
+    }
+
+    assertThat(append(other, entries(1, 1, 1, 2)).get()).isOne();
+  }
+
+  @Test
+  void shouldServeTheSameConnectionWhileAGroupWaitsForItsDisk() throws Exception {
+    group.set("raft.server.log.queue.element-limit", 12);
+    RaftServer.Division follower = group.start(1, disk, 1, 2, 3);
+    Connection connection = group.connect(1);
+    assertThat(append(connection, entries(1, 0, 0, 1)).get()).isZero();
+    disk.flush = new CompletableFuture<>();
+    var unused = append(connection, entries(1, 1, 1, 2));
+    await("an unwritten entry", () -> follower.getRaftLog().getNextIndex() == 2);
+
+    // when there are more entries than the log writer's queue holds
+    CompletableFuture<Long> last = null;
+    for (int index = 2; index < 100; index++) {
+      last = append(connection, entries(1, 1, index, index + 1));
+    }
+
+    // then
+    assertThat(connection.await(Frame.Kind.PING, Empty.getDefaultInstance(), WAIT_MAX))
+        .isEqualTo(Empty.getDefaultInstance());
+    assertThat(last).isNotDone();
+    disk.flush.complete(null);
+    assertThat(last.get()).isEqualTo(99);
+  }
+
+  @Test
+  void shouldFailTheAppendsOfAReplicaThatClosesWithoutAnswering() throws Exception {
+    RaftServer.Division follower = group.start(1, disk, 1, 2, 3);
+    disk.flush = new CompletableFuture<>();
+    CompletableFuture<Long> unwritten = append(group.connect(1), entries(1, 0, 0, 1));
+    await("an unwritten entry", () -> follower.getRaftLog().getNextIndex() == 1);
+
+    CompletableFuture<Void> closing = CompletableFuture.runAsync(follower::close);
+
+    assertThat(unwritten).failsWithin(WAIT_MAX).withThrowableThat().withMessageContaining("closed");
+    disk.flush.complete(null);
+    closing.get();
+  }
+
+  @Test
+  void shouldFillTheWindowAndStillExchangeHeartbeatsWhileAFollowersDiskHangs() throws Exception {
+    group.set("replicationWindow", 3);
+    RaftServer.Division leader = group.start(1, 1, 2);
+    group.start(2, disk, 1, 2);
+    group.send(1, entries(1, 0, 0, 1)).get();
+    group.elect(1);
+    AtomicInteger batches = new AtomicInteger();
+    AtomicInteger heartbeats = new AtomicInteger();
+    SentRequests.intercept(
+        (local, remote, arguments) ->
+            arguments[0] instanceof AppendEntriesRequestProto request
+                && (request.getEntriesCount() > 0 ? batches : heartbeats).incrementAndGet() > 0);
+    disk.flush = new CompletableFuture<>();
+
+    List<CompletableFuture<RaftClientReply>> writes = new ArrayList<>();
+    for (int i = 1; i <= 6; i++) {
+      writes.add(write(leader, i));
+      int expected = Math.min(i, 3);
+      await(expected + " batches", () -> batches.get() >= expected);
+    }
+    // Without answers to these, the leader would step down after fewer.
+    int before = heartbeats.get();
+    await("further heartbeats", () -> heartbeats.get() >= before + 10);
+
+    assertThat(batches).hasValue(3);
+    disk.flush.complete(null);
+    for (CompletableFuture<RaftClientReply> write : writes) {
+      assertThat(write.get().isSuccess()).isTrue();
+    }
+  }
+
+  private static CompletableFuture<RaftClientReply> write(RaftServer.Division leader, long call)
+      throws IOException {
+    return leader
+        .getRaftServer()
+        .submitClientRequestAsync(
+            RaftClientRequest.newBuilder()
+                .setClientId(ClientId.randomId())
+                .setServerId(leader.getId())
+                .setGroupId(leader.getMemberId().getGroupId())
+                .setCallId(call)
+                .setMessage(Message.valueOf("record"))
+                .setType(RaftClientRequest.writeRequestType())
+                .build());
+  }
+
+  /** Yields the acknowledged index. */
+  private static CompletableFuture<Long> append(
+      Connection connection, AppendEntriesRequestProto.Builder request) {
+    CompletableFuture<Long> result = new CompletableFuture<>();
+    connection.call(
+        Frame.Kind.APPEND,
+        request.setServerRequest(ScriptedGroup.header(3, 1)).build(),
+        WAIT_MAX,
+        (reply, failure) -> {
+          if (reply instanceof AppendEntriesReplyProto answer) {
+            result.complete(answer.getMatchIndex());
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
+    return result;
+  }
+}

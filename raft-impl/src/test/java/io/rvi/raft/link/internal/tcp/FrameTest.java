@@ -1,0 +1,159 @@
+package io.rvi.raft.link.internal.tcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayList;
+import java.io.ByteArrayOutputStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import java.util.List;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import java.util.HexFormat;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufUtil;
+import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
+import org.apache.ratis.thirdparty.io.netty.buffer.UnpooledByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.embedded.EmbeddedChannel;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+
+/** Properties of the frames, over seeded random messages, splits and damage. */
+final class FrameTest {
+  private static final int BODY_BYTES_MAX = 8_192;
+
+  private final List<Object> frames = new ArrayList<>();
+  private final List<Throwable> failures = new ArrayList<>();
+  private final EmbeddedChannel channel =
+      new EmbeddedChannel(
+          new FrameDecoder(BODY_BYTES_MAX),
+          new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object frame) {
+              frames.add(frame);
+            }
+
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+              failures.add(cause);
+            }
+          });
+
+  static IntStream seeds() {
+    return IntStream.range(0, 200);
+  }
+
+  @AfterEach
+  void releaseBuffers() {
+    channel.finishAndReleaseAll();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void shouldReadWhatWasWrittenHoweverTheBytesAreSplit(int seed) throws IOException {
+    Random random = new Random(seed);
+    List<Frame> sent = randomFrames(random);
+
+    deliver(bytesOf(sent), random);
+
+    assertThat(frames).isEqualTo(sent);
+    assertThat(failures).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void shouldKeepEarlierFramesAndFailAtMostOnceAfterAnyDamage(int seed) throws IOException {
+    Random random = new Random(seed);
+    List<Frame> intact = randomFrames(random);
+    byte[] damaged = bytesOf(randomFrames(random));
+    int range = random.nextBoolean() ? Frame.HEADER_BYTES : damaged.length;
+    damaged[random.nextInt(range)] ^= (byte) (1 + random.nextInt(255));
+
+    deliver(bytesOf(intact), random);
+    deliver(damaged, random);
+
+    assertThat(frames).startsWith(intact.toArray());
+    assertThat(failures).hasSizeLessThan(2).allMatch(MalformedFrameException.class::isInstance);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "71010200000000000000070000000000, not a frame",
+    "72020200000000000000070000000000, version 2",
+    "72011000000000000000070000000000, unknown kind 16",
+    "720102000000000000000700002001, 8193 bytes",
+    "7201020000000000000007ffffffff, 4294967295 bytes",
+    "72010400000000000000070000000107, body of APPEND is invalid",
+    "505249202a20485454502f322e30, raft.transport=grpc",
+    "000012040000000000, raft.transport=grpc"
+  })
+  void shouldNameWhatIsWrongAndReadNothingAfterIt(String hex, String problem) throws IOException {
+    Random random = new Random(1);
+
+    deliver(HexFormat.of().parseHex(hex), random);
+    deliver(bytesOf(randomFrames(random)), random);
+
+    assertThat(frames).isEmpty();
+    assertThat(failures).singleElement().asString().contains(problem);
+  }
+
+  @Test
+  void shouldKeepVersion1OfTheFormat() throws IOException {
+    assertThat(HexFormat.of().formatHex(bytesOf(List.of(Frame.failure(7, "no")))))
+        .isEqualTo("720100" + "0000000000000007" + "00000004" + "0a026e6f");
+    assertThat(IntStream.range(0, 16).mapToObj(Frame.Kind::of).map(String::valueOf))
+        .containsExactly(
+            ("FAILURE PING_REPLY PING APPEND_REPLY APPEND VOTE_REPLY VOTE TAKE_OVER_REPLY TAKE_OVER"
+                    + " SNAPSHOT_REPLY SNAPSHOT CLIENT_REPLY CLIENT SET_VOTERS LIST_GROUPS_REPLY"
+                    + " LIST_GROUPS")
+                .split(" "));
+  }
+
+  @Test
+  void shouldNotWriteAFrameThatTheReceiverWouldRefuse() {
+    List<Frame> large = List.of(Frame.failure(1, "x".repeat(BODY_BYTES_MAX)));
+    assertThatThrownBy(() -> bytesOf(large)).hasMessageContaining("exceeds the limit of 8192");
+  }
+
+  /** Every message keeps a field that it does not know, which serves as its random content. */
+  private static List<Frame> randomFrames(Random random) throws IOException {
+    List<Frame> made = new ArrayList<>();
+    for (int left = 1 + random.nextInt(8); left > 0; left--) {
+      Frame.Kind kind = Frame.Kind.values()[random.nextInt(Frame.Kind.values().length)];
+      byte[] content = new byte[random.nextInt(BODY_BYTES_MAX - 8)];
+      random.nextBytes(content);
+      var field = UnknownFieldSet.Field.newBuilder().addLengthDelimited(ByteString.copyFrom(content));
+      ByteString body =
+          random.nextInt(4) == 0
+              ? ByteString.EMPTY
+              : UnknownFieldSet.newBuilder().addField(999, field.build()).build().toByteString();
+      made.add(new Frame(kind, random.nextLong(), kind.parser().parseFrom(body)));
+    }
+    return made;
+  }
+
+  private static byte[] bytesOf(List<Frame> frames) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (Frame frame : frames) {
+      ByteBuf encoded = frame.encode(UnpooledByteBufAllocator.DEFAULT, BODY_BYTES_MAX);
+      out.write(ByteBufUtil.getBytes(encoded));
+      assertThat(encoded.release()).isTrue();
+    }
+    return out.toByteArray();
+  }
+
+  private void deliver(byte[] bytes, Random random) {
+    for (int at = 0; at < bytes.length; ) {
+      int length = Math.min(bytes.length - at, 1 + random.nextInt(1 << random.nextInt(15)));
+      channel.writeInbound(Unpooled.copiedBuffer(bytes, at, length));
+      at += length;
+    }
+  }
+}
