@@ -23,7 +23,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** The state machine of the catalog: applies each {@link CatalogCommand} and answers look-ups. */
+/** The catalog's state machine, which applies each {@link CatalogCommand} and answers queries. */
 public final class CatalogMachine extends BaseStateMachine {
   private final ReplicaHost host;
   private final TopicCatalog catalog;
@@ -31,10 +31,10 @@ public final class CatalogMachine extends BaseStateMachine {
   private final FailedTransfers failedTransfers = new FailedTransfers();
 
   /**
-   * An empty catalog.
+   * Creates an empty catalog.
    *
-   * @param host the node that carries it
-   * @param nodes the cluster's nodes
+   * @param host the node that hosts this replica
+   * @param nodes all nodes of the cluster
    */
   public CatalogMachine(ReplicaHost host, Set<NodeId> nodes) {
     this.host = host;
@@ -117,7 +117,8 @@ public final class CatalogMachine extends BaseStateMachine {
         return CompletableFuture.completedFuture(
             leads ? Message.valueOf(status(group).encode()) : Message.EMPTY);
       }
-      // Without an answer, a leader does not take this replica for a caught-up successor.
+      // A replica that cannot take over gives an empty answer, so that the leader does not choose
+      // it as a caught-up successor.
       if (query instanceof Query.Applied asked
           && host.appendRefusal().isEmpty()
           && host.mayTakeOver(RaftGroupId.valueOf(asked.group()))) {

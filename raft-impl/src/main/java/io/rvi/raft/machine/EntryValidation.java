@@ -5,17 +5,17 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * What a leader lets into its log. An entry that can't be read would meet every replica, at each
- * start again; so its sender is told, and nothing is logged.
+ * Validates entries before a leader appends them. A malformed entry would reach every replica and
+ * be replayed at every restart, so the leader rejects it and logs nothing.
  */
 final class EntryValidation {
   private EntryValidation() {}
 
   /**
-   * Refuses a transaction whose content can't be read; an empty one, a nudge, is let in.
+   * Fails a transaction whose content cannot be parsed. Empty entries are accepted, because they
+   * help a restarted follower to catch up.
    *
-   * @param transaction as Ratis has begun it
-   * @param parser throws an {@link IllegalArgumentException} at what it can't read
+   * @param parser throws {@link IllegalArgumentException} on malformed content
    * @return the same transaction
    */
   static TransactionContext check(TransactionContext transaction, Consumer<ByteString> parser) {

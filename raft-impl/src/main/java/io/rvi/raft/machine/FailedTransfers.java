@@ -6,15 +6,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Who did not take a group's leadership over a short while ago. Ratis refuses all writes while it
- * waits for that, so nobody is asked again at once. Safe for several threads.
+ * Remembers the nodes that recently failed to take over a group's leadership. Ratis rejects all
+ * writes during a transfer, so a transfer to such a node is not retried at once. Thread-safe.
  */
 final class FailedTransfers {
   private static final long NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Map<NodeId, Long> failedAt = new ConcurrentHashMap<>();
 
-  /** A node did not take over. */
+  /** Records that a transfer to the node has failed. */
   void failed(NodeId node) {
     failedAt.put(node, System.nanoTime());
   }

@@ -7,35 +7,35 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 
 /**
- * How far a follower is, as its leader knows.
+ * A follower's replication progress, as seen by its leader.
  *
- * @param matchIndex the last entry that it is known to have
- * @param silentMs since when nothing was heard of it
+ * @param matchIndex the index of the last entry that the follower is known to have
+ * @param silentMs the time since the follower's last response
  */
 public record FollowerProgress(RaftPeerId id, long matchIndex, long silentMs) {
-  /** What a follower under load is always behind by, and has within a hand-over's time. */
+  /** The lag that is normal under load, and that a follower can make up during a transfer. */
   private static final long ENTRIES_BEHIND_MAX = 1_000;
 
   /**
-   * Whether it answers and is level, or nearly so.
+   * Returns whether the follower is responsive and caught up, or nearly caught up.
    *
-   * @param committedIndex the last entry that its leader has committed
-   * @param silenceMaxMs how long one that is there may be silent
+   * @param committedIndex the leader's commit index
+   * @param silenceMaxMs the longest time that a live follower may go without responding
    */
   public boolean keepsUp(long committedIndex, long silenceMaxMs) {
     return silentMs <= silenceMaxMs && matchIndex + ENTRIES_BEHIND_MAX >= committedIndex;
   }
 
   /**
-   * Of all followers of a group.
+   * Returns the progress of all followers of a group, or an empty list unless this node leads it.
    *
    * @param info the group's replica on this node
-   * @return none unless it leads
    */
   public static List<FollowerProgress> of(DivisionInfo info) {
     List<ServerRpcProto> followers = followers(info);
     long[] matchIndices = info.getFollowerMatchIndices();
-    // Both are in the order of the leader's appenders, unless its voters change meanwhile.
+    // Both lists follow the order of the leader's appenders. Read them again if the voters changed
+    // between the two calls.
     while (matchIndices != null && !ids(followers).equals(ids(followers(info)))) {
       followers = followers(info);
       matchIndices = info.getFollowerMatchIndices();

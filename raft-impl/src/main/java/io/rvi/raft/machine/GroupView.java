@@ -18,11 +18,11 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/** One group as its replica on this node sees it. */
+/** Access to the state of a group's replica on this node. */
 final class GroupView {
   /**
-   * How long a hand-over may take before it is given up: an election that nobody stands against.
-   * Ratis refuses all writes meanwhile.
+   * The timeout of a leadership transfer, which allows for one uncontested election. Ratis rejects
+   * all writes during the transfer.
    */
   private static final long HAND_OVER_MAX_MS = 500;
 
@@ -46,19 +46,19 @@ final class GroupView {
     return server.getDivision(group).getInfo().getLastAppliedIndex();
   }
 
-  /** Whether the replica leads and has applied all that it began with. */
+  /** Whether the replica leads and has applied all entries of earlier terms. */
   boolean leads() throws IOException {
     return leads(server.getDivision(group));
   }
 
   /**
-   * Answers a question once the replica is known to have led after it was asked. It has then
-   * applied all that anybody had acknowledged before: its own term's by itself, and what is older
-   * before it was ready.
+   * Runs a query after confirming that the replica was still the leader after this call began. By
+   * then it has applied every write that was acknowledged before the call: it applies entries of
+   * its own term before it acknowledges them, and older entries before it becomes ready.
    *
-   * @param question asked then
-   * @return the answer; fails in the one way that Ratis passes on as a reply when the replica does
-   *     not lead, or is being closed
+   * @param question called once leadership is confirmed
+   * @return the answer. If the replica does not lead or is closing, the future fails with a
+   *     {@code StateMachineException}, the only failure that Ratis returns as a normal reply.
    */
   CompletableFuture<Message> ifLeading(
       ReplicaHost host, Supplier<CompletableFuture<Message>> question) {
@@ -81,11 +81,11 @@ final class GroupView {
   }
 
   /**
-   * How the replica is.
+   * Returns the replica's status.
    *
    * @param applied the last applied entry
    * @param highWatermark the offset after the last applied record
-   * @param unapplied counts the records behind it; the same one each time
+   * @param unapplied counts the records after that entry; pass the same instance on every call
    */
   ReplicaStatus status(TermIndex applied, long highWatermark, UnappliedRecords unapplied)
       throws IOException {
@@ -102,10 +102,10 @@ final class GroupView {
   }
 
   /**
-   * Hands leadership over, unless it is known that the other can't take it.
+   * Transfers leadership, unless the target is known to be unable to take over.
    *
-   * @param failedTransfers of this group; the same ones each time
-   * @return an empty message, or what went wrong; whoever asked may ask again
+   * @param failedTransfers this group's recent failures; pass the same instance on every call
+   * @return an empty message on success, or else the reason for the failure; the caller may retry
    */
   CompletableFuture<Message> handOver(NodeId target, FailedTransfers failedTransfers) {
     try {
@@ -127,7 +127,7 @@ final class GroupView {
           .handle(
               (reply, failure) -> {
                 boolean triedInVain = failure != null || !reply.isSuccess();
-                // One that is refused at once says nothing about the other node.
+                // A transfer that is rejected before the timeout is not the target's fault.
                 if (triedInVain && System.nanoTime() - startNanos >= HAND_OVER_NANOS) {
                   failedTransfers.failed(target);
                 }
@@ -154,8 +154,9 @@ final class GroupView {
   }
 
   /**
-   * The offset after the last record that has reached what its flush class asks for. A follower may
-   * have applied more: what the others made sure of, while its own writer is behind.
+   * Returns the offset after the last record that is as durable as the flush setting requires. On a
+   * follower whose log writer lags, this can be below the high watermark, because the follower
+   * applies entries that the other replicas have committed.
    */
   private static long logEnd(
       RaftLog log, long applied, long highWatermark, UnappliedRecords unapplied) {

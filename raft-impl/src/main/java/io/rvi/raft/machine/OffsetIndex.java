@@ -3,47 +3,48 @@ package io.rvi.raft.machine;
 import java.util.Arrays;
 
 /**
- * At which Raft log index the record of an offset lies.
+ * Maps record offsets to Raft log indexes.
  *
- * <p>Kept as runs of log entries that follow each other and carry equally many records, so a steady
- * stream of appends takes one run, and the worst case (every batch of another size, or other
- * entries between any two) takes 24 bytes for each entry. Rebuilt from the log at each start.
+ * <p>The index stores runs of consecutive log entries that hold the same number of records, so a
+ * steady stream of appends needs one run. In the worst case, where every batch differs in size from
+ * the previous one or other entries separate them, it takes 24 bytes per entry. It is rebuilt from
+ * the log at startup.
  *
  * <p>Safe for one writer and several readers.
  */
 final class OffsetIndex {
   private static final int RUNS_AT_FIRST = 16;
 
-  /** Offset of the first record of each run; ascending, the first is 0. */
+  /** The offset of each run's first record, ascending from 0. */
   private long[] offsets = new long[RUNS_AT_FIRST];
 
-  /** Log index of the first entry of each run; ascending. */
+  /** The log index of each run's first entry, in ascending order. */
   private long[] indexes = new long[RUNS_AT_FIRST];
 
-  /** Records in each entry of the run, 1 or more. */
+  /** The number of records per entry in each run, at least 1. */
   private int[] counts = new int[RUNS_AT_FIRST];
 
   /** Invariant: {@code 0 <= runs <= offsets.length}. */
   private int runs;
 
-  /** The offset after the last record; {@code 0 <= end}, only grows. */
+  /** The offset after the last record. It starts at 0 and never decreases. */
   private long end;
 
   /**
-   * Where an entry's records lie.
+   * The position of an entry's records.
    *
-   * @param index the log index of the entry
+   * @param index the entry's log index
    * @param firstOffset the offset of its first record
-   * @param count how many records it has
+   * @param count the number of records in the entry
    */
   record Location(long index, long firstOffset, int count) {}
 
   /**
-   * Gives the records of an entry the next offsets.
+   * Assigns the next offsets to the records of an entry.
    *
-   * @param index the entry's log index, above all before
-   * @param count its records, 1 or more
-   * @return the offset of its first record
+   * @param index the entry's log index, which must exceed all earlier ones
+   * @param count the number of records, at least 1
+   * @return the offset of the entry's first record
    */
   synchronized long append(long index, int count) {
     long first = end;
@@ -68,7 +69,7 @@ final class OffsetIndex {
   /**
    * Finds the entry that holds a record.
    *
-   * @param offset 0 to {@link #end} exclusive
+   * @param offset at least 0 and less than {@link #end}
    */
   synchronized Location locate(long offset) {
     if (offset < 0 || offset >= end) {
@@ -80,7 +81,7 @@ final class OffsetIndex {
     return new Location(indexes[run] + entry, offsets[run] + entry * counts[run], counts[run]);
   }
 
-  /** How many runs it takes; for tests and reports. */
+  /** The number of runs, for tests and reports. */
   synchronized int runs() {
     return runs;
   }

@@ -23,12 +23,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of a partition: gives the records of applied batches their offsets.
+ * A partition's state machine, which assigns offsets to the records of applied batches.
  *
- * <p>The log is its only store; after a start Ratis applies the log again from its first entry.
- * Ratis applies entries on one thread and asks queries on others. A query's answer says what went
- * wrong instead of failing: Ratis ends the whole stream, and with it other requests, when a query
- * fails with anything but a {@code StateMachineException}, which it passes on as a reply.
+ * <p>The Raft log is its only store, so Ratis replays the log from the first entry at startup.
+ * Ratis applies entries on one thread and runs queries on others.
+ *
+ * <p>A query reports errors in its answer instead of failing. Ratis returns only a
+ * {@code StateMachineException} as a normal reply. On gRPC, any other failure closes the whole
+ * stream, which fails the other requests on it too.
  */
 public final class PartitionMachine extends BaseStateMachine {
   private final ReplicaHost host;
@@ -39,9 +41,9 @@ public final class PartitionMachine extends BaseStateMachine {
   private volatile @Nullable UnsyncedWrites unsynced;
 
   /**
-   * An empty partition.
+   * Creates an empty partition.
    *
-   * @param host the node that carries it
+   * @param host the node that hosts this replica
    */
   public PartitionMachine(ReplicaHost host) {
     this.host = host;
@@ -101,7 +103,10 @@ public final class PartitionMachine extends BaseStateMachine {
     return answer(view, query);
   }
 
-  /** A network thread confirms leadership, and a status may have to read the log. */
+  /**
+   * Leadership is confirmed on a network thread, which must not block. A status query may have to
+   * read the log, so it moves to the reader pool, as reads always do.
+   */
   private CompletableFuture<Message> answerConfirmed(GroupView view, Query query) {
     try {
       return query instanceof Query.Read
@@ -129,11 +134,11 @@ public final class PartitionMachine extends BaseStateMachine {
       }
       return CompletableFuture.completedFuture(Message.valueOf(status(view).encode()));
     } catch (IOException | RejectedExecutionException e) {
-      return CompletableFuture.completedFuture(Message.EMPTY); // Closing: no answer to give.
+      return CompletableFuture.completedFuture(Message.EMPTY); // The replica is closing.
     }
   }
 
-  /** How this replica is. */
+  /** Returns this replica's status. */
   ReplicaStatus status(GroupView view) throws IOException {
     return view.status(getLastAppliedTermIndex(), records.end(), unapplied);
   }

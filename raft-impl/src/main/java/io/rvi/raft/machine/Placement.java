@@ -6,29 +6,29 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Spreads the partitions of a topic over nodes so that the replicas on two nodes, and the leaders
- * on two nodes, differ by at most one, after each partition. Pure, so that every replica of the
- * catalog comes to the same assignment.
+ * Assigns the partitions of a topic to nodes. After each partition, the topic's replica counts on
+ * any two nodes differ by at most one, and so do its leader counts. The algorithm is deterministic,
+ * so every replica of the catalog computes the same assignment.
  *
- * <p>The nodes form a ring. Each partition takes the {@code r} nodes after those of the partition
- * before it, and its first node is its preferred leader. Where {@code n} and {@code r} have a
- * common divisor the leaders would come round to the same nodes early, so each time the replicas
- * come out even the ring is advanced by one more node. Where on the ring a topic begins is chosen
- * so that the load of all topics together is the most even.
+ * <p>The {@code n} nodes form a ring. Each partition takes the {@code r} nodes that follow those of
+ * the previous partition, and the first of them is its preferred leader. If {@code n} and {@code r}
+ * have a common divisor, leadership would keep falling on the same nodes, so the position advances
+ * by one extra node whenever all nodes hold equally many replicas. A topic starts at the position
+ * that best balances the load of all topics together.
  */
 final class Placement {
   private final List<NodeId> ring;
 
-  /** Replicas, and preferred leaders, that each node of the ring has already. */
+  /** The existing replicas and preferred leaders, counted for each node of the ring. */
   private final long[] replicas;
 
   private final long[] leaders;
 
   /**
-   * Counts what is placed already.
+   * Counts the load of the existing partitions.
    *
-   * @param nodes the cluster's nodes
-   * @param assignments the replicas of each existing partition, the preferred leader first
+   * @param nodes all nodes of the cluster
+   * @param assignments the replicas of each existing partition, with the preferred leader first
    */
   Placement(Collection<NodeId> nodes, Collection<List<NodeId>> assignments) {
     this.ring = nodes.stream().sorted().toList();
@@ -41,11 +41,11 @@ final class Placement {
   }
 
   /**
-   * Places a topic.
+   * Assigns the partitions of a new topic.
    *
-   * @param partitions 1 or more
-   * @param width replicas of each partition, 1 to the number of nodes
-   * @return for each partition its nodes, the preferred leader first
+   * @param partitions at least 1
+   * @param width the replication factor, from 1 to the number of nodes
+   * @return the nodes of each partition, with the preferred leader first
    */
   List<List<NodeId>> place(int partitions, int width) {
     int best = 0;
@@ -73,7 +73,7 @@ final class Placement {
     return (int) ((begin + partition * width + partition / evenEach + replica) % ring.size());
   }
 
-  /** The sum of the squares of the loads that would result: the smaller, the more even. */
+  /** Returns the sum of squares of the resulting loads. A smaller sum means a better balance. */
   private long unevenness(int partitions, int width, int begin) {
     long[] carried = replicas.clone();
     long[] led = leaders.clone();

@@ -7,23 +7,27 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What each producer has appended, so that a batch sent again is stored once.
+ * Tracks each producer's sequence numbers, so that a retried batch is stored only once.
  *
- * <p>Part of the replicated state: changed by applied log entries alone, equal on every replica at
- * the same log index. A batch of sequence numbers {@code [first, first + count)} is new when it
- * starts at the next expected number, or when the numbers it skips are all settled ({@code first <=
- * floor}): so a batch that its producer gave up leaves no hole for those after it, and can no
- * longer be stored once a later one was.
+ * <p>The table is replicated state. Only applied log entries change it, so it is identical on all
+ * replicas at the same log index.
  *
- * <p>Bounded: for each producer the batches that are not settled, which its window bounds; and the
- * {@value #PRODUCERS_MAX} producers that appended last. A producer that fell out of the table and
- * sends a batch again whose first copy was stored would store it twice.
+ * <p>A sequence number is <em>settled</em> once it is below the producer's
+ * {@link AppendRequest#floor}, which means that the producer will never send it again. A batch with
+ * the sequence numbers {@code [first, first + count)} is new if it starts at the next expected
+ * number, or if all the numbers that it skips are settled ({@code first <= floor}). A batch that
+ * its producer abandoned therefore does not block later batches, and can no longer be stored once a
+ * later one has been.
+ *
+ * <p>The table is bounded. It keeps the {@value #PRODUCERS_MAX} producers that appended most
+ * recently, and for each of them only the unsettled batches, which the producer's window limits. If
+ * an evicted producer retries a batch that was already stored, the batch is stored twice.
  */
 final class ProducerTable {
-  /** Producers remembered. A few dozen bytes each; far above the clients of one partition. */
+  /** Far more than the clients of one partition. Each producer takes a few dozen bytes. */
   static final int PRODUCERS_MAX = 10_000;
 
-  /** Unsettled batches remembered for a producer: the largest window that a client may have. */
+  /** The unsettled batches to keep per producer, which equals the largest client window. */
   static final int BATCHES_MAX = 1_024;
 
   private final Map<UUID, Producer> producers =
@@ -34,23 +38,19 @@ final class ProducerTable {
         }
       };
 
-  /** What {@link #check} says of a batch that must not be stored, or that it is new. */
+  /** The result of {@link #check}. */
   enum Verdict {
-    /** Store it, then {@link #stored}. */
+    /** The caller must store the batch and then call {@link #stored}. */
     NEW,
-    /** It is in the log already, see {@link #offsetOf}. */
+    /** The batch is already in the log, at {@link #offsetOf}. */
     DUPLICATE,
-    /** A batch before it is neither stored nor settled. */
+    /** An earlier batch is neither stored nor settled. */
     OUT_OF_SEQUENCE,
-    /** In the log or dropped for good; where it lies is no longer remembered. */
+    /** The batch was either stored or permanently dropped, and the table has no offset for it. */
     SETTLED
   }
 
-  /**
-   * Judges a batch, and forgets what the producer says is settled.
-   *
-   * @param batch a batch from the log
-   */
+  /** Classifies a batch from the log, and forgets the batches below its floor. */
   Verdict check(AppendRequest batch) {
     Producer producer = producers.computeIfAbsent(batch.producer(), id -> new Producer());
     producer.settle(batch.floor());
@@ -63,9 +63,9 @@ final class ProducerTable {
   }
 
   /**
-   * Notes where a new batch was stored.
+   * Records where a new batch was stored.
    *
-   * @param batch a batch that {@link #check} found new
+   * @param batch a batch that {@link #check} classified as new
    * @param baseOffset the offset of its first record
    */
   void stored(AppendRequest batch, long baseOffset) {
@@ -80,27 +80,23 @@ final class ProducerTable {
     }
   }
 
-  /**
-   * The offset of the first record of a duplicate.
-   *
-   * @param batch a batch that {@link #check} found to be a duplicate
-   */
+  /** Returns the base offset of a batch that {@link #check} classified as a duplicate. */
   long offsetOf(AppendRequest batch) {
     Producer producer = producers.get(batch.producer());
     return producer == null ? -1 : producer.find(batch.firstSequence());
   }
 
-  /** How many producers it remembers; for tests. */
+  /** The number of producers in the table, for tests. */
   int size() {
     return producers.size();
   }
 
-  /** One producer's stream. */
+  /** The state of one producer. */
   private static final class Producer {
-    /** The next sequence number; {@code 0 <= next}, only grows. */
+    /** The next expected sequence number. It starts at 0 and never decreases. */
     long next;
 
-    /** First sequence, sequence after the last, base offset; ascending. */
+    /** Each batch's first sequence, end sequence (exclusive) and base offset, oldest first. */
     final ArrayDeque<long[]> unsettled = new ArrayDeque<>();
 
     void settle(long floor) {

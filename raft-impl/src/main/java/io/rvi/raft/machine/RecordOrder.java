@@ -4,23 +4,23 @@ import io.rvi.raft.wire.AppendReply;
 import io.rvi.raft.wire.AppendRequest;
 
 /**
- * Which batches of a log are records, and at which offsets: the replicated state of a partition.
+ * The replicated state of a partition: which batches in the log count as stored, and at which
+ * offsets.
  *
- * <p>Batches are applied by one thread, in log order; offsets may be looked up by others.
+ * <p>One thread applies batches in log order, while other threads may look up offsets.
  */
 public final class RecordOrder {
   private final OffsetIndex index = new OffsetIndex();
   private final ProducerTable producers = new ProducerTable();
 
-  /** The state before the first entry. */
+  /** Creates the state of an empty log. */
   public RecordOrder() {}
 
   /**
-   * Applies a batch.
+   * Applies a batch and returns the reply for its producer.
    *
-   * @param term its entry's term
-   * @param logIndex its entry's index
-   * @return what became of it
+   * @param term the term of the batch's log entry
+   * @param logIndex the index of that entry
    */
   public AppendReply apply(AppendRequest batch, long term, long logIndex) {
     return switch (producers.check(batch)) {
@@ -41,7 +41,7 @@ public final class RecordOrder {
     return index.end();
   }
 
-  /** Where the records lie. */
+  /** The map from offsets to log indexes. */
   OffsetIndex index() {
     return index;
   }

@@ -12,10 +12,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /** Reads applied records out of the Raft log. */
 final class RecordReader {
-  /** Payload bytes of one answer at the most, well below what one gRPC message carries. */
+  /** The maximum payload bytes in a reply, well below the message limit of either transport. */
   static final int ANSWER_BYTES_MAX = 8 << 20;
 
-  /** Records of one answer at the most: empty ones take no payload bytes, yet some memory. */
+  /** The maximum records in a reply. Empty records have no payload but still take memory. */
   static final int ANSWER_RECORDS_MAX = 1 << 16;
 
   private final OffsetIndex index;
@@ -24,12 +24,7 @@ final class RecordReader {
     this.index = index;
   }
 
-  /**
-   * Answers a read.
-   *
-   * @param query what is asked
-   * @return the answer; a log that can't be read is an answer too
-   */
+  /** Serves a read. An unreadable log results in a {@code FAILED} reply, not an exception. */
   ReadReply read(RaftLog log, Query.Read query) {
     long highWatermark = index.end();
     if (query.fromOffset() < 0 || query.fromOffset() > highWatermark) {

@@ -10,40 +10,40 @@ import java.util.concurrent.Executor;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
-/** What a state machine needs of the node that carries it. */
+/** The services that a state machine needs from the node that hosts it. */
 public interface ReplicaHost {
-  /** Where log reads run, so that a cold segment does not hold up the requests behind it. */
+  /** The pool for log reads, so that reading an uncached segment does not delay other requests. */
   Executor readers();
 
   /**
    * Asks the voters of a group whether this node still leads it.
    *
    * @param division the group's replica on this node
-   * @return false when it does not, or nobody can say
+   * @return false if the node does not lead, or if its leadership cannot be confirmed
    */
   CompletableFuture<Boolean> stillLeads(RaftServer.Division division);
 
   /**
-   * A topic was created, or a partition of it moves, as the catalog says. After each start all of
-   * it is told again, from the first change on: what is told may be long past. Must return at once.
+   * Called when the catalog has created a topic or changed one of its partitions. All changes are
+   * replayed at startup, so the state may be long out of date. Must not block.
    *
-   * @param topic the topic as it is after the change
+   * @param topic the topic after the change
    */
   void topicChanged(Topic topic);
 
-  /** A group's log can no longer be written. Must return at once. */
+  /** Called when a group's log can no longer be written. Must not block. */
   void logFailed(RaftGroupId group, Throwable cause);
 
-  /** A group's log is about to lose its entries from {@code index} on. May block on the disk. */
+  /** Called before a group's log is truncated from {@code index} on. May block on the disk. */
   default void beforeTruncation(RaftGroupId group, long index) {}
 
-  /** Those entries are gone, and the log writes nothing until this returns. */
+  /** Called after the truncation. The log writes nothing until this method returns. */
   default void afterTruncation(RaftGroupId group, long index) throws IOException {}
 
   /**
-   * A group's log could not be read. Must return at once.
+   * Called when a read from a group's log has failed. Must not block.
    *
-   * @return completes once this node has tried to transfer the group's leadership
+   * @return a future that completes once this node has tried to transfer the group's leadership
    */
   default CompletableFuture<Void> readFailed(RaftGroupId group, String cause) {
     return CompletableFuture.completedFuture(null);

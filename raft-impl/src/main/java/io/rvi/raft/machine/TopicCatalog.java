@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The topics of a cluster. Pure replicated state: changed by applied commands alone.
+ * The topics of a cluster. This is replicated state, which only applied commands change.
  *
  * <p>Safe for one writer and several readers.
  */
@@ -34,25 +34,21 @@ final class TopicCatalog {
   private final Map<String, Topic> origins = new TreeMap<>();
 
   /**
-   * The last reassignments that were asked for, by id. A client that got no answer asks again; by
-   * then a later request may have replaced its own, which must not come back.
+   * The ids of the most recent reassignment requests. A client retries when it gets no response,
+   * and the retry must not undo a later reassignment.
    */
   private final Set<Long> requestIds = new LinkedHashSet<>();
 
-  /**
-   * An empty catalog.
-   *
-   * @param nodes the cluster's nodes
-   */
+  /** Creates an empty catalog for a cluster of the given nodes. */
   TopicCatalog(Set<NodeId> nodes) {
     this.nodes = new TreeSet<>(nodes);
   }
 
   /**
-   * Creates a topic, or finds the one that has the name already, whatever its shape.
+   * Creates a topic. If the name is taken, returns the existing topic, even if its partition count
+   * or replication factor differs.
    *
-   * @param command what is asked for
-   * @return the topic of that name; none when there are fewer nodes than replicas asked for
+   * @return the topic, or empty if a count is below 1 or there are fewer nodes than replicas
    */
   synchronized Optional<Topic> create(CreateTopic command) {
     Topic existing = topics.get(command.name());
@@ -73,9 +69,9 @@ final class TopicCatalog {
   }
 
   /**
-   * Changes where a partition lies, unless the command is about an earlier generation of it.
+   * Updates a partition's row, unless the command refers to another generation of it.
    *
-   * @return the topic as it is now; none when there is no such partition
+   * @return the topic after the command, or empty if the partition does not exist
    */
   synchronized Optional<Topic> change(ChangeRow command) {
     Topic topic = topics.get(command.topic());

@@ -8,37 +8,38 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the records that lie in a log behind the applied ones.
+ * Counts the records in a log that follow the last applied entry.
  *
- * <p>After a start that is the whole log, and the replica is asked how it is many times while it
- * applies it. So a count is kept, and the next one reads only the entries by which they differ. It
- * holds as long as the last entry counted is in the log: by Raft's log matching those before it are
- * the same then too.
+ * <p>After a restart that is the whole log, and the replica receives many status queries while it
+ * replays it. The count is therefore cached, and each call reads only the entries that were applied
+ * or appended since the previous one. The cache is valid as long as the last counted entry is still
+ * in the log, because Raft's log matching property then guarantees that the earlier entries are
+ * unchanged.
  *
- * <p>Safe for several threads.
+ * <p>Thread-safe.
  */
 final class UnappliedRecords {
-  /** Entries that are looked at; above any window in use. */
+  /** The maximum number of entries to count, which exceeds any window in use. */
   private static final int ENTRIES_MAX = 65_536;
 
   /** The entry before the first one counted. */
   private long after;
 
-  /** The last entry counted; null when none is. */
+  /** The last entry counted, or null if there is none. */
   private @Nullable TermIndex last;
 
-  /** In the entries after {@link #after}, up to {@link #last}; 0 or more. */
+  /** The number of records in the entries after {@link #after}, up to {@link #last}. */
   private long records;
 
-  /** Nothing counted yet. */
+  /** Starts with an empty cache. */
   UnappliedRecords() {}
 
   /**
-   * The records in the entries after one index, up to another. Those behind an entry that can't be
-   * read, as after a truncation, are left out: nobody may count on them.
+   * Returns the number of records in a range of entries. Counting stops at the first entry that
+   * cannot be read, for example after a truncation, because later records cannot be relied on.
    *
-   * @param applied the index of the last applied entry
-   * @param upTo the index of the last entry to look at
+   * @param applied the index of the last applied entry, which is not counted
+   * @param upTo the index of the last entry to count
    */
   synchronized long count(RaftLog log, long applied, long upTo) {
     if (!drop(log, applied, upTo)) {
@@ -58,7 +59,7 @@ final class UnappliedRecords {
     return records;
   }
 
-  /** Takes what was applied since out of the count; false when it must begin anew. */
+  /** Subtracts the newly applied entries. Returns false if the count must start from scratch. */
   private boolean drop(RaftLog log, long applied, long upTo) {
     if (last == null
         || applied < after
@@ -78,7 +79,7 @@ final class UnappliedRecords {
     return true;
   }
 
-  /** The records of one entry; 0 when it can't be read. */
+  /** Returns the number of records in an entry, or 0 if the entry cannot be read. */
   static int records(RaftLog log, long index) {
     LogEntryProto entry = read(log, index);
     return entry == null ? 0 : records(entry);
@@ -88,7 +89,7 @@ final class UnappliedRecords {
     try {
       return log.get(index);
     } catch (RaftLogIOException e) {
-      return null; // Truncated meanwhile, or the log is being closed.
+      return null; // The log was truncated concurrently, or is closing.
     }
   }
 

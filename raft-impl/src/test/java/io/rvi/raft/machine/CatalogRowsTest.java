@@ -15,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How the catalog keeps where a partition lies. */
+/** Tests how the catalog tracks a partition's replica assignment. */
 final class CatalogRowsTest {
   private static final NodeId N1 = new NodeId(1);
   private static final NodeId N2 = new NodeId(2);
@@ -72,7 +72,7 @@ final class CatalogRowsTest {
     assertThat(row().ready()).contains(before.get(0)).doesNotContain(out);
   }
 
-  /** The group may count its vote already: it must not pass for one that never had a replica. */
+  /** The group may already count the node's vote, so it must not be treated as a new replica. */
   @Test
   void shouldRememberWhoWasReadyOnTheWayToAnEarlierTarget() {
     List<NodeId> before = row().replicas();

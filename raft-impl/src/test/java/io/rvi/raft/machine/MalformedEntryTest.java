@@ -28,7 +28,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
-/** An entry that can't be read is kept out of a log, and ends no replica that has it in its log. */
+/** A leader rejects a malformed entry, and a replica survives one that is already in its log. */
 final class MalformedEntryTest {
   private static final ByteString BATCH =
       AppendRequest.encode(

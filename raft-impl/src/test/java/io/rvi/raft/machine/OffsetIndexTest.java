@@ -38,7 +38,7 @@ final class OffsetIndexTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void shouldAgreeWithAListOfAllRecords(long seed) {
-    // given a log of batches of few sizes, with other entries between them
+    // given a log with batches of a few different sizes, and other entries between them
     Random random = new Random(seed);
     OffsetIndex index = new OffsetIndex();
     List<OffsetIndex.Location> oracle = new ArrayList<>();

@@ -40,10 +40,10 @@ final class ProducerTableTest {
 
   @Test
   void shouldStoreABatchBehindOneThatWasGivenUp() {
-    // given batch 0..2 given up without being stored
+    // given that the producer abandoned batch 0..2, which was never stored
     AppendRequest next = batch(3, 3, 1);
 
-    // when, then it is stored, and the one given up can no longer be
+    // when, then the next batch is stored, and the abandoned one no longer can be
     assertThat(table.check(next)).isEqualTo(ProducerTable.Verdict.NEW);
     table.stored(next, 0);
     assertThat(table.check(batch(0, 0, 3))).isEqualTo(ProducerTable.Verdict.SETTLED);
@@ -66,7 +66,7 @@ final class ProducerTableTest {
     assertThat(table.check(first)).isEqualTo(ProducerTable.Verdict.NEW);
   }
 
-  /** A producer that sends its window again and again, in a log that also reorders and repeats. */
+  /** The producer keeps resending its window, and the log holds reordered and repeated batches. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
   void shouldStoreEachBatchOnceAndInOrderWhateverTheLogHolds(long seed) {

@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** {@link UnappliedRecords} over a log in memory that notes what is read of it. */
+/** Tests {@link UnappliedRecords} with an in-memory log that records which entries are read. */
 final class UnappliedRecordsTest {
   private final List<LogEntryProto> entries = new ArrayList<>();
   private final List<Long> reads = new ArrayList<>();
@@ -39,7 +39,7 @@ final class UnappliedRecordsTest {
     return entry == null ? null : TermIndex.valueOf(entry);
   }
 
-  /** Adds an entry with so many records; with none, one that stores nothing. */
+  /** Appends an entry with the given number of records, or an empty entry for 0. */
   private void add(long term, int records) {
     ByteString content =
         records == 0
