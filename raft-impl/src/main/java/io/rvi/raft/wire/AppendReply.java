@@ -6,22 +6,23 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * What became of a batch when its log entry was applied.
+ * The result of applying a batch's log entry.
  *
- * @param verdict what became of it
- * @param baseOffset the offset of its first record, for {@link Verdict#STORED}; else -1
+ * @param baseOffset the offset of the batch's first record for {@link Verdict#STORED}, otherwise -1
  * @param epoch the term of the applied entry
  */
 public record AppendReply(Verdict verdict, long baseOffset, long epoch) {
   private static final int BYTES = 1 + 8 + 8;
 
-  /** What became of a batch. */
+  /** Whether the batch was stored. */
   public enum Verdict {
-    /** Its records are in the log: by this entry, or by an earlier entry of the same batch. */
+    /** The records are in the log, stored by this entry or by an earlier copy of the batch. */
     STORED(1),
-    /** It came before a batch of the same producer that is not settled; nothing was stored. */
+    /**
+     * Nothing was stored, because an earlier batch of the producer is neither stored nor settled.
+     */
     OUT_OF_SEQUENCE(2),
-    /** It was settled long ago, and where its records lie is no longer remembered. */
+    /** The batch is already settled, and its offsets, if it was stored, are no longer known. */
     SETTLED(3);
 
     private final byte code;
@@ -30,12 +31,12 @@ public record AppendReply(Verdict verdict, long baseOffset, long epoch) {
       this.code = (byte) code;
     }
 
-    /** Its byte in a reply. */
+    /** The code of this verdict on the wire. */
     byte code() {
       return code;
     }
 
-    /** The verdict of a byte. */
+    /** Returns the verdict that has this code. */
     static Verdict of(byte code) {
       return Arrays.stream(values())
           .filter(verdict -> verdict.code == code)
@@ -44,18 +45,14 @@ public record AppendReply(Verdict verdict, long baseOffset, long epoch) {
     }
   }
 
-  /** Its bytes. */
+  /** Serializes the reply. */
   public ByteString encode() {
     ByteBuffer out = ByteBuffer.allocate(BYTES);
     out.put(verdict.code()).putLong(baseOffset).putLong(epoch);
     return UnsafeByteOperations.unsafeWrap(out.array());
   }
 
-  /**
-   * Reads a reply.
-   *
-   * @param bytes from {@link #encode}
-   */
+  /** Parses the output of {@link #encode}. */
   public static AppendReply parse(ByteString bytes) {
     ByteBuffer in = bytes.asReadOnlyByteBuffer();
     Verdict verdict = Verdict.of(in.get());

@@ -9,16 +9,16 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * A client batch: the content of one Ratis write request and of one Raft log entry.
+ * A client batch, which is the content of one Ratis write request and of one Raft log entry.
  *
- * <p>Bytes, big endian: version (1), producer (16), first sequence (8), floor (8), record count
- * (4), then for each record its length (4) and payload.
+ * <p>The format is big-endian, with sizes in bytes: version (1), producer (16), first sequence (8),
+ * floor (8), record count (4), and then each record's length (4) and payload.
  *
- * @param producer who appends: one client's stream of appends to one partition
- * @param firstSequence the sequence number of the first record; the others follow one by one
- * @param floor every sequence number below it is settled at the producer: it will never be sent
- *     again, whether or not it was stored; {@code 0 <= floor <= firstSequence}
- * @param count records in the batch, 1 or more
+ * @param producer identifies one client's sequence of appends to one partition
+ * @param firstSequence the sequence number of the first record; the others are consecutive
+ * @param floor all lower sequence numbers are <em>settled</em>: the producer will never send them
+ *     again, whether or not they were stored; {@code 0 <= floor <= firstSequence}
+ * @param count the number of records, at least 1
  * @param body the records' lengths and payloads
  */
 public record AppendRequest(
@@ -26,18 +26,17 @@ public record AppendRequest(
   private static final byte VERSION = 1;
   private static final int FLOOR_AT = 1 + 16 + 8;
 
-  /** Bytes before the first record. */
+  /** The size of the header that precedes the first record. */
   public static final int HEADER_BYTES = FLOOR_AT + 8 + 4;
 
-  /** Bytes that a record takes beyond its payload. */
+  /** The size of a record's length prefix. */
   public static final int RECORD_OVERHEAD_BYTES = 4;
 
   /**
-   * The bytes of a batch.
+   * Serializes a batch.
    *
-   * @param producer who appends
    * @param firstSequence the sequence number of the first record
-   * @param floor the producer's floor of this moment
+   * @param floor the producer's current floor
    * @param payloads the records, in order
    */
   public static ByteString encode(
@@ -60,10 +59,11 @@ public record AppendRequest(
   }
 
   /**
-   * The same batch with a later floor.
+   * Returns a copy of a serialized batch with a new floor.
    *
-   * @param encoded from {@link #encode}; left as it is, since an earlier send may still read it
-   * @param floor the producer's floor of this moment
+   * @param encoded the output of {@link #encode}; not modified, because an earlier send may still
+   *     be reading it
+   * @param floor the producer's current floor
    */
   public static ByteString withFloor(ByteString encoded, long floor) {
     byte[] copy = encoded.toByteArray();
@@ -72,10 +72,9 @@ public record AppendRequest(
   }
 
   /**
-   * The batch of a log entry; empty for an entry that stores nothing: a nudge, which has no
-   * content, or what is no batch. Every reader of a log goes by this, so all give the same offsets.
-   *
-   * @param content the entry's content
+   * Returns the batch in a log entry's content, or empty if the content is empty or malformed. Such
+   * an entry stores no records. All readers of a log use this method, so that they assign the same
+   * offsets.
    */
   public static Optional<AppendRequest> find(ByteString content) {
     if (content.isEmpty()) {
@@ -89,10 +88,10 @@ public record AppendRequest(
   }
 
   /**
-   * Reads a batch, and makes sure that it has as many records as it says.
+   * Parses a batch, and checks that its records match its record count.
    *
    * @param bytes a log entry's content
-   * @throws IllegalArgumentException when the bytes are not a batch
+   * @throws IllegalArgumentException if the bytes are not a valid batch
    */
   public static AppendRequest parse(ByteString bytes) {
     try {
@@ -129,7 +128,7 @@ public record AppendRequest(
     }
   }
 
-  /** A cursor over the payloads, at the first record's length. */
+  /** Returns a buffer over the records, positioned at the first record's length. */
   public ByteBuffer records() {
     return body.asReadOnlyByteBuffer();
   }

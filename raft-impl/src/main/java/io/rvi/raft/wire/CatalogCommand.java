@@ -5,16 +5,15 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** A command of the catalog: one byte for the kind, then its fields. */
+/** A command that changes the catalog. It is encoded as one byte for its kind, then its fields. */
 public sealed interface CatalogCommand permits CreateTopic, ChangeRow {
-  /** Its bytes. */
+  /** Serializes the command. */
   ByteString encode();
 
   /**
-   * Reads a command.
+   * Parses the output of {@link #encode}.
    *
-   * @param bytes from {@link #encode}
-   * @throws IllegalArgumentException when the bytes are no command
+   * @throws IllegalArgumentException if the bytes are not a valid command
    */
   static CatalogCommand parse(ByteString bytes) {
     try {
@@ -27,10 +26,8 @@ public sealed interface CatalogCommand permits CreateTopic, ChangeRow {
   }
 
   /**
-   * The command of a log entry; empty for an entry that changes nothing: a nudge, which has no
-   * content, or what is no command.
-   *
-   * @param content the entry's content
+   * Returns the command in a log entry's content, or empty if the content is empty or malformed.
+   * Such an entry changes nothing.
    */
   static Optional<CatalogCommand> find(ByteString content) {
     if (content.isEmpty()) {

@@ -7,40 +7,37 @@ import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Changes where a partition lies. Answered by the {@link Topic} as it now is, or by nothing when
- * there is no such partition. What comes too late, for an earlier generation, changes nothing.
+ * Updates a partition's {@link Row} in the catalog. The reply is the resulting {@link Topic}, or
+ * empty if the partition does not exist. A stale command for an earlier generation has no effect.
  *
- * @param topic the topic's name
- * @param partition the partition's number
- * @param generation of the row that it is about; for {@link Kind#REASSIGN} the id of the request,
- *     or 0 in logs from before requests had ids: then it counts as new
- * @param nodes the nodes wanted for {@link Kind#REASSIGN}, none for {@link Kind#REACHED}, else one
+ * @param generation the generation of the row that the command refers to. For {@link Kind#REASSIGN}
+ *     it is the request id instead; 0, which older logs contain, always counts as a new request.
+ * @param nodes the target nodes for {@link Kind#REASSIGN}, none for {@link Kind#REACHED}, and
+ *     otherwise one node
  */
 public record ChangeRow(Kind kind, String topic, int partition, long generation, List<NodeId> nodes)
     implements CatalogCommand {
   private static final Kind[] KINDS = Kind.values();
 
-  /** What happened to a partition; the order is part of the format. */
+  /** The kind of change. The order of the constants is part of the format. */
   public enum Kind {
-    /** Somebody wants it on other nodes. */
+    /** A client requests that the partition move to other nodes. */
     REASSIGN,
-    /** A node holds a replica. */
+    /** A node reports that it holds a replica. */
     READY,
-    /** Its group's voters are the target. */
+    /** The group's voters now match the target. */
     REACHED,
-    /** A node had a replica and has it no more. */
+    /** A node has lost its replica. */
     LOST,
-    /** A node whose replica is lost is no voter any more. */
+    /** A node that lost its replica has been removed from the voters. */
     DROPPED
   }
 
   /**
-   * Somebody wants a partition on other nodes.
+   * Creates a command that reassigns a partition.
    *
-   * @param topic the topic's name
-   * @param partition the partition's number
-   * @param requestId names the request, the same each time it is sent; not 0
-   * @param nodes the nodes wanted
+   * @param requestId identifies the request across retries; must not be 0
+   * @param nodes the target nodes
    */
   public static ChangeRow reassign(
       String topic, int partition, long requestId, List<NodeId> nodes) {
@@ -51,7 +48,7 @@ public record ChangeRow(Kind kind, String topic, int partition, long generation,
     nodes = List.copyOf(nodes);
   }
 
-  /** Its bytes: kind, partition, generation, nodes, topic. */
+  /** Serializes the kind, partition, generation, nodes and topic, in that order. */
   @Override
   @SuppressWarnings("EnumOrdinal") // The order is part of the format.
   public ByteString encode() {

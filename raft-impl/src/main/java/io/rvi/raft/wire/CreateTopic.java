@@ -5,18 +5,17 @@ import java.nio.charset.StandardCharsets;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Creates a topic. Answered by the {@link Topic} as it now exists, whose shape differs from the one
- * asked for when the name was taken; or by nothing when the cluster has fewer nodes than replicas
- * asked for.
+ * Creates a topic. The reply is the resulting {@link Topic}, whose partition count and replication
+ * factor can differ from the request if the name was already taken. The reply is empty if the
+ * cluster has fewer nodes than the requested replicas.
  *
- * @param name the topic's name
- * @param partitions 1 or more
- * @param replicas 1 or more
+ * @param partitions at least 1
+ * @param replicas the replication factor, at least 1
  */
 public record CreateTopic(String name, int partitions, int replicas) implements CatalogCommand {
   static final byte KIND = 1;
 
-  /** Its bytes: kind, partitions, replicas, name. */
+  /** Serializes the kind, partitions, replicas and name, in that order. */
   @Override
   public ByteString encode() {
     return ByteString.copyFrom(

@@ -10,48 +10,31 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/** How nodes and groups are called inside Ratis. */
+/** Maps nodes, catalogs and partitions to Ratis's peer and group ids. */
 public final class Names {
   private Names() {}
 
-  /**
-   * The Raft group that holds the topics of a cluster.
-   *
-   * @param cluster the cluster's name
-   */
+  /** Returns the id of the Raft group that stores the named cluster's topics. */
   public static RaftGroupId catalog(String cluster) {
     return group("catalog/" + cluster);
   }
 
-  /**
-   * The Raft group of a partition.
-   *
-   * @param cluster the cluster's name
-   * @param topic the topic's name
-   */
+  /** Returns the id of a partition's Raft group in the named cluster. */
   public static RaftGroupId partition(String cluster, String topic, int partition) {
     return group("partition/" + cluster + "/" + topic + "/" + partition);
   }
 
-  /** The Ratis peer of a node. */
+  /** Returns a node's Ratis peer id. */
   public static RaftPeerId peer(NodeId node) {
     return RaftPeerId.valueOf(node.toString());
   }
 
-  /**
-   * The node of a Ratis peer.
-   *
-   * @param peer from {@link #peer}
-   */
+  /** The inverse of {@link #peer}. */
   public static NodeId node(RaftPeerId peer) {
     return new NodeId(Integer.parseInt(peer.toString().substring(1)));
   }
 
-  /**
-   * The nodes of Ratis peers.
-   *
-   * @param peers from {@link #peer}
-   */
+  /** Returns the nodes of Ratis peers whose ids came from {@link #peer}. */
   public static Set<NodeId> nodes(Collection<RaftPeer> peers) {
     return peers.stream().map(peer -> node(peer.getId())).collect(Collectors.toSet());
   }

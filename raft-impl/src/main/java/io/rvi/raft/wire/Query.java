@@ -10,20 +10,20 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** A question to a replica's state machine; changes nothing that is replicated. */
+/** A request to a replica's state machine that does not change replicated state. */
 public sealed interface Query {
-  /** The kind of {@link Linearizable}, before the kind of the question in it. */
+  /** The kind byte of {@link Linearizable}, which precedes the encoding of the wrapped query. */
   byte LINEARIZABLE = 7;
 
-  /** Its bytes: one for the kind, then its fields. */
+  /** Serializes the query as one byte for its kind, followed by its fields. */
   ByteString encode();
 
   /**
    * Reads records.
    *
-   * @param fromOffset the first offset wanted
-   * @param maxBytes a bound on the payload bytes returned; the first record is returned whatever
-   *     its size
+   * @param fromOffset the offset of the first record to return
+   * @param maxBytes the maximum payload bytes to return; the first record is returned even if it is
+   *     larger
    */
   record Read(long fromOffset, int maxBytes) implements Query {
     @Override
@@ -34,11 +34,10 @@ public sealed interface Query {
   }
 
   /**
-   * Asks how the replica of a group is; answered by {@link ReplicaStatus}, or by nothing when the
-   * node does not carry the group. May be asked of the catalog, which every node carries: Ratis
-   * ends the whole stream when it is asked for a group that a node does not carry.
-   *
-   * @param group the group's id
+   * Requests the {@link ReplicaStatus} of a node's replica of a group. The reply is empty if the
+   * node does not host the group. The query can be sent to the catalog, which every node hosts.
+   * That matters on gRPC, where Ratis closes the whole stream if a request addresses a group that
+   * the node does not host.
    */
   record Status(UUID group) implements Query {
     @Override
@@ -48,11 +47,10 @@ public sealed interface Query {
   }
 
   /**
-   * Asks whether the replica of a group leads and serves; answered by {@link ReplicaStatus} if so,
-   * else by nothing. Costs a replica nothing that is busy with its log, unlike {@link Status},
-   * which counts all that is not applied yet. To be asked of the catalog, as that may be.
-   *
-   * @param group the group's id
+   * Asks whether a node's replica of a group is a leader that is ready to serve. The reply is its
+   * {@link ReplicaStatus} if so, and otherwise empty. Unlike {@link Status}, which counts all
+   * unapplied records, this adds no work for a replica that is replaying its log. Send it to the
+   * catalog, for the reason given at {@link Status}.
    */
   record Leading(UUID group) implements Query {
     @Override
@@ -61,7 +59,7 @@ public sealed interface Query {
     }
   }
 
-  /** Asks a leader to hand leadership over. */
+  /** Asks a leader to transfer its leadership to the target. */
   record HandOver(NodeId target) implements Query {
     @Override
     public ByteString encode() {
@@ -70,7 +68,7 @@ public sealed interface Query {
     }
   }
 
-  /** Asks the catalog where a topic's partitions lie; answered by {@link Topic}, or by nothing. */
+  /** Looks up a topic in the catalog. The reply is a {@link Topic}, or empty if there is none. */
   record Lookup(String topic) implements Query {
     @Override
     public ByteString encode() {
@@ -79,11 +77,9 @@ public sealed interface Query {
   }
 
   /**
-   * Asks up to which index the replica of a group has applied its log; answered by {@link #answer},
-   * or by nothing when the node does not carry the group. To be asked of the catalog, as {@link
-   * Status} may be.
-   *
-   * @param group the group's id
+   * Requests the last applied index of a node's replica of a group. The reply is encoded by
+   * {@link #answer}. It is empty if the node does not host the group or is not fit to take over its
+   * leadership. Send it to the catalog, for the reason given at {@link Status}.
    */
   record Applied(UUID group) implements Query {
     @Override
@@ -91,20 +87,20 @@ public sealed interface Query {
       return ofGroup(5, group);
     }
 
-    /** The bytes of an answer. */
+    /** Serializes a reply. */
     public static ByteString answer(long index) {
       return ByteString.copyFrom(ByteBuffer.allocate(8).putLong(index).flip());
     }
 
-    /** The index of an answer that is not empty. */
+    /** Parses a reply, which must not be empty. */
     public static long index(ByteString answer) {
       return answer.asReadOnlyByteBuffer().getLong();
     }
   }
 
   /**
-   * A question to a leader that makes sure that it leads before it answers; one that does not lead
-   * answers with an error.
+   * Wraps a query so that the leader confirms its leadership before it answers. A replica that does
+   * not lead replies with an error.
    */
   record Linearizable(Query query) implements Query {
     @Override
@@ -114,8 +110,9 @@ public sealed interface Query {
   }
 
   /**
-   * Asks the catalog how a topic began. Answered by a {@link Topic} whose rows hold the initial
-   * voters and, as ready, every node that has ever reported a replica; or by nothing.
+   * Asks the catalog for a topic's initial assignment. The reply is a {@link Topic} whose rows hold
+   * the initial voters, and list as ready every node that has ever reported a replica. It is empty
+   * if the topic does not exist.
    */
   record Origin(String topic) implements Query {
     @Override
@@ -125,28 +122,26 @@ public sealed interface Query {
   }
 
   /**
-   * Asks a node about its replicas of some groups; answered by a {@link Standing} for each, in
-   * order. To be asked of the catalog.
+   * Asks a node about its replicas of several groups. The reply has one {@link Standing} per group,
+   * in order. Send it to the catalog.
    *
-   * <p>Version 2 also asks for the committed entries. It ends with a reserved id instead of having
+   * <p>Version 2 also requests the committed entries. It ends with a reserved id instead of having
    * a new kind, so that a node of an earlier release still answers it, in version 1.
-   *
-   * @param groups the groups' ids
    */
   record Standings(List<UUID> groups) implements Query {
     private static final UUID VERSION_2 = new UUID(0, 2);
 
-    /** A query of version 1, unless the list ends with the reserved id. */
+    /** Creates a version 1 query, unless the list ends with the reserved id. */
     public Standings {
       groups = List.copyOf(groups);
     }
 
-    /** A query of version 2. */
+    /** Creates a version 2 query. */
     public static Standings withCommits(List<UUID> groups) {
       return new Standings(Stream.concat(groups.stream(), Stream.of(VERSION_2)).toList());
     }
 
-    /** The bytes of the answer, in the version of this query. */
+    /** Serializes the reply, in the version of this query. */
     public ByteString answer(Function<UUID, Standing> standing) {
       List<Standing> standings =
           groups.stream().filter(id -> !id.equals(VERSION_2)).map(standing).toList();
@@ -174,10 +169,8 @@ public sealed interface Query {
   }
 
   /**
-   * Asks a node why a group has no leader; answered by the cause and remedy in UTF-8, for display
-   * only, or by nothing if the node knows of none. To be asked of the catalog.
-   *
-   * @param group the group's id
+   * Asks a node why a group has no leader. The reply is the cause and remedy in UTF-8, for display
+   * only, or empty if the node knows of no cause. Send it to the catalog.
    */
   record Obstacle(UUID group) implements Query {
     @Override
@@ -196,10 +189,9 @@ public sealed interface Query {
   }
 
   /**
-   * Reads a query.
+   * Parses the output of {@link #encode}.
    *
-   * @param bytes from {@link #encode}
-   * @throws IllegalArgumentException when the bytes are no query
+   * @throws IllegalArgumentException if the bytes are empty or the kind is invalid
    */
   static Query parse(ByteString bytes) {
     if (bytes.isEmpty()) {

@@ -9,12 +9,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * The answer to {@link Query.Read}.
+ * The reply to {@link Query.Read}.
  *
- * @param verdict whether the records follow
- * @param highWatermark the replica's high watermark when it read
- * @param payloads the records from the asked offset on; none unless {@link Verdict#OK}
- * @param complaint for {@link Verdict#FAILED}: what failed; else empty
+ * @param highWatermark the replica's high watermark at the time of the read
+ * @param payloads the records from the requested offset on; empty unless the verdict is
+ *     {@link Verdict#OK}
+ * @param complaint the error message for {@link Verdict#FAILED}, otherwise empty
  */
 public record ReadReply(
     Verdict verdict, long highWatermark, List<byte[]> payloads, String complaint) {
@@ -22,7 +22,7 @@ public record ReadReply(
 
   /** Whether a read succeeded. */
   public enum Verdict {
-    /** Here are the records. */
+    /** The read succeeded. */
     OK(1),
     /** The offset lies outside the readable range, 0 to the high watermark. */
     OUT_OF_RANGE(2),
@@ -35,12 +35,12 @@ public record ReadReply(
       this.code = (byte) code;
     }
 
-    /** Its byte in a reply. */
+    /** The code of this verdict on the wire. */
     byte code() {
       return code;
     }
 
-    /** The verdict of a byte. */
+    /** Returns the verdict that has this code. */
     static Verdict of(byte code) {
       return Arrays.stream(values())
           .filter(verdict -> verdict.code == code)
@@ -53,7 +53,7 @@ public record ReadReply(
     payloads = List.copyOf(payloads);
   }
 
-  /** Its bytes: verdict, high watermark, count, then length and bytes of each payload. */
+  /** Serializes the verdict, high watermark and count, then each payload's length and bytes. */
   public ByteString encode() {
     List<byte[]> parts =
         verdict == Verdict.FAILED
@@ -71,11 +71,7 @@ public record ReadReply(
     return UnsafeByteOperations.unsafeWrap(out.array());
   }
 
-  /**
-   * Reads a reply.
-   *
-   * @param bytes from {@link #encode}
-   */
+  /** Parses the output of {@link #encode}. */
   public static ReadReply parse(ByteString bytes) {
     ByteBuffer in = bytes.asReadOnlyByteBuffer();
     Verdict verdict = Verdict.of(in.get());
@@ -93,11 +89,7 @@ public record ReadReply(
         : new ReadReply(verdict, highWatermark, parts, "");
   }
 
-  /**
-   * The payloads as records.
-   *
-   * @param fromOffset the offset of the first
-   */
+  /** Returns the payloads as records with consecutive offsets, starting at {@code fromOffset}. */
   public List<LogRecord> records(long fromOffset) {
     List<LogRecord> records = new ArrayList<>(payloads.size());
     for (byte[] payload : payloads) {

@@ -7,15 +7,15 @@ import java.util.Set;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * What a replica says of itself, the answer to {@link Query.Status}.
+ * A replica's own view of its state, which is the reply to {@link Query.Status}.
  *
- * @param node where it is
- * @param term the newest term it knows
+ * @param node the node that hosts the replica
+ * @param term the replica's current term
  * @param leading whether it leads and is ready to serve
- * @param highWatermark the offset after the last record it has applied, at most {@code logEnd}
- * @param logEnd the offset after its last record that has reached what the flush class asks for,
- *     applied or not; counts an unapplied batch as stored
- * @param voters the voters of its newest configuration
+ * @param highWatermark the offset after its last applied record, at most {@code logEnd}
+ * @param logEnd the offset after its last record that is as durable as the flush setting requires.
+ *     Unapplied batches count as stored, although they may turn out to be duplicates.
+ * @param voters the voters of its latest configuration
  */
 public record ReplicaStatus(
     NodeId node, long term, boolean leading, long highWatermark, long logEnd, Set<NodeId> voters) {
@@ -23,7 +23,7 @@ public record ReplicaStatus(
     voters = Set.copyOf(voters);
   }
 
-  /** Its bytes. */
+  /** Serializes the status. */
   public ByteString encode() {
     ByteBuffer out = ByteBuffer.allocate(4 + 8 + 1 + 8 + 8 + 4 + 4 * voters.size());
     out.putInt(node.value()).putLong(term).put((byte) (leading ? 1 : 0));
@@ -32,11 +32,7 @@ public record ReplicaStatus(
     return ByteString.copyFrom(out.flip());
   }
 
-  /**
-   * Reads a status.
-   *
-   * @param bytes from {@link #encode}
-   */
+  /** Parses the output of {@link #encode}. */
   public static ReplicaStatus parse(ByteString bytes) {
     ByteBuffer in = bytes.asReadOnlyByteBuffer();
     NodeId node = new NodeId(in.getInt());

@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Where one partition lies, as the catalog has it.
+ * The catalog's record of one partition's replica assignment.
  *
- * @param generation grows with each reassignment, and when a replica was lost; 0 at first
- * @param replicas the nodes that held it when nothing was under way last
- * @param target the nodes that shall hold it, the preferred leader first; a reassignment is under
- *     way while they differ from {@code replicas}
- * @param ready nodes that have said that they hold a replica
- * @param lost nodes whose replica is gone, and which the group must drop from its voters before
- *     they may have another
+ * @param generation starts at 0, and increases with each reassignment and each lost replica
+ * @param replicas the nodes that held the partition when no reassignment was last in progress
+ * @param target the nodes that should hold it, with the preferred leader first; a reassignment is
+ *     in progress while this differs from {@code replicas}
+ * @param ready the nodes that have reported that they hold a replica
+ * @param lost the nodes that have lost their replica; the group must remove them from its voters
+ *     before they may create a new one
  */
 public record Row(
     long generation,
@@ -33,20 +33,20 @@ public record Row(
   }
 
   /**
-   * The row of a new partition.
+   * Returns the row of a new partition.
    *
-   * @param replicas its nodes, the preferred leader first
+   * @param replicas its nodes, with the preferred leader first
    */
   public static Row created(List<NodeId> replicas) {
     return new Row(0, replicas, replicas, Set.of(), Set.of());
   }
 
-  /** Whether it lies where it shall and nowhere else, on whole replicas. */
+  /** Whether exactly the target nodes hold the partition, and no replica is lost. */
   public boolean settled() {
     return replicas.equals(target) && lost.isEmpty() && ready.equals(Set.copyOf(target));
   }
 
-  /** Every node that holds it or is about to, those that leave it last. */
+  /** Returns the target nodes, followed by the nodes that the partition is leaving. */
   public List<NodeId> shown() {
     List<NodeId> all = new ArrayList<>(target);
     replicas.stream().filter(node -> !target.contains(node)).forEach(all::add);
@@ -54,32 +54,31 @@ public record Row(
   }
 
   /**
-   * Somebody wants it elsewhere. Who was ready stays so, also if it was on the way to an earlier
-   * target: the group may count its vote, so that it must not begin with an empty log.
-   *
-   * @param wanted the nodes
+   * Starts a reassignment to the given nodes. Ready nodes stay ready, even those that were added
+   * for an earlier target. The group may already count such a node's vote, so the node must not
+   * start again with an empty log.
    */
   public Row towards(List<NodeId> wanted) {
     return new Row(generation + 1, replicas, wanted, ready, lost);
   }
 
-  /** The target is reached. */
+  /** Completes the reassignment. */
   public Row reached() {
     return new Row(
         generation, target, target, intersection(ready, target), intersection(lost, target));
   }
 
-  /** A node holds a replica. */
+  /** Records that a node holds a replica. */
   public Row withReady(NodeId node) {
     return new Row(generation, replicas, target, union(ready, node), lost);
   }
 
-  /** A node had a replica and has it no more. */
+  /** Records that a node has lost its replica. */
   public Row withLost(NodeId node) {
     return new Row(generation + 1, replicas, target, without(ready, node), union(lost, node));
   }
 
-  /** A lost replica's node is no voter any more. */
+  /** Records that a node with a lost replica has been removed from the voters. */
   public Row withDropped(NodeId node) {
     return new Row(generation, replicas, target, ready, without(lost, node));
   }

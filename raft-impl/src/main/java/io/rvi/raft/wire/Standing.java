@@ -7,11 +7,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * What a replica would bring to an election; a list of these answers {@link Query.Standings}.
+ * The state of a replica that matters in an election. A list of these is the reply to
+ * {@link Query.Standings}.
  *
- * @param term the newest term that it knows
- * @param lastTerm the term of its last flushed entry; 0 if it has none
- * @param lastIndex the index of that entry; -1 if it has none
+ * @param term the replica's current term
+ * @param lastTerm the term of its last flushed entry, or 0 if it has none
+ * @param lastIndex the index of that entry, or -1 if it has none
  * @param committed the last entry that it holds and knows to be committed, whatever its role
  */
 public record Standing(Role role, long term, long lastTerm, long lastIndex, TermIndex committed) {
@@ -30,12 +31,12 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
   private static final int BYTES = 1 + 3 * 8;
   private static final int COMMIT_BYTES = 2 * 8;
 
-  /** No role has this position. */
+  /** Marks the start of the committed entries. It cannot be mistaken for a role's ordinal. */
   private static final byte COMMITS_FOLLOW = -2;
 
   private static final List<Role> ROLES = List.of(Role.values());
 
-  /** A replica's part in its group, according to its own log. Sent as its position here. */
+  /** A replica's role in its group, according to its own log. It is encoded as its ordinal. */
   public enum Role {
     ABSENT,
     PLANNED,
@@ -49,12 +50,12 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     LEADER
   }
 
-  /** A replica that knows of no committed entry. */
+  /** Creates the standing of a replica that knows of no committed entry. */
   public Standing(Role role, long term, long lastTerm, long lastIndex) {
     this(role, term, lastTerm, lastIndex, NO_ENTRY);
   }
 
-  /** The same standing with another committed entry. */
+  /** Returns a copy with the given committed entry. */
   public Standing withCommitted(TermIndex entry) {
     return new Standing(role, term, lastTerm, lastIndex, entry);
   }
@@ -64,7 +65,7 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     return TermIndex.valueOf(lastTerm, lastIndex);
   }
 
-  /** The bytes of an answer of version 1, which leaves out the committed entries. */
+  /** Serializes a version 1 reply, which omits the committed entries. */
   public static ByteString encode(List<Standing> standings) {
     ByteBuffer out = ByteBuffer.allocate(BYTES * standings.size());
     for (Standing standing : standings) {
@@ -84,7 +85,7 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     return standings;
   }
 
-  /** The bytes of an answer of version 2: one of version 1, a mark, and the committed entries. */
+  /** Serializes a version 2 reply: a version 1 reply, a marker, and the committed entries. */
   static ByteString encodeWithCommits(List<Standing> standings) {
     ByteBuffer out = ByteBuffer.allocate(1 + COMMIT_BYTES * standings.size()).put(COMMITS_FOLLOW);
     for (Standing standing : standings) {
@@ -93,7 +94,10 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     return encode(standings).concat(ByteString.copyFrom(out.flip()));
   }
 
-  /** Reads the first {@code count} standings of an answer of either version; empty if too short. */
+  /**
+   * Parses the first {@code count} standings from a reply of either version. Returns an empty list
+   * if the reply is too short.
+   */
   public static List<Standing> parse(ByteString bytes, int count) {
     if (bytes.size() < BYTES * count) {
       return List.of();

@@ -8,10 +8,10 @@ import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * A topic and where its partitions lie.
+ * A topic and the replica assignments of its partitions.
  *
- * @param replicas how many replicas each partition was created with
- * @param rows where each partition lies
+ * @param replicas the replication factor that the topic was created with
+ * @param rows one row per partition, in partition order
  */
 public record Topic(String name, int replicas, List<Row> rows) {
   public Topic {
@@ -19,43 +19,41 @@ public record Topic(String name, int replicas, List<Row> rows) {
   }
 
   /**
-   * A new topic.
+   * Returns a new topic.
    *
-   * @param assignment for each partition its replicas, the preferred leader first
+   * @param assignment the replicas of each partition, with the preferred leader first
    */
   public static Topic created(String name, List<List<NodeId>> assignment) {
     return new Topic(
         name, assignment.get(0).size(), assignment.stream().map(Row::created).toList());
   }
 
-  /** How many partitions it has. */
+  /** The number of partitions. */
   public int partitions() {
     return rows.size();
   }
 
-  /** For each partition the nodes that shall hold it, the preferred leader first. */
+  /** Returns the target nodes of each partition, with the preferred leader first. */
   public List<List<NodeId>> assignment() {
     return rows.stream().map(Row::target).toList();
   }
 
-  /** Grows with each reassignment of any of its partitions; tells which of two views is newer. */
+  /**
+   * Returns a number that increases with each reassignment or lost replica of any partition. It
+   * tells which of two copies of the topic is newer.
+   */
   public long version() {
     return rows.stream().mapToLong(Row::generation).sum();
   }
 
-  /**
-   * The same with another row.
-   *
-   * @param partition of which partition
-   * @param row where it lies now
-   */
+  /** Returns a copy in which one partition's row is replaced. */
   public Topic with(int partition, Row row) {
     List<Row> changed = new ArrayList<>(rows);
     changed.set(partition, row);
     return new Topic(name, replicas, changed);
   }
 
-  /** Its bytes: name length, name, replicas, partitions, then row by row. */
+  /** Serializes the name's length, the name, the replica and partition counts, and the rows. */
   public ByteString encode() {
     byte[] text = name.getBytes(StandardCharsets.UTF_8);
     int rowBytes = rows.stream().mapToInt(Row::bytes).sum();
@@ -65,11 +63,7 @@ public record Topic(String name, int replicas, List<Row> rows) {
     return ByteString.copyFrom(out.flip());
   }
 
-  /**
-   * Reads a topic.
-   *
-   * @param bytes from {@link #encode}
-   */
+  /** Parses the output of {@link #encode}. */
   public static Topic parse(ByteString bytes) {
     ByteBuffer in = bytes.asReadOnlyByteBuffer();
     byte[] text = new byte[in.getInt()];
