@@ -3,29 +3,29 @@ package io.rvi.raft.config;
 import java.time.Duration;
 
 /**
- * The election timeouts for which Ratis detects a dead leader after a given mean time.
+ * The election timeouts with which Ratis detects a dead leader in a given mean time.
  *
  * <p>A Ratis follower does not time out {@code T} after the last message. It draws {@code T} from
- * {@code [min, max]}, sleeps that long, and becomes a candidate only if nothing came in the last
- * {@code T}; else it sleeps again. The first of the followers ends the wait. With {@code max = 2
- * min}, Ratis's own proportion, the mean is {@code min} times a factor of the number of followers
- * alone. The factors hold for a leader that dies under load, that is, right after a message; one
- * that dies idle is detected up to a heartbeat interval ({@code min / 2}) sooner, about {@code min
- * / 4} in the mean. A test simulates the loop and holds the factors to it.
+ * {@code [min, max]}, sleeps that long, and becomes a candidate only if no message arrived in the
+ * last {@code T}. Otherwise it sleeps again. The first follower to become a candidate determines
+ * the detection time.
  *
- * @param min the shortest timeout
- * @param max the longest timeout
+ * <p>With {@code max = 2 min}, as in Ratis's defaults, the mean is {@code min} times a factor that
+ * depends only on the number of followers. The factors assume that the leader crashes under load,
+ * that is, just after sending a message. The crash of an idle leader is detected up to one
+ * heartbeat interval ({@code min / 2}) sooner, and about {@code min / 4} sooner on average. A test
+ * verifies the factors by simulating the loop.
  */
 public record ElectionTimeouts(Duration min, Duration max) {
-  /** Mean detection over min, by the number of followers, from 1 on. */
+  /** The ratio of the mean detection time to {@code min}, for 1, 2, 3 and more followers. */
   private static final double[] FACTORS = {2.280, 1.960, 1.806, 1.711, 1.643, 1.590};
 
   /**
-   * The timeouts for a mean detection time.
+   * Returns the timeouts for a mean detection time.
    *
    * @param detection the mean time from a crash to its detection
-   * @param nodes the cluster's nodes, 1 or more; a single node has nobody to detect it and takes
-   *     the timeouts of two
+   * @param nodes the cluster size, at least 1; a single node has no followers, and gets the
+   *     timeouts of a two-node cluster
    */
   public static ElectionTimeouts forDetection(Duration detection, int nodes) {
     double micros = detection.toNanos() / 1_000.0 / factor(nodes);
@@ -33,11 +33,7 @@ public record ElectionTimeouts(Duration min, Duration max) {
     return new ElectionTimeouts(min, min.multipliedBy(2));
   }
 
-  /**
-   * The mean detection time over {@link #min}.
-   *
-   * @param nodes the cluster's nodes
-   */
+  /** Returns the ratio of the mean detection time to {@link #min} for a cluster size. */
   static double factor(int nodes) {
     return FACTORS[Math.min(Math.max(nodes - 2, 0), FACTORS.length - 1)];
   }

@@ -15,23 +15,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.ratis.conf.RaftProperties;
 
-/** What the settings of this backend come to, in the words that all backends share. */
+/** Describes this backend's effective settings in the terms that all backends share. */
 public final class RaftParity {
   /** The cluster size to assume when none is given. */
   private static final int NODES = 3;
 
   private RaftParity() {}
 
-  /**
-   * The items.
-   *
-   * @return text by item
-   */
+  /** Returns the description of each parity item for a three-node cluster. */
   public static Map<ParityItem, String> effective(Settings settings) {
     return effective(settings, NODES);
   }
 
-  /** The items for a cluster size: more followers notice a dead leader sooner. */
+  /** Returns the items for a given cluster size, because more followers detect a crash sooner. */
   public static Map<ParityItem, String> effective(Settings settings, int nodes) {
     Map<ParityItem, String> stated = ParityItem.ofCommon(settings);
     int entries = settings.get(RaftSettings.FORCE_SYNC_NUM);
@@ -66,7 +62,7 @@ public final class RaftParity {
     return stated;
   }
 
-  /** The keys that make a log sync more often than its flush class says. */
+  /** Returns the keys that cause more fsyncs than the flush setting implies, with their effects. */
   public static Map<String, String> durabilityChanges(Settings settings) {
     Flush flush = settings.get(CommonSettings.FLUSH);
     if (flush == Flush.NONE && settings.get(RaftSettings.BACKGROUND_FSYNC)) {
@@ -81,7 +77,7 @@ public final class RaftParity {
     return Map.of();
   }
 
-  /** The changes on the measured path; docs/internals/raft.md lists all of them. */
+  /** Lists the changes to Ratis that affect measured requests. docs/internals/raft.md has all. */
   private static String implementation(Settings settings, boolean isGrpc) {
     return "Ratis "
         + RatisInternals.VERSION
@@ -115,7 +111,8 @@ public final class RaftParity {
   }
 
   /**
-   * The common setting, unless Ratis's own timeouts change it; empty if they give no simple mean.
+   * Returns the mean failure detection time. It is the common setting unless Ratis's timeouts are
+   * set explicitly, and empty if the maximum timeout is then not twice the minimum.
    */
   public static Optional<Duration> meanDetection(Settings settings, int nodes) {
     Duration asked = settings.get(CommonSettings.FAILURE_DETECTION);
@@ -163,7 +160,7 @@ public final class RaftParity {
       }
     }
     values.put(Transport.KEY, RaftSettings.transportOfNewCluster(settings).text());
-    // Each node chooses this anew for every partition that it opens.
+    // A node derives the segment size separately for each partition that it opens.
     String segment = RaftSettings.SEGMENT_BYTES.key();
     values.put(segment, settings.given().getOrDefault(segment, "derived per partition"));
     return values;

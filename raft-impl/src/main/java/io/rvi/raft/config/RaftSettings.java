@@ -14,12 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The settings of this backend: the common ones, and Ratis's own keys under their upstream names.
- * Defaults are this backend's, not upstream's. Keys whose default is derived say from what; their
- * default text is the derived value at the defaults of the common settings and three nodes.
+ * This backend's settings: the common ones, and Ratis's own keys under their upstream names. The
+ * defaults are this backend's, not upstream's. If a default is derived, the key's description says
+ * from what, and its default text is the value for three nodes and default common settings.
  *
- * <p>Keys that decide what an acknowledgement means are not offered, since a common setting decides
- * it: {@code unsafe-flush} and {@code async-flush} ({@code flush}), the corruption policy.
+ * <p>Ratis keys that would change the meaning of an acknowledgement are not exposed. The common
+ * {@code flush} setting takes the place of {@code unsafe-flush} and {@code async-flush}, and the
+ * corruption policy is fixed.
  */
 public final class RaftSettings {
   static final Setting<Duration> TIMEOUT_MIN =
@@ -158,7 +159,7 @@ public final class RaftSettings {
           EAGER_APPENDER,
           SHARED_APPENDER);
 
-  /** Keys passed on as they are. */
+  /** The keys that are passed to Ratis unchanged. */
   private static final List<Setting<?>> PLAIN =
       List.of(
           flag(
@@ -243,7 +244,7 @@ public final class RaftSettings {
 
   private RaftSettings() {}
 
-  /** Every key, each once. */
+  /** Returns all settings, without duplicates. */
   public static List<Setting<?>> all() {
     List<Setting<?>> all = new ArrayList<>(CommonSettings.all());
     all.addAll(DERIVED);
@@ -252,9 +253,10 @@ public final class RaftSettings {
   }
 
   /**
-   * The transport that the settings name or imply; empty if they leave the choice to the cluster.
+   * Returns the transport that the settings name or imply, or empty if they leave the choice to the
+   * cluster.
    *
-   * @throws SettingException if they name TCP and set a key of gRPC
+   * @throws SettingException if they select TCP and also set a gRPC key
    */
   public static Optional<Transport> requiredTransport(Settings settings) {
     Optional<Setting<?>> grpcKey = GRPC_KEYS.stream().filter(settings::isSet).findFirst();
@@ -269,7 +271,7 @@ public final class RaftSettings {
     return Optional.of(settings.get(TRANSPORT));
   }
 
-  /** The same settings, which also require a transport. */
+  /** Returns a copy of the settings that requires the given transport. */
   public static Settings requiring(Settings settings, Transport transport) {
     return settings.with(TRANSPORT, transport);
   }
@@ -279,7 +281,7 @@ public final class RaftSettings {
     return requiredTransport(settings).orElse(settings.get(TRANSPORT));
   }
 
-  /** The keys that go to Ratis as they are. */
+  /** The keys that are passed to Ratis unchanged. */
   static List<Setting<?>> plain() {
     return PLAIN;
   }
@@ -292,7 +294,7 @@ public final class RaftSettings {
     return Setting.of(key, SettingType.DURATION, value, meaning);
   }
 
-  /** A limit that nothing could meet if it were zero. */
+  /** Defines a duration that must be positive, because a timeout of zero would always expire. */
   private static Setting<Duration> timeout(String key, String value, String meaning) {
     return new Setting<>(
         key, SettingType.DURATION, value, meaning, time -> time.isZero() ? "must be above 0" : "");

@@ -21,9 +21,9 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
-/** The Ratis configuration of a server or a client, from settings. */
+/** Translates settings into the Ratis configuration of a server or a client. */
 public final class RatisProperties {
-  /** Records that one batch may gather: bounds the overhead of empty ones. */
+  /** The maximum number of records in a batch, which bounds the overhead of empty records. */
   public static final int BATCH_RECORDS_MAX = 16_384;
 
   /**
@@ -32,7 +32,7 @@ public final class RatisProperties {
    */
   public static final Duration DURATION_MAX = Duration.ofDays(24);
 
-  /** What Ratis adds to a batch in a log entry and a message, with room to spare. */
+  /** A generous bound on the bytes that Ratis adds to a batch in a log entry and a message. */
   private static final int ENVELOPE_BYTES = 64 << 10;
 
   /** Below this a message to a follower would carry too few entries under load. */
@@ -40,7 +40,7 @@ public final class RatisProperties {
 
   private static final int MIB = 1 << 20;
 
-  /** What log files in memory may take of the heap: this part each of the open and the closed. */
+  /** Open segments may take 1/32 of the heap, and cached closed segments as much again. */
   private static final int HEAP_SHARES = 32;
 
   private static final int SEGMENT_BYTES_MIN = MIB;
@@ -49,12 +49,12 @@ public final class RatisProperties {
   private RatisProperties() {}
 
   /**
-   * The configuration of a server. It uses gRPC unless the settings require TCP; a node decides on
-   * its transport before it calls this.
+   * Returns the configuration of a server. It uses gRPC unless the settings require TCP, so a node
+   * chooses its transport before it calls this.
    *
-   * @param nodes how many nodes the cluster has
-   * @param listen what to bind
-   * @throws SettingException when two settings contradict each other
+   * @param nodes the cluster size
+   * @param listen the address to bind
+   * @throws SettingException if two settings contradict each other
    */
   public static RaftProperties server(Settings settings, int nodes, Endpoint listen) {
     RaftProperties properties = common(settings);
@@ -80,21 +80,21 @@ public final class RatisProperties {
   }
 
   /**
-   * Sets where a server looks for its groups.
+   * Sets the directory in which a server stores its groups.
    *
-   * @param properties the server's; read again by Ratis for each group it opens
-   * @param directory the directory of the groups' directories
+   * @param properties the server's properties, which Ratis rereads for each group that it opens
+   * @param directory the parent of the groups' directories
    */
   public static void storage(RaftProperties properties, Path directory) {
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
   }
 
   /**
-   * Sets how large the log files of the next group are that a server opens.
+   * Sets the segment size for the next group that a server opens.
    *
-   * @param properties the server's; read again by Ratis for each group it opens
-   * @param heapBytes of this process
-   * @param partitions how many the node holds, that one included; above 0
+   * @param properties the server's properties, which Ratis rereads for each group that it opens
+   * @param heapBytes the heap size of this process
+   * @param partitions the number of partitions on the node, including the new one; at least 1
    */
   public static void segments(
       RaftProperties properties, Settings settings, long heapBytes, int partitions) {

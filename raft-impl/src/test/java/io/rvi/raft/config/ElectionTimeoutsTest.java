@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ElectionTimeoutsTest {
   private static final int TRIALS = 40_000;
 
-  /** Long before the crash, so that the followers' sleeps have no common beginning. */
+  /** Followers start this many timeouts before the crash, so that their sleeps are not aligned. */
   private static final double WARM_UP = 40;
 
   @ParameterizedTest
@@ -32,7 +32,7 @@ final class ElectionTimeoutsTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void shouldAgreeWithTheMeansPublishedForTheLoopUnderLoad(int nodes) {
-    // given Ratis's own 150 ms to 300 ms
+    // given Ratis's default timeouts of 150 to 300 ms
     ElectionTimeouts upstream =
         new ElectionTimeouts(Duration.ofMillis(150), Duration.ofMillis(300));
     double published = nodes == 3 ? 292.2 : 255.1;
@@ -41,7 +41,9 @@ final class ElectionTimeoutsTest {
     assertThat(simulatedMeanMs(upstream, nodes, 7)).isCloseTo(published, within(4.0));
   }
 
-  /** Each follower: draw T, sleep T, and become a candidate if nothing came in the last T. */
+  /**
+   * Simulates followers that draw T, sleep for T, and campaign if nothing arrived in the last T.
+   */
   private static double simulatedMeanMs(ElectionTimeouts timeouts, int nodes, long seed) {
     Random random = new Random(seed);
     double sum = 0;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ratis's own parsers decide what a value of one of its keys means. */
+/** The values of Ratis keys must be parsed as Ratis itself parses them. */
 final class RaftSettingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"32MB", "1KB", "1 kb", "1k", "8m", "1G", "4096", "512b", "0"})
