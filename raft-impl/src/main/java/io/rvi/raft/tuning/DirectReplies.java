@@ -28,26 +28,30 @@ import org.apache.ratis.util.PeerProxyMap;
 public final class DirectReplies {
   private DirectReplies() {}
 
-  /** Has a server send each reply to a client on the thread that completed the request. */
+  /** Makes a server send each reply to a client on the thread that completed the request. */
   public static void toClients(GrpcServices server) {
-    // Ratis offers no way to replace this pool, but one that is shut down passes every task on.
+    // Ratis offers no way to replace this pool. Once it is shut down, it rejects every task, and
+    // the rejection handler runs the task on the calling thread.
     ThreadPoolExecutor pool = (ThreadPoolExecutor) RatisInternals.get().replyPool.get(server);
     pool.setRejectedExecutionHandler((task, closed) -> task.run());
     pool.shutdown();
   }
 
-  /** Applies to the streams of entries that a leader opens to this follower from now on. */
+  /** Handles replies directly on all streams of entries that a leader later opens to a follower. */
   public static void fromFollower(GrpcServicesImpl leader, RaftPeerId follower) throws IOException {
     PeerProxyMap<?> peers = leader.getProxies();
     intercept(RatisInternals.get().peerStub, peers.getProxy(follower));
   }
 
-  /** Applies to the streams that a client opens to this server from now on. */
+  /** Handles replies directly on all streams that a client later opens to a server. */
   public static void fromServer(GrpcClientRpc client, RaftPeerId server) throws IOException {
     intercept(RatisInternals.get().clientStub, client.getProxies().getProxy(server));
   }
 
-  /** Ratis builds its channels without a hook. Groups share a connection, so this is idempotent. */
+  /**
+   * Replaces the stub, because Ratis offers no hook into its channels. Groups share a connection,
+   * so this method is idempotent.
+   */
   private static void intercept(PrivateField<?> member, Object connection) {
     @SuppressWarnings("unchecked") // A stub's methods return stubs of its own class.
     PrivateField<Object> field = (PrivateField<Object>) member;

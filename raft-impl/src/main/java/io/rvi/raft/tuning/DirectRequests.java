@@ -75,7 +75,7 @@ public final class DirectRequests implements ServerInterceptor {
         : null;
   }
 
-  /** Whether a replica can take this append without waiting. */
+  /** Whether a replica can handle this append without blocking. */
   public boolean isRoutine(RaftServer.Division replica, Object append) {
     return !isFenced.test(replica) && routine.test(replica, append);
   }
@@ -85,7 +85,10 @@ public final class DirectRequests implements ServerInterceptor {
     private final ServerCall.Listener<Q> ratis;
     private final Callbacks callbacks;
 
-    /** The target of the last append on the pool. Looking it up waits while it is being opened. */
+    /**
+     * The replica that the last append on the pool addressed. It is cached because a lookup blocks
+     * while the replica is opening.
+     */
     private volatile RaftServer.@Nullable Division replica;
 
     Requests(ServerCall.Listener<Q> ratis, Callbacks callbacks) {

@@ -9,7 +9,10 @@ import org.apache.ratis.util.TimeDuration;
 public final class ElectionTimers {
   private ElectionTimers() {}
 
-  /** Ratis reads the minimum and then the maximum without a lock, so they must never cross. */
+  /**
+   * Sets both timeouts. Ratis reads the minimum and then the maximum without a lock, so the maximum
+   * must never fall below a minimum that Ratis may have read.
+   */
   public static void set(RaftServer.Division replica, long minMs, long maxMs) {
     DivisionProperties timers = replica.properties();
     if (timers.minRpcTimeoutMs() != minMs || timers.maxRpcTimeoutMs() != maxMs) {

@@ -5,8 +5,8 @@ import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.util.ExitUtils;
 
 /**
- * Initializes the classes of Ratis that change the whole JVM when they are first used, and undoes
- * those changes. The methods are synchronized, so that none takes Ratis's change for the
+ * Initializes the Ratis classes that change JVM-wide state on first use, and undoes those changes.
+ * The methods are synchronized so that a concurrent call cannot mistake Ratis's change for the
  * application's own state.
  */
 public final class JvmWideState {

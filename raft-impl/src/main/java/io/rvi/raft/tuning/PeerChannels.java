@@ -10,7 +10,7 @@ import org.apache.ratis.util.PeerProxyMap;
 public final class PeerChannels {
   private PeerChannels() {}
 
-  /** Has the channels to a peer dial again now, if they are waiting after a failed attempt. */
+  /** Makes the channels to a peer reconnect now if they are backing off after a failure. */
   public static void skipBackoff(GrpcServicesImpl transport, RaftPeerId peer) throws IOException {
     PeerProxyMap<?> peers = transport.getProxies();
     try {

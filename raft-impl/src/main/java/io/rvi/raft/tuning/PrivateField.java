@@ -4,7 +4,7 @@ import java.lang.reflect.Field;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A private field of a Ratis class. */
+/** Reflective access to a private field of a Ratis class. */
 final class PrivateField<T> {
   private final Field field;
   private final Class<T> type;

@@ -22,8 +22,8 @@ import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The private members of Ratis that this package uses. Another release could keep their names and
- * change their meaning, so only the release that they were checked against is accepted.
+ * The private members of Ratis that this package uses. Another release could keep their names but
+ * change their meaning, so only the release that they were verified against is accepted.
  */
 public final class RatisInternals {
   /** The only release of Ratis that the backend runs on. */
@@ -106,7 +106,8 @@ public final class RatisInternals {
   }
 
   /**
-   * Each Ratis jar has this file. Shading usually keeps it; otherwise only the members are checked.
+   * Checks the version file in each Ratis jar. Shading usually keeps that file; if it does not,
+   * only the members are checked.
    */
   private static void requireVersion() throws IOException, StartException {
     ClassLoader loader = RatisInternals.class.getClassLoader();

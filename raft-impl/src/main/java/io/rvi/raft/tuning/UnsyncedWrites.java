@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Removes the fsync that Ratis's {@code unsafe-flush} queues after every write to one replica's
  * log. A segment is still synced when it closes, and the term and vote are not affected.
  *
- * <p>Ratis's log writer calls its state machine just before each flush. There the write buffer is
- * handed to the operating system and the segment is marked as synced, so that Ratis finds nothing
- * to do. Ratis then attaches a callback to the segment's flush future, which takes the mark back.
- * All of it happens on the writer's thread, which alone uses this object.
+ * <p>Ratis's log writer calls the state machine just before each flush. At that point this class
+ * writes the buffer to the operating system and marks the segment as synced, so that Ratis skips
+ * its fsync. Ratis then attaches a callback to the segment's flush future, which clears the mark.
+ * All of this runs on the log writer's thread, the only one that uses this object.
  */
 public final class UnsyncedWrites {
   /** The property that, when true, keeps Ratis's fsync. */
@@ -47,13 +47,13 @@ public final class UnsyncedWrites {
     }
   }
 
-  /** Whether a server with these properties should do without the fsync. */
+  /** Whether a server with these properties should skip the fsync. */
   public static boolean applyTo(RaftProperties properties) {
     return RaftServerConfigKeys.Log.unsafeFlushEnabled(properties)
         && !properties.getBoolean(KEEP_KEY, false);
   }
 
-  /** To be called from {@code machine}'s {@code flush}, which returns the result. */
+  /** Must be called from {@code machine}'s {@code flush}, which must return the result. */
   public CompletableFuture<Void> beforeFlush(
       RaftServer server, RaftGroupId group, StateMachine machine) {
     if (writer == null) {
@@ -82,7 +82,7 @@ public final class UnsyncedWrites {
     } catch (IllegalAccessException e) {
       return CompletableFuture.failedFuture(e);
     }
-    @SuppressWarnings("unchecked") // It holds a future without a value.
+    @SuppressWarnings("unchecked") // The field holds a future without a value.
     var pending = (AtomicReference<Object>) ratis.pendingFlush.get(segment);
     if (!(pending.get() instanceof Unsynced)) {
       pending.set(new Unsynced(segment));

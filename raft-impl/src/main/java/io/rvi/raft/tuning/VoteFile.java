@@ -50,9 +50,9 @@ public final class VoteFile implements RaftStorageMetadataFile {
   }
 
   /**
-   * Takes over from Ratis's writer. Must be called while the replica's state machine initializes.
+   * Replaces Ratis's writer. Must be called while the replica's state machine initializes.
    *
-   * @param onFailure is called under the replica's lock, so it must not block
+   * @param onFailure called under the replica's lock, so it must not block
    */
   public static void install(RaftStorage storage, Consumer<IOException> onFailure)
       throws IOException {
@@ -84,7 +84,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
       stored = next;
     } catch (IOException e) {
       failed = true;
-      // Not the cause, because a node's status shows only the innermost message.
+      // The exception has no cause, because a node's status shows only the innermost message.
       IOException failure =
           new IOException("can't store term " + next.getTerm() + " in " + file + ": " + e);
       failure.addSuppressed(e);
@@ -102,7 +102,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
           write(file, next);
           return;
         } catch (ClosedByInterruptException e) {
-          interrupted = true; // Each repetition needs another interrupt.
+          interrupted = true; // Only another interrupt can cause another retry.
         }
       }
     } finally {

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The order and the threads of a call's callbacks. */
+/** Tests in which order, and on which threads, the callbacks of a gRPC call run. */
 final class CallbacksTest {
   private final CompletableFuture<Throwable> aborted = new CompletableFuture<>();
   private final Callbacks callbacks = new Callbacks(aborted::complete);

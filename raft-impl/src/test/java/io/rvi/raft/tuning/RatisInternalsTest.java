@@ -15,7 +15,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The backend's refusal of a Ratis whose internals it does not know. */
+/** The backend refuses to run on a Ratis whose internals it does not know. */
 final class RatisInternalsTest {
   @TempDir private Path changes;
 
@@ -38,7 +38,7 @@ final class RatisInternalsTest {
     assertRefusal("NoSuchFieldException: forced");
   }
 
-  /** Loads the backend anew, with the changes first on the class path. */
+  /** Reloads the backend with the changed files first on the class path, and expects a refusal. */
   private void assertRefusal(String finding) throws Exception {
     List<URL> path = new ArrayList<>(List.of(changes.toUri().toURL()));
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
