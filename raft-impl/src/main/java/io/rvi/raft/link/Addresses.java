@@ -6,7 +6,9 @@ import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Set;
 
-/** Writes endpoints as gRPC targets, which is what Ratis takes a peer's address for. */
+/**
+ * Converts endpoints to and from Ratis peer addresses, which are gRPC targets on both transports.
+ */
 public final class Addresses {
   /** gRPC would read these host names as the schemes of its resolvers. */
   private static final Set<String> SCHEMES = Set.of("dns", "unix");
@@ -14,7 +16,7 @@ public final class Addresses {
   private Addresses() {}
 
   /**
-   * The target that reaches an endpoint. It is plain {@code host:port} wherever gRPC accepts that,
+   * Returns the target for an endpoint. It is plain {@code host:port} wherever gRPC accepts that,
    * because Ratis stores targets in its logs and sends them to nodes of earlier releases.
    */
   public static String of(Endpoint endpoint) {
@@ -26,7 +28,7 @@ public final class Addresses {
         : AnyHostResolver.target(endpoint);
   }
 
-  /** The endpoint of a target that {@link #of} has written. */
+  /** The inverse of {@link #of}. */
   public static Endpoint parse(String target) {
     return AnyHostResolver.endpoint(target).orElseGet(() -> Endpoint.parse(target));
   }

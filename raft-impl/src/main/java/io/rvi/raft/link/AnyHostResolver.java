@@ -28,7 +28,7 @@ public final class AnyHostResolver extends NameResolverProvider {
   /** Not a valid host name, so no {@code host:port} is mistaken for such a target. */
   private static final String SCHEME = "rvi+host";
 
-  /** For the service loader. */
+  /** Called by the service loader. */
   public AnyHostResolver() {}
 
   static String target(Endpoint endpoint) {
@@ -59,7 +59,7 @@ public final class AnyHostResolver extends NameResolverProvider {
     return true;
   }
 
-  /** The lowest, so that targets without a scheme stay with gRPC's own resolver. */
+  /** Returns the lowest priority, so that gRPC's own resolver handles targets without a scheme. */
   @Override
   protected int priority() {
     return 0;
@@ -74,7 +74,7 @@ public final class AnyHostResolver extends NameResolverProvider {
     return new Lookup(Endpoint.parse(address), args);
   }
 
-  /** Looks one name up, and again whenever gRPC has lost or failed to make a connection. */
+  /** Resolves one host name, and repeats that whenever a connection is lost or fails to open. */
   private static final class Lookup extends NameResolver {
     private final Endpoint endpoint;
     private final NameResolver.Args args;

@@ -35,14 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection to one node. Requests reach the node's groups in the order in which they are sent.
+ * A connection to one node. Requests reach each of the node's groups in the order in which they are
+ * sent.
  *
- * <p>A link on which a request has failed (not one that was answered with an error) is {@link
- * #broken} and of no more use: close it and open another.
+ * <p>Once a request fails, as opposed to receiving an error reply, the link is {@link #broken}. The
+ * caller must then close it and open a new one.
  */
 public final class NodeLink {
 
-  /** The log index that every replica has reached: asks a replica as it is. */
+  /** A minimum index that every replica has reached, so a stale read accepts any state. */
   private static final long ANY_INDEX = -1;
 
   private final RaftPeerId peer;
@@ -51,7 +52,7 @@ public final class NodeLink {
   private final ClientId clientId;
   private final AtomicLong calls = new AtomicLong();
 
-  /** Calls whose replies came; the next request tells the server that it may forget them. */
+  /** The ids of completed writes. The next write tells the server to drop their cached replies. */
   private final Queue<Long> replied = new ConcurrentLinkedQueue<>();
 
   private volatile boolean broken;
@@ -64,16 +65,15 @@ public final class NodeLink {
   }
 
   /**
-   * A link to a node; connects with its first request.
+   * Creates a link to a node. It connects when the first request is sent.
    *
-   * @param endpoint where to dial it
    * @param properties the Ratis configuration of a client
    */
   public static NodeLink to(NodeId node, Endpoint endpoint, RaftProperties properties) {
     return to(node, endpoint, new Dialer(properties, NetworkThread::shared));
   }
 
-  /** Like the other method, for the backend's own client, which has its own network thread. */
+  /** Creates a link for the backend's own client, whose dialer has its own network thread. */
   public static NodeLink to(NodeId node, Endpoint endpoint, Dialer dialer) {
     ClientId clientId = ClientId.randomId();
     RaftPeer peer =
@@ -98,16 +98,12 @@ public final class NodeLink {
     rpc.completeDirectly();
   }
 
-  /** Whether a request on it failed. */
+  /** Whether a request has failed or the link has been closed. */
   public boolean broken() {
     return broken;
   }
 
-  /**
-   * Sends what is to be replicated; the node must lead the group.
-   *
-   * @param content the entry's content
-   */
+  /** Appends an entry with the given content to a group's log. The node must lead the group. */
   public CompletableFuture<RaftClientReply> write(RaftGroupId group, ByteString content) {
     List<Long> forget = new ArrayList<>();
     for (Long call = replied.poll(); call != null; call = replied.poll()) {
@@ -121,7 +117,7 @@ public final class NodeLink {
         .whenComplete((reply, failure) -> replied.add(call));
   }
 
-  /** Asks the state machine of a group; the node must believe that it leads it. */
+  /** Queries a group's state machine. The node must consider itself the group's leader. */
   public CompletableFuture<RaftClientReply> read(RaftGroupId group, ByteString content) {
     return send(
         request(group, content, calls.getAndIncrement(), RaftClientRequest.readRequestType())
@@ -129,7 +125,7 @@ public final class NodeLink {
             .build());
   }
 
-  /** Asks the state machine of a group as it is on this node, leader or not. */
+  /** Queries the node's replica of a group in its current state, whether or not it leads. */
   public CompletableFuture<RaftClientReply> ask(RaftGroupId group, ByteString content) {
     return send(
         request(
@@ -142,9 +138,10 @@ public final class NodeLink {
   }
 
   /**
-   * The groups that the node carries; waits, with a bound.
+   * Returns the groups that the node hosts. Blocks until the node responds or the request times
+   * out.
    *
-   * @throws IOException when it does not answer, or has not yet opened all that it holds
+   * @throws IOException if the node does not respond, or has not yet opened all its groups
    */
   public List<RaftGroupId> groups() throws IOException {
     RaftGroupId any = RaftGroupId.emptyGroupId();
@@ -153,11 +150,12 @@ public final class NodeLink {
   }
 
   /**
-   * Changes the voters of a group; the node must lead it. Waits, with a bound.
+   * Changes the voters of a group, which the node must lead. Blocks until the node responds or the
+   * request times out.
    *
-   * @param from the voters as they are; nothing happens if they are others
-   * @param to the voters wanted
-   * @throws IOException when there was no answer; the change may come about all the same
+   * @param from the expected current voters; nothing changes if the actual voters differ
+   * @param to the new voters
+   * @throws IOException if there was no response; the change may still take effect
    */
   public RaftClientReply configure(RaftGroupId group, List<RaftPeer> from, List<RaftPeer> to)
       throws IOException {
@@ -180,7 +178,7 @@ public final class NodeLink {
     }
   }
 
-  /** Ends the link and every request on it, at once. */
+  /** Closes the link immediately, which fails all requests in flight. */
   public void close() {
     broken = true;
     rpc.close();

@@ -3,22 +3,22 @@ package io.rvi.raft.link;
 import java.time.Duration;
 
 /**
- * Hands out turns at a bounded rate, in order of request, after an initial burst. It keeps the
- * retries of many groups from taking the CPU time that their recovery needs. Thread-safe.
+ * A rate limiter that grants turns in request order, after an initial burst. It keeps the retries
+ * of many groups from taking the CPU time that their recovery needs. Thread-safe.
  */
 public final class Turns {
   private final long spacingNanos;
   private final long burstNanos;
 
-  /** When the turns handed out so far would all be over, had there been no burst. */
+  /** The time at which all turns granted so far would end without the burst allowance. */
   private long busyUntilNanos;
 
   /**
-   * Turns of which a whole burst is available.
+   * Creates a limiter with its full burst available.
    *
    * @param spacing the time between turns once the burst is used up
-   * @param burst how many turns need no wait after a quiet period
-   * @param nowNanos the monotonic time
+   * @param burst the number of turns granted without a wait after an idle period
+   * @param nowNanos the current monotonic time
    */
   public Turns(Duration spacing, int burst, long nowNanos) {
     this.spacingNanos = spacing.toNanos();
