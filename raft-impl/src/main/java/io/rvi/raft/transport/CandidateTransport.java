@@ -22,8 +22,8 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transport as Ratis's candidates see it: a vote request passes through {@link Candidacy}, and one that fails makes its channel dial again. All other calls are
- * forwarded unchanged.
+ * Wraps the gRPC transport for Ratis's candidates. Vote requests pass through {@link Candidacy},
+ * and a failed one makes its channel reconnect. All other calls are forwarded unchanged.
  */
 final class CandidateTransport implements InvocationHandler {
   private final GrpcServices transport;
@@ -66,7 +66,7 @@ final class CandidateTransport implements InvocationHandler {
     try {
       return transport.requestVote(request);
     } catch (StatusRuntimeException e) {
-      // Only a leader's appenders do this in Ratis, and gRPC's backoff grows to two minutes.
+      // Ratis resets the backoff only in a leader's appenders, and it can grow to two minutes.
       PeerChannels.skipBackoff(
           (GrpcServicesImpl) transport, RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
       throw e;

@@ -12,7 +12,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import java.lang.reflect.Proxy;
 
-/** Makes Ratis's gRPC services call a {@link FencedServer} wherever it has a method. */
+/** Routes the calls of Ratis's gRPC services to a {@link FencedServer} if it handles them. */
 record FencedProxy(RaftServer server, FencedServer fenced) implements InvocationHandler {
   static RaftServer of(RaftServer server, FencedServer fenced) {
     return (RaftServer)

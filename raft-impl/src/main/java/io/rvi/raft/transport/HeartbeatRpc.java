@@ -14,11 +14,11 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * The call that carries the heartbeats of many groups, and their replies in the same order. Both
- * are Ratis's own messages, each preceded by its length.
+ * The gRPC call that carries the heartbeats of many groups, and their replies in the same order.
+ * Both are Ratis's own messages, each preceded by its length.
  */
 final class HeartbeatRpc {
-  /** A change of the format needs a new name. A peer without it gets ordinary heartbeats. */
+  /** A new format needs a new service name. A peer that lacks the service gets plain heartbeats. */
   static final String SERVICE = "rvi.raft.v1.Heartbeats";
 
   static final MethodDescriptor<List<AppendEntriesRequestProto>, List<AppendEntriesReplyProto>>

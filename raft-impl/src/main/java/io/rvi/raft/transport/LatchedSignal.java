@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.AwaitForSignal;
 
 /**
- * Wakes one thread, and keeps a signal that arrives before the thread waits. Ratis's own loses that
- * signal, and relies on the next one.
+ * Wakes one thread, and retains a signal that arrives before the thread waits. Ratis's own class
+ * loses such a signal and relies on the next one.
  */
 final class LatchedSignal extends AwaitForSignal {
   private final Semaphore signals = new Semaphore(0);

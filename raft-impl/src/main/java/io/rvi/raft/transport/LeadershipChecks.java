@@ -11,14 +11,14 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Finds out whether a node still leads a group: when a majority has answered what was sent to it
- * after the question, nobody else had been elected before it (Ongaro, "Consensus: Bridging Theory
+ * Confirms that a node still leads a group. If a majority has responded to messages sent after a
+ * check began, no other leader had been elected when it began (Ongaro, "Consensus: Bridging Theory
  * and Practice", section 6.4).
  *
- * <p>Ratis 3.3.0 has this for its own linearizable reads, but leaves the question out while nothing
- * was committed since the last one. A leader that was frozen while others went on has committed
- * nothing since, and answers from the past as it wakes ({@code
- * ReadIndexHeartbeats.addAppendEntriesListener}). So its linearizable reads are not used.
+ * <p>Ratis 3.3.0 does the same for its own linearizable reads, but skips the check if nothing has
+ * been committed since the previous one ({@code ReadIndexHeartbeats.addAppendEntriesListener}). A
+ * leader that was paused while the others elected a new one has committed nothing, so it serves
+ * stale data when it resumes. This backend therefore does not use Ratis's linearizable reads.
  *
  * <p>A lease would depend on clocks, and an empty entry per read would cost an fsync on a majority.
  */
@@ -27,13 +27,13 @@ public final class LeadershipChecks {
 
   private final Map<RaftGroupId, LeadershipRounds> groups = new ConcurrentHashMap<>();
 
-  /** Of one node. */
+  /** Creates the checks for one node. */
   public LeadershipChecks() {}
 
   /**
-   * Makes the node's appenders report here.
+   * Makes a node's appenders report to this object.
    *
-   * @param parameters the node's, before it is built
+   * @param parameters the parameters that the node's server will be built with
    */
   public void putInto(Parameters parameters) {
     parameters.put(KEY, this, LeadershipChecks.class);
@@ -46,28 +46,28 @@ public final class LeadershipChecks {
   }
 
   /**
-   * Asks the voters of a group.
+   * Starts a leadership check with the voters of a group.
    *
    * @param division the group's replica on this node
-   * @return true once it is known to have led when this was called, or later; false when it does
-   *     not lead, or ceased to before that was known. A leader without a majority gets its answer
-   *     when it steps down.
+   * @return true once the replica is known to have led at or after the time of this call; false if
+   *     it does not lead, or stops leading before that is confirmed. On a leader without a
+   *     majority, the future completes when the leader steps down.
    */
   public CompletableFuture<Boolean> ask(RaftServer.Division division) {
     return rounds(division).ask(division);
   }
 
-  /** An appender has started, and can confirm leadership from now on. */
+  /** Called when an appender has started, and so can take part in checks. */
   public void started(LogAppender appender) {
     rounds(appender.getServer()).started(appender);
   }
 
-  /** An appender has received a reply from its follower. */
+  /** Called when an appender has received a reply from its follower. */
   public void heard(LogAppender appender, AppendEntriesReplyProto reply) {
     rounds(appender.getServer()).heard(appender, reply);
   }
 
-  /** An appender has stopped, which fails the open questions of its group. */
+  /** Called when an appender has stopped. Its group's pending checks complete with false. */
   public void ended(LogAppender appender) {
     rounds(appender.getServer()).ended(appender);
   }

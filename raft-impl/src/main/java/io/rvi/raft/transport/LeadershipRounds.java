@@ -18,20 +18,20 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The questions whether one group is still led from here. They are answered in rounds of
- * heartbeats: whoever asks during one is answered by the next, so that many cost what one does.
+ * The pending leadership checks of one group. They are resolved in rounds of heartbeats. All checks
+ * that arrive during a round share the next one, so many checks cost no more than one.
  */
 final class LeadershipRounds {
   private final Set<LogAppender> appenders = new HashSet<>();
   private final Set<RaftPeerId> confirmed = new HashSet<>();
 
-  /** The first message to each follower that was not yet sent when the round began. */
+  /** For each follower, the call id of the first message sent after the round began. */
   private final Map<LogAppender, Long> firstCalls = new HashMap<>();
 
-  /** Followers that were asked a second time in this round: once is enough, and costs little. */
+  /** The appenders that have sent an extra heartbeat in this round. One each is enough. */
   private final Set<LogAppender> askedAgain = new HashSet<>();
 
-  /** What the round under way answers; read without the monitor where it is null nearly always. */
+  /** The result of the current round. It is usually null, so replies test it without the lock. */
   private volatile @Nullable CompletableFuture<Boolean> running;
 
   private @Nullable CompletableFuture<Boolean> next;
@@ -48,8 +48,8 @@ final class LeadershipRounds {
   }
 
   /**
-   * Whether a round that began before this was asked ends by itself. Not where a leadership has
-   * just ended, or has yet to begin, its appenders: nobody would answer, or end the round.
+   * Whether a round that has already begun is certain to end. That is not so if the leader has just
+   * stopped its appenders or has not yet started them, because no reply or stop event would arrive.
    */
   private boolean canEnd(RaftServer.Division division) {
     Set<RaftPeerId> asked;
@@ -89,7 +89,7 @@ final class LeadershipRounds {
     appender.triggerHeartbeat();
   }
 
-  /** A round under way may need this follower: others may be down. */
+  /** Adds the follower to the current round, which may need it if other followers are down. */
   synchronized void started(LogAppender appender) {
     appenders.add(appender);
     if (running != null) {
@@ -97,7 +97,7 @@ final class LeadershipRounds {
     }
   }
 
-  /** A leadership ends, or one of its voters changes: who still leads is to be asked anew. */
+  /** Fails the pending checks, because the leadership has ended or its voters have changed. */
   void ended(LogAppender appender) {
     synchronized (this) {
       appenders.remove(appender);
@@ -129,7 +129,7 @@ final class LeadershipRounds {
     }
   }
 
-  /** The round's answer if this reply completes it. */
+  /** Returns the round's future if this reply completes the round, and otherwise null. */
   private synchronized @Nullable CompletableFuture<Boolean> confirm(
       LogAppender appender, AppendEntriesReplyProto reply) {
     Long first = firstCalls.get(appender);
@@ -139,7 +139,7 @@ final class LeadershipRounds {
     long call = reply.getServerReply().getCallId();
     if (appender.getCallIdComparator().compare(call, first) < 0) {
       if (askedAgain.add(appender)) {
-        appender.triggerHeartbeat(); // That message may have been taken for the one asked for.
+        appender.triggerHeartbeat(); // Ratis may have counted that message as our heartbeat.
       }
       return null;
     }

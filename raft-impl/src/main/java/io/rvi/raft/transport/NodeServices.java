@@ -6,16 +6,16 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 
-/** Puts what a node adds to Ratis's gRPC services in front of them. */
+/** Installs a node's interceptor in front of Ratis's gRPC services. */
 public final class NodeServices implements GrpcServices.Customizer {
   private final OpenedGate gate;
 
-  /** For the node that has this gate. */
+  /** Creates the customizer that installs the given gate. */
   public NodeServices(OpenedGate gate) {
     this.gate = gate;
   }
 
-  /** Like the other constructor. The transport reads the terms itself, and ignores {@code terms}. */
+  /** Equivalent to the other constructor. The transport reads terms itself, so it ignores these. */
   public NodeServices(OpenedGate gate, ToLongFunction<RaftGroupId> terms) {
     this(gate);
   }

@@ -9,7 +9,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/** A leader as its appenders see it, which also reports each reply to the node. */
+/** Wraps the leader state that gRPC appenders use, and reports each reply to the node as well. */
 final class ObservedLeaderState implements LeaderState {
   private final LeaderState leader;
   private final LeadershipChecks checks;

@@ -7,21 +7,21 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Refuses the question which groups a node carries until it has opened all that it holds. Ratis
- * answers as soon as its port is open; then a node that is just being restarted would say that it
- * has nothing, and another might take the cluster for a new one.
+ * Rejects requests for a node's group list until the node has opened all its groups. Ratis responds
+ * as soon as its port is open, so a restarting node would report no groups, and a peer could
+ * mistake the cluster for a new one.
  *
- * <p>Safe for several threads.
+ * <p>Thread-safe.
  */
 public final class OpenedGate implements ServerInterceptor {
   private static final String GROUP_LIST = "/groupList";
 
   private volatile boolean opened;
 
-  /** A gate that is shut. */
+  /** Creates a closed gate. */
   public OpenedGate() {}
 
-  /** From now on the question is answered. */
+  /** Lets requests for the group list through from now on. */
   public void open() {
     opened = true;
   }

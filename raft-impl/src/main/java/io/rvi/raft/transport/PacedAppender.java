@@ -27,27 +27,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a leader's log to one follower.
+ * Sends a leader's log to one follower over gRPC. It differs from Ratis's appender as follows.
  *
- * <p>While a follower is down and nothing is to be sent, Ratis's appender does not wait between two
- * looks: it takes a whole processor for each such follower. This one waits until the next heartbeat
- * is due; a new entry wakes it.
+ * <p>While a follower is down and there is nothing to send, Ratis's appender spins, using a full
+ * core for each such follower. This one sleeps until the next heartbeat is due or a new entry
+ * arrives.
  *
- * <p>Ratis waits for {@code wait-time.min} after it has put a message together, so an entry that
- * arrives meanwhile waits for the next one, and it waits also behind a message that only told the
- * commit index. Here a message leaves at once unless another with entries is under way; else the
- * wait comes first, and the message takes all that has gathered. {@link PacedGrpc#EAGER_KEY} turns
- * this off.
+ * <p>Ratis waits for {@code wait-time.min} after it has built a message, so an entry that arrives
+ * during the wait misses that message. It also waits after a message that carried only the commit
+ * index. This appender sends at once unless entries are in flight. If they are, it waits first and
+ * then sends everything that has accumulated. Setting {@link PacedGrpc#EAGER_KEY} to false disables
+ * this.
  *
- * <p>While a follower is down, each attempt is an error, and after some errors the appender sleeps
- * before it sends anything. Ratis counts the first answer of a follower that is back, that it lacks
- * entries, as one more error: it sleeps again before it sends them, once for each answer of that
- * kind. Here a follower that answers has no errors.
+ * <p>While a follower is down, each attempt counts as an error, and after several errors the
+ * appender backs off before each send. When the follower returns and reports missing entries, Ratis
+ * counts each such reply as another error, and backs off again before it sends them. This appender
+ * resets the error count when the follower replies.
  *
- * <p>Entries that are still on their way are not sent again; see {@link UnansweredEntries}.
+ * <p>Entries that are still in flight are not resent; see {@link UnansweredEntries}.
  */
 final class PacedAppender extends GrpcLogAppender {
-  /** Each further group with this follower adds a millisecond between polls of a full stream. */
+  /** Each group beyond this many on the follower adds 1 ms between polls of a full stream. */
   private static final int POLLING_GROUPS_FREE = 4;
 
   private static final int POLL_PAUSE_MAX_MS = 16;
@@ -55,7 +55,7 @@ final class PacedAppender extends GrpcLogAppender {
   /** How long an idle appender sleeps while its heartbeats are shared, unless it is woken. */
   private static final long IDLE_WAIT_MS = 1_000;
 
-  /** Shared rounds, each half a minimum election timeout, that entries may go unacknowledged. */
+  /** How many shared rounds entries may go unacknowledged. A round is half the minimum timeout. */
   private static final int STUCK_ROUNDS_MAX = 4;
 
   private final AppenderLifecycle lifecycle;
@@ -76,12 +76,12 @@ final class PacedAppender extends GrpcLogAppender {
   private final AwaitForSignal signal = new LatchedSignal(this);
   private final UnansweredEntries unanswered = new UnansweredEntries();
 
-  /** The match index at the last shared round. Used only on that timer's thread, like the count. */
+  /** The match index at the last shared round. Only the timer uses this and {@code stuckRounds}. */
   private long lastMatch = -1;
 
   private int stuckRounds;
 
-  /** The last send that was considered for a turn. Used only on the appender's thread. */
+  /** The last send time that {@link #awaitTurnToRetry} saw. Used only on the appender's thread. */
   private Timestamp lastSent;
 
   PacedAppender(
@@ -125,7 +125,7 @@ final class PacedAppender extends GrpcLogAppender {
     if (PeerChannels.lacksStream(this)) {
       prepareStream();
     }
-    // A reply may have moved the next index back to entries that are still on their way.
+    // A reply may have moved the next index back to entries that are still in flight.
     long next = getFollower().getNextIndex();
     long unsent = unanswered.skip(next, System.nanoTime());
     if (unsent > next) {
@@ -142,11 +142,11 @@ final class PacedAppender extends GrpcLogAppender {
   private void prepareStream() {
     unanswered.clear();
     try {
-      if (isEager) { // For each stream, because the node may have replaced the channel.
+      if (isEager) { // Needed for each stream, because the node may have replaced the channel.
         DirectReplies.fromFollower(getServerRpc(), getFollowerId());
       }
     } catch (IOException closed) {
-      LOG.debug("{}: {}", this, closed.toString()); // Ratis meets it again when it sends.
+      LOG.debug("{}: {}", this, closed.toString()); // Ratis hits the same error when it sends.
     }
   }
 
@@ -192,8 +192,9 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * An appender that hangs in a read or a send stops its heartbeats, and its group elects another
-   * leader. Shared heartbeats must not cover for it.
+   * Whether entries have gone unacknowledged for too long. An appender that hangs in a read or a
+   * send stops its own heartbeats, so that its group elects another leader. Shared heartbeats must
+   * not mask such a hang.
    */
   private boolean isStuck() {
     long match = getFollower().getMatchIndex();
@@ -277,7 +278,10 @@ final class PacedAppender extends GrpcLogAppender {
         : timeoutMs - getFollower().getLastRpcSendTime().elapsedTimeMs();
   }
 
-  /** Ratis's rule, for the configured timeout: the follower may not have lengthened its own. */
+  /**
+   * Applies Ratis's heartbeat schedule to the configured election timeout. This replica's timeout
+   * may have been lengthened, but the follower's may not have been.
+   */
   private long configuredHeartbeatWaitMs() {
     return Math.max(
         timeoutMinMs / 2 - getFollower().getLastRpcResponseTime().elapsedTimeMs(),
@@ -304,7 +308,7 @@ final class PacedAppender extends GrpcLogAppender {
     return wait > 0 || hasAppendEntries() ? wait : Math.max(0, getHeartbeatWaitTimeMs());
   }
 
-  /** After each message to a follower that has been silent for an election timeout. */
+  /** Rate-limits sends to a follower that has been silent for an election timeout. */
   private void awaitTurnToRetry() {
     Timestamp sent = getFollower().getLastRpcSendTime();
     boolean hasSent = sent.compareTo(lastSent) != 0;
@@ -314,7 +318,7 @@ final class PacedAppender extends GrpcLogAppender {
       try {
         silence.awaitTurn();
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // The appender is to end, and looks for that next.
+        Thread.currentThread().interrupt(); // The appender checks next whether it must stop.
       }
     }
   }
@@ -333,16 +337,16 @@ final class PacedAppender extends GrpcLogAppender {
           rest.sleep();
         }
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // The appender is to end, and looks for that next.
+        Thread.currentThread().interrupt(); // The appender checks next whether it must stop.
       }
     }
     return super.shouldSendAppendEntries();
   }
 
   /**
-   * Ratis returns to the match index whenever a follower reports less. It then never gets past the
-   * conflicting tail of a follower that was restored from an older copy. One such report may be a
-   * late reply of a healthy follower, so only a repeated one is believed.
+   * Ratis falls back to the match index whenever a follower reports a lower index. It then never
+   * gets past the conflicting tail of a follower that was restored from an older copy. A single
+   * such report may be a late reply from a healthy follower, so only a repeated one is trusted.
    */
   @Override
   protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {

@@ -23,8 +23,8 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis's gRPC transport with {@link PacedAppender} in a leader and {@link FencedServer} in a
- * follower. Ratis makes an instance by the name of this class.
+ * Ratis's gRPC transport, with {@link PacedAppender} on leaders and {@link FencedServer} on
+ * followers. Ratis instantiates this class by name.
  */
 public final class PacedGrpc implements RpcType {
   /** The property that, when false, keeps Ratis's waits and thread handoffs on the append path. */
@@ -33,13 +33,13 @@ public final class PacedGrpc implements RpcType {
   /** The property that, when false, leaves heartbeats, retries and timeouts to each group. */
   public static final String SHARED_KEY = "appender.shared";
 
-  /** Tries to make an appender while another of the same group is being ended. */
+  /** The maximum attempts to create an appender while another one of its group is stopping. */
   private static final int TRIES = 20;
 
   /** Retries that all groups together send to a silent peer per minimum election timeout. */
   private static final int RETRIES_PER_TIMEOUT = 16;
 
-  /** For Ratis. */
+  /** Called by Ratis through reflection. */
   public PacedGrpc() {}
 
   static boolean isEager(RaftProperties properties) {
@@ -104,9 +104,10 @@ public final class PacedGrpc implements RpcType {
     }
 
     /**
-     * An appender. The appenders of a group share a metric registry, and Ratis drops it when one of
-     * them ends, so another that begins just then finds none and fails; its follower would get
-     * nothing until the next election. A second try finds the registry made anew.
+     * Creates an appender, retrying if necessary. The appenders of a group share a metric registry,
+     * which Ratis removes when one of them stops. An appender that starts at that moment finds no
+     * registry and fails, and its follower would receive nothing until the next election. A retry
+     * recreates the registry.
      */
     @Override
     public LogAppender newLogAppender(

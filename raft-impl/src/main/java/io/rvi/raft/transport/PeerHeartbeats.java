@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The sending side of {@link SharedHeartbeats}, for one peer. */
 final class PeerHeartbeats {
-  /** With fewer groups Ratis's own heartbeats cost little, and are left alone. */
+  /** With fewer groups, Ratis's own heartbeats are cheap and are not replaced. */
   static final int GROUPS_MIN = 8;
 
-  /** After sharing ends, so that no appender sleeps through its next heartbeat. */
+  /** The rounds that still run after sharing ends, so that no appender misses a heartbeat. */
   private static final int ROUNDS_TO_WAKE = 2;
 
   private final Endpoint endpoint;
@@ -55,7 +55,7 @@ final class PeerHeartbeats {
     return appenders.size();
   }
 
-  /** Whether appenders can leave their heartbeats to this. */
+  /** Whether appenders can rely on shared heartbeats. */
   boolean isActive() {
     return active;
   }
@@ -74,7 +74,7 @@ final class PeerHeartbeats {
     for (PacedAppender appender : appenders) {
       AppendEntriesRequestProto request = appender.sharedHeartbeat();
       if (request == null || appender.hasAppendEntries()) {
-        appender.getEventAwaitForSignal().signal(); // An idle appender sleeps long.
+        appender.getEventAwaitForSignal().signal(); // Wake the appender from its long idle wait.
       }
       if (request != null) {
         senders.add(appender);
@@ -99,14 +99,14 @@ final class PeerHeartbeats {
               .disableRetry()
               .build();
     }
-    channel.resetConnectBackoff(); // Else a peer that is back would wait up to minutes.
+    channel.resetConnectBackoff(); // Otherwise a peer that returns could wait for minutes.
     CallOptions options =
         CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     ClientCalls.asyncUnaryCall(
         channel.newCall(HeartbeatRpc.SEND, options), requests, new Replies(senders));
   }
 
-  /** The next round opens a new connection. */
+  /** Closes the connection. The next round opens a new one. */
   synchronized void disconnect() {
     if (channel != null) {
       channel.shutdownNow();
@@ -128,7 +128,10 @@ final class PeerHeartbeats {
       }
     }
 
-    /** A peer that is down or slow is simply not heard; a message per group would not help it. */
+    /**
+     * Ignores a peer that is down or slow, because separate heartbeats would not reach it either.
+     * After any other failure, the groups send their own heartbeats.
+     */
     @Override
     public void onError(Throwable failure) {
       Status.Code code = Status.fromThrowable(failure).getCode();

@@ -8,14 +8,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Paces the retries that all the groups of a node send to one silent peer.
+ * Rate-limits the retries that all groups of a node send to one unresponsive peer over gRPC.
  *
- * <p>Each Ratis appender retries on its own, and each retry opens two streams and dials. With
- * dozens of groups, that starves the elections that the peer's failure has caused. Here the groups
- * take turns, and the first reply to any of them releases all. Thread-safe.
+ * <p>Each Ratis appender retries independently, and each retry opens two streams and tries to
+ * connect. With dozens of groups, that starves the elections that the peer's failure has caused.
+ * Here the groups take turns, and the first reply to any of them releases all. Thread-safe.
  */
 final class PeerSilence {
-  /** Retries that need no wait, so that a few groups keep their own pace. */
+  /** The number of retries allowed without a wait, so that a few groups are not slowed down. */
   static final int BURST = 32;
 
   private final Duration spacing;
@@ -27,7 +27,7 @@ final class PeerSilence {
     this.spacing = spacing;
   }
 
-  /** The peer has replied to some group. */
+  /** Called when the peer has replied to any group. */
   void heard() {
     Outage ended = outage.get() == null ? null : outage.getAndSet(null);
     if (ended != null) {

@@ -13,8 +13,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * What a node knows about its replicas that Ratis does not. No method may block on routine
- * requests.
+ * Lets either transport consult and notify its node about replica state that Ratis does not track.
+ * No method may block on routine requests.
  */
 public interface ReplicaChecks {
   /**
@@ -39,10 +39,10 @@ public interface ReplicaChecks {
     return Optional.empty();
   }
 
-  /** A peer has requested a replica's vote, or has responded to its request. */
+  /** Called when a peer has requested a replica's vote, or has responded to its request. */
   default void contacted(RaftServer.Division replica, RaftPeerId peer) {}
 
-  /** A request to a peer has failed, or its sender has stopped waiting for the response. */
+  /** Called when a request to a peer has failed, or its sender has stopped waiting for it. */
   default void unanswered(RaftPeerId peer) {}
 
   /** Whether a replica may accept a leadership transfer. */
@@ -55,15 +55,15 @@ public interface ReplicaChecks {
     return false;
   }
 
-  /** Whether the node has opened all its groups, and so can say which it has. */
+  /** Whether the node has opened all its groups, and so can list them. */
   default boolean hasOpenedGroups() {
     return true;
   }
 
-  /** A peer or client uses the other transport; {@code advice} is for the node's status. */
+  /** Called when a peer or client uses the other transport; {@code advice} goes in the status. */
   default void transportMismatch(String advice) {}
 
-  /** A leader could not read the entries that a follower needs. */
+  /** Called when a leader cannot read the entries that a follower needs. */
   default void appenderReadFailed(RaftGroupId group, IOException cause) {}
 
   /** The checks that were {@linkplain #putInto put into} the parameters, or else none. */

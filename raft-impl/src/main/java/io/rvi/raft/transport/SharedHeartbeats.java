@@ -27,15 +27,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the heartbeats of a node's groups to each peer in one message.
+ * Sends the heartbeats of a node's groups to each peer in one gRPC message.
  *
- * <p>A Ratis heartbeat passes through about eight threads. A hundred groups keep a core busy with
- * them, and once they are late, the elections that follow make them later still.
+ * <p>A Ratis heartbeat passes through about eight threads. The heartbeats of a hundred groups keep
+ * a core busy, and once they are late, the resulting elections delay them further.
  *
- * <p>Only the transport differs. The heartbeats are Ratis's own, keep its interval, and pass
- * through the follower's {@link FencedServer}. A reply tells the leader only that the follower is
- * alive and what it has committed: it acknowledges no entry and confirms no read. After any reply
- * but success, the group sends its own heartbeats until one succeeds.
+ * <p>Only the delivery differs. The heartbeats are Ratis's own, keep its interval, and pass through
+ * the follower's {@link FencedServer}. A reply tells the leader only that the follower is alive and
+ * what it has committed: it acknowledges no entry and confirms no read. After any reply other than
+ * success, the group sends its own heartbeats until one succeeds.
  */
 public final class SharedHeartbeats {
   private static final String KEY = SharedHeartbeats.class.getName();
@@ -46,11 +46,11 @@ public final class SharedHeartbeats {
   private volatile @Nullable FencedServer receiver;
 
   /**
-   * For one node; sends nothing before {@link #start}.
+   * Creates the shared heartbeats of one node. Nothing is sent before {@link #start}.
    *
-   * @param endpoints where this node reaches the others
+   * @param endpoints the addresses at which this node reaches its peers
    * @param properties the node's Ratis configuration
-   * @param timer taken over
+   * @param timer runs the rounds, and is shut down by {@link #close}
    */
   public SharedHeartbeats(
       Map<RaftPeerId, Endpoint> endpoints,
@@ -82,7 +82,7 @@ public final class SharedHeartbeats {
             this::sendRound, intervalMicros, intervalMicros, TimeUnit.MICROSECONDS);
   }
 
-  /** Stops sending, at once. */
+  /** Stops sending immediately and closes the connections. */
   public void close() {
     timer.shutdownNow();
     peers.values().forEach(PeerHeartbeats::close);
@@ -113,15 +113,16 @@ public final class SharedHeartbeats {
       try {
         peer.sendRound();
       } catch (RuntimeException
-          | OutOfMemoryError e) { // Uncaught, it would cancel all later rounds.
+          | OutOfMemoryError e) { // An uncaught exception would cancel all later rounds.
         LoggerFactory.getLogger(SharedHeartbeats.class).warn("can't send heartbeats", e);
       }
     }
   }
 
   /**
-   * Delivers the heartbeats of many groups; no reply fails. One that could hold up the rest is
-   * declined: to a replica that is being opened, or that it would move to another term or role.
+   * Delivers the heartbeats of many groups. The returned futures never fail. A heartbeat is
+   * declined if it could delay the others, that is, if its replica is still opening or would have
+   * to change its term or role.
    */
   private static List<CompletableFuture<AppendEntriesReplyProto>> deliver(
       FencedServer server, List<AppendEntriesRequestProto> requests) {

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 public final class StepDown {
   private StepDown() {}
 
-  /** Returns without waiting. */
+  /** Asks the replica to step down, and returns without waiting for it. */
   public static void request(RaftServer.Division replica) {
     RaftGroupMemberId leader = replica.getMemberId();
     TransferLeadershipRequest request =

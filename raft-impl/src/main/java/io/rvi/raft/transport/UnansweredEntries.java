@@ -5,18 +5,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * The messages with entries that a leader has put on its current stream to one follower, and that
- * the follower has not answered.
+ * Tracks the messages with entries that are in flight on a leader's current gRPC stream to one
+ * follower.
  *
  * <p>Ratis forgets such a message after its request timeout, and resends entries whenever the
- * follower reports that it lacks them. On a slow link they are merely still on their way, and the
- * copies then take half of the link or more. A stream delivers in order or fails, so entries that
- * are on it need no copy.
+ * follower reports that it lacks them. On a slow link they are merely still in flight, and the
+ * duplicates then take half of the bandwidth or more. A stream either delivers in order or fails,
+ * so entries that are on it need not be resent.
  *
- * <p>A replica that closes during an append never answers it. The next heartbeat then fails the
- * stream, unless the replica has reopened already, so the trust in a stream has a limit. It doubles
- * each time it is reached, until it covers the largest message on the slowest link. Times are
- * monotonic. Thread-safe.
+ * <p>A replica that closes during an append never replies to it. The next heartbeat then fails the
+ * stream, unless the replica has already reopened, so messages count as in flight only until a
+ * timeout. The timeout doubles each time it expires, until it covers the largest message on the
+ * slowest link. Times are monotonic. Thread-safe.
  */
 final class UnansweredEntries {
   static final Duration FIRST_WAIT = Duration.ofSeconds(30);
@@ -24,15 +24,15 @@ final class UnansweredEntries {
 
   private record Message(long callId, long firstIndex, long lastIndex) {}
 
-  /** In the order of sending. Bounded by the stream's flow control. */
+  /** The messages in send order. The stream's flow control bounds their number. */
   private final Deque<Message> messages = new ArrayDeque<>();
 
   private long waitNanos = FIRST_WAIT.toNanos();
 
-  /** When the oldest message became the oldest. */
+  /** When the oldest message reached the head of the queue. */
   private long waitingSinceNanos;
 
-  /** The stream has failed, and its messages may be lost. */
+  /** Forgets all messages, because their stream has failed and they may be lost. */
   synchronized void clear() {
     messages.clear();
     waitNanos = FIRST_WAIT.toNanos();
@@ -45,14 +45,14 @@ final class UnansweredEntries {
     messages.add(new Message(callId, firstIndex, lastIndex));
   }
 
-  /** The follower has accepted or refused a message, and so all earlier ones. */
+  /** Removes a message that the follower has accepted or rejected, and all earlier ones. */
   synchronized void answered(long callId, long nowNanos) {
     while (!messages.isEmpty() && messages.element().callId() <= callId) {
       removeOldest(nowNanos);
     }
   }
 
-  /** A heartbeat's reply has acknowledged the entries up to {@code matchIndex}. */
+  /** Removes the messages that a heartbeat reply has acknowledged, up to {@code matchIndex}. */
   synchronized void acknowledged(long matchIndex, long nowNanos) {
     while (!messages.isEmpty() && messages.element().lastIndex() <= matchIndex) {
       removeOldest(nowNanos);
@@ -64,7 +64,7 @@ final class UnansweredEntries {
     waitingSinceNanos = nowNanos;
   }
 
-  /** The next index of a follower that is at {@code index}, once it has what is on the stream. */
+  /** Advances a follower's next index past the entries that are in flight. */
   synchronized long skip(long index, long nowNanos) {
     if (!messages.isEmpty() && nowNanos - waitingSinceNanos > waitNanos) {
       messages.clear();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A signal that arrives before its thread waits. */
+/** A signal that arrives before its thread waits must not be lost. */
 final class LatchedSignalTest {
   @Test
   void shouldEndTheNextWaitAndNoOther() throws Exception {

@@ -22,7 +22,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.Test;
 
-/** When a leader may believe that it still leads. */
+/** Tests which replies confirm that a leader still leads. */
 final class LeadershipRoundsTest {
   private final LeadershipRounds rounds = new LeadershipRounds();
 
@@ -31,7 +31,7 @@ final class LeadershipRoundsTest {
 
   @Test
   void shouldCountOnlyAnswersToWhatWasSentAfterTheQuestion() {
-    // given a follower with a message under way, as after a leader was frozen
+    // given a message in flight to a follower, as after a pause of the leader
     Follower second = follower("2", division("1", "2", "3"));
     long before = second.send();
 
@@ -137,7 +137,7 @@ final class LeadershipRoundsTest {
 
   @Test
   void shouldDenyWhileTooFewFollowersAreServed() {
-    // as between the end of an appender and the configuration without its follower
+    // The appender has stopped, but its follower is still in the configuration.
     Follower second = follower("2", division("1", "2"));
     rounds.ended(second.appender);
 
@@ -201,7 +201,7 @@ final class LeadershipRoundsTest {
     return RaftPeer.newBuilder().setId(id).build();
   }
 
-  /** A follower of the group, and what its leader sends to it. */
+  /** A fake follower and the leader's appender for it. */
   private final class Follower {
     private final RaftServer.Division division;
     private final AtomicLong calls = new AtomicLong();
@@ -226,7 +226,7 @@ final class LeadershipRoundsTest {
                   (Supplier<?>) heartbeats::incrementAndGet));
     }
 
-    /** The number of a message that leaves now. */
+    /** Sends a message and returns its call id. */
     long send() {
       return calls.getAndIncrement();
     }

@@ -36,21 +36,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a leader makes of a follower's answers. */
+/** Tests how a leader's gRPC appender handles a follower's replies. */
 final class PacedAppenderTest {
-  /** After more errors than this a leader sleeps for a tenth of a second before each message. */
+  /** After more errors than this, a leader backs off for 100 ms before each message. */
   private static final int ERRORS_WITHOUT_SLEEP = 10;
 
   private static final long LEADER_MAX_S = 30;
 
-  /** The appenders of leaders, as Ratis makes them. */
+  /** The appenders that Ratis has created. */
   private static final BlockingQueue<LogAppender> MADE = new LinkedBlockingQueue<>();
 
   @TempDir Path data;
 
   @Test
   void shouldSendAtOnceWhatAFollowerThatIsBackSaysItLacks() throws Exception {
-    // given a follower that was away for long
+    // given a follower that was down for a long time
     List<RaftServer> servers = startTwo(Map.of());
     try {
       LogAppender appender = Objects.requireNonNull(MADE.poll(LEADER_MAX_S, TimeUnit.SECONDS));
@@ -59,10 +59,10 @@ final class PacedAppenderTest {
         errors.updateErrorCount(true);
       }
 
-      // when it answers that it lacks entries
+      // when it replies that it lacks entries
       ((PacedAppender) appender).getNextIndexForInconsistency(1, 0);
 
-      // then the leader has no errors to sleep for
+      // then the error count is reset, so the leader does not back off
       assertThat(errors.getErrorCountToDelay()).isZero();
     } finally {
       for (RaftServer server : servers) {
@@ -122,9 +122,9 @@ final class PacedAppenderTest {
     return servers;
   }
 
-  /** The transport of a node, which notes the appenders that it makes. Ratis makes an instance. */
+  /** A transport that records the appenders that it creates. Ratis instantiates it by name. */
   public static final class Noting implements RpcType {
-    /** For Ratis. */
+    /** Called by Ratis through reflection. */
     public Noting() {}
 
     @Override

@@ -14,7 +14,7 @@ final class PeerSilenceTest {
 
   @Test
   void shouldHoldRetriesBeyondTheBurstUntilThePeerRepliesToAnyGroup() throws Exception {
-    // given a retry that waits behind a whole burst
+    // given a retry that waits because the burst is used up
     retryABurst();
     FutureTask<Boolean> retry =
         new FutureTask<>(
@@ -32,7 +32,7 @@ final class PeerSilenceTest {
     // when
     silence.heard();
 
-    // then it leaves, and the next outage has a burst of its own
+    // then the retry proceeds, and the next outage gets a new burst
     assertThat(retry.get()).isTrue();
     retryABurst();
   }

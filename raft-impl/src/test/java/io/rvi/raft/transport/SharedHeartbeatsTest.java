@@ -19,13 +19,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Heartbeats of many groups, between real nodes. */
+/** Tests the shared heartbeats of many groups between real nodes. */
 @Tag("slow")
 final class SharedHeartbeatsTest {
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final int PARTITIONS = 2 * PeerHeartbeats.GROUPS_MIN;
 
-  /** Longer than it takes to detect a failure. */
+  /** Enough rounds to exceed the failure detection time. */
   private static final int ROUNDS = 12;
 
   @AfterEach
@@ -62,7 +62,7 @@ final class SharedHeartbeatsTest {
       assertThat(shared.await(60, TimeUnit.SECONDS)).isTrue();
       assertThat(terms(client)).isEqualTo(terms);
 
-      // but not a leader whose appender hangs
+      // A leader whose appender hangs must still be replaced.
       hangNextAppender();
       assertThat(client.open("t", 0).append(new byte[1]).get().epoch()).isGreaterThan(terms.get(0));
     }

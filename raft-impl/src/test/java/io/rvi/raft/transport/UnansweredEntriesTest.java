@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which entries a leader need not send again. */
+/** Tests which entries count as in flight, so that a leader does not resend them. */
 final class UnansweredEntriesTest {
   private static final long WAIT = UnansweredEntries.FIRST_WAIT.toNanos();
 
