@@ -1,4 +1,7 @@
-/** The Raft client: leader discovery, batched appends, reads, and retries up to a deadline. */
+/**
+ * The Raft client, which discovers leaders, batches appends, reads records, and retries until a
+ * deadline. Read {@link io.rvi.raft.client.RaftLogClient} first.
+ */
 @NullMarked
 package io.rvi.raft.client;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Sixteen partitions at one node, on a simulated clock. */
+/** Tests how sixteen partitions take turns sending to one node, on a simulated clock. */
 final class NodeTurnsTest {
   private static final long TOLERANCE = 40;
   private static final long FAST = 1;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class SentBatchTest {
   @Test
   void shouldNotHaveEndedWhileARecordOfItHasNot() {
-    // given records of two threads, of which the first to be queued was the last to be appended
+    // given records from two threads, queued in the opposite order of their append calls
     PendingBudget budget = new PendingBudget(1_000);
     PendingRecord later = new PendingRecord(new byte[1], 20, budget);
     PendingRecord earlier = new PendingRecord(new byte[1], 10, budget);
