@@ -1,4 +1,7 @@
-/** A Raft node: its data directory, its Ratis server and the groups that it hosts. */
+/**
+ * Runs a Raft node: its data directory, its Ratis server and the groups that it hosts. Read
+ * {@link io.rvi.raft.node.RaftNode} first.
+ */
 @NullMarked
 package io.rvi.raft.node;
 

@@ -1,4 +1,7 @@
-/** Parts of a node that other packages of this backend use. They are not API. */
+/**
+ * Parts of a node that other packages of this backend use, and that are not API.
+ * {@link io.rvi.raft.node.internal.LogHeap}, the only class, keeps the logs from filling the heap.
+ */
 @NullMarked
 package io.rvi.raft.node.internal;
 
