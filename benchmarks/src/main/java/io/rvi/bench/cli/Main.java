@@ -16,33 +16,31 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
 public final class Main {
   private Main() {}
 
-  /**
-   * Runs one command and ends the process with its exit code.
-   *
-   * @param arguments the command and its arguments
-   */
+  /** Runs one command and exits the process with the command's exit code. */
   public static void main(String[] arguments) {
     String command =
         Stream.of(arguments).filter(word -> !word.startsWith("-")).findFirst().orElse("");
     if (command.equals("attach")) {
-      // The JDK reads its network and security properties only once, and opening a file can cause
-      // that. The command itself reports the ignored words.
+      // The JDK reads its network and security properties only once, and opening a file can trigger
+      // that, so apply them first. The command itself reports any ignored options.
       KafkaOptions.apply(System.getenv(), note -> {});
     }
     if (command.equals("node") || command.equals("zookeeper")) {
-      // The harness hides warnings. Logback reads this once, when the first logger is created.
+      // Servers need their own logging configuration, because the harness's hides warnings. Logback
+      // reads this property once, when the first logger is created.
       System.getProperties()
           .putIfAbsent("logback.configurationFile", "io/rvi/bench/lab/server-logback.xml");
     }
     if (!Path.of(System.getProperty("user.home", "")).isAbsolute()) {
-      // A user id without a passwd entry has the home "?", which JNA would create here.
+      // A user id without a passwd entry has the home directory "?", which JNA would create in the
+      // working directory.
       NativeLibraries.unpackIn(Path.of(System.getProperty("java.io.tmpdir")));
     }
-    // Libraries that log by java.util.logging would talk between the lines of a progress display.
+    // Libraries that use java.util.logging would otherwise print into the progress display.
     Logger.getLogger("").setLevel(Level.SEVERE);
     if (arguments.length > 0 && List.of("cite", "show").contains(arguments[0])) {
-      // These log nothing, and starting Logback for the schema validator takes a tenth of their
-      // time.
+      // These commands log nothing, and starting Logback for the schema validator would take a
+      // tenth of their run time.
       System.setProperty("slf4j.provider", NOP_FallbackServiceProvider.class.getName());
       System.setProperty("slf4j.internal.verbosity", "WARN");
     }
