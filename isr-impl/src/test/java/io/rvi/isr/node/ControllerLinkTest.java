@@ -52,8 +52,8 @@ class ControllerLinkTest {
       cluster.linkBetween(controller, target).cut();
       cluster.linkBetween(target, controller).cut();
       if (preferred) {
-        // Only now, so that no check can move leadership before the cut. Not awaited: it may need
-        // the controller's replica to be in sync.
+        // Reassign only now, so that no check can move leadership before the cut. Do not wait for
+        // the result, because it may need the controller's replica to be in sync.
         var unused = client.reassign("t", 0, List.of(target, others.get(1), controller));
         Eventually.until(
             () -> target + " leads", () -> cluster.awaitLeader(topic, 0).equals(target));

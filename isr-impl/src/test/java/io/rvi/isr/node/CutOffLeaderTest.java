@@ -46,7 +46,7 @@ final class CutOffLeaderTest {
     }
   }
 
-  /** The old leader's unacknowledged record wins every log comparison, but nobody can fetch it. */
+  /** The old leader's unacknowledged record wins every log comparison, but cannot be fetched. */
   @Test
   void shouldStopYieldingToALongerLogThatCannotBeFetched() throws Exception {
     Map<String, String> given =

@@ -16,12 +16,12 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What nodes say of a partition when nothing happens to it any more. */
+/** Tests what nodes report about a partition once it is idle. */
 class DescribeTest {
   private static final String TOPIC = "t";
   private static final int RECORDS = 20;
 
-  /** What must be the same everywhere. */
+  /** The values on which all nodes must agree. */
   private record Seen(long epoch, long highWatermark, long logEnd) {}
 
   @Test
@@ -39,7 +39,7 @@ class DescribeTest {
       cluster.start(killed);
       append(log, "after");
 
-      // when all of it has come to rest
+      // when the partition has become idle
       long end = 3L * RECORDS;
       List<Seen> rested = new ArrayList<>();
       Eventually.until(
@@ -53,7 +53,7 @@ class DescribeTest {
                 && described(client).inSync().equals(cluster.running.keySet());
           });
 
-      // then that view is right, and clients are told the same
+      // then that view is correct, and clients see the same
       Seen last = rested.get(0);
       assertThat(last.epoch()).isGreaterThan(before.epoch());
       assertThat(last.highWatermark()).isEqualTo(end);
@@ -87,7 +87,7 @@ class DescribeTest {
     return client.describe(TOPIC).join().partitions().get(0);
   }
 
-  /** What each node says, in the order of their ids; a node that says nothing is left out. */
+  /** Returns each node's view in node id order, omitting nodes that report nothing. */
   private static List<Seen> views(TestCluster cluster, UUID topicId) {
     return cluster.running.keySet().stream()
         .flatMap(node -> cluster.reports(node, topicId).stream())

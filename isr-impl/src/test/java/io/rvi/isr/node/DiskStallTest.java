@@ -42,20 +42,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The disk of a leader hangs while its network and its session are fine: reported of many systems.
+ * A leader's disk hangs while its network and ZooKeeper session stay healthy, a failure that has
+ * been reported for many systems.
  */
 @Timeout(150)
 @Tag("slow")
 class DiskStallTest {
-  /** No machine that still gets anywhere is so busy that a session expires by itself. */
+  /** Long enough that no session expires merely because the machine is busy. */
   private static final int SESSION_MS = 30_000;
 
   private static final Duration STALL_MAX = Duration.ofSeconds(1);
 
-  /** Longer than any test: a disk that never counts as hung. */
+  /** Longer than any test, so the disk never counts as hung. */
   private static final Duration NEVER = Duration.ofMinutes(10);
 
-  /** From the first append that hangs to its acknowledgement by another leader. */
+  /** The maximum time from the first blocked append to its acknowledgement by a new leader. */
   private static final long OUTAGE_S_MAX = 15;
 
   private static final String PATIENT = "30s";
@@ -88,7 +89,7 @@ class DiskStallTest {
     return Objects.requireNonNull(disks.get(node));
   }
 
-  /** Lets hang what an append waits for: its write, or only the fsync where there is one. */
+  /** Blocks what an append waits for: its write with flush=none, and otherwise only its fsync. */
   private static void stall(StallingDisk disk, Flush flush) {
     if (flush == Flush.NONE) {
       disk.stall();
@@ -143,7 +144,7 @@ class DiskStallTest {
       begin(log, "during").get(OUTAGE_S_MAX, TimeUnit.SECONDS);
       acknowledged.add("during");
 
-      // then the old leader is out of service, and says why
+      // then the old leader is out of service, and reports why
       assertThat(isLed(cluster, topic, old)).isTrue();
       assertThat(disk(old).hanging()).isPositive();
       assertThat(cluster.status(old).state()).isEqualTo(NodeStatus.State.FAILED);
@@ -159,7 +160,9 @@ class DiskStallTest {
     }
   }
 
-  /** One failure is enough, though the disk works again at once: nobody knows what it lost. */
+  /**
+   * One failure is enough even if the disk recovers at once, because it may have lost any write.
+   */
   @ParameterizedTest
   @EnumSource
   void shouldLetAnotherLeadWhenTheDiskOfTheLeaderFailsOnce(Flush flush) throws Exception {
@@ -187,7 +190,7 @@ class DiskStallTest {
           .contains("Input/output error", cluster.directory(old).toString());
       append(log, "after");
 
-      // and after a restart it has everything
+      // and after a restart it has all records
       cluster.stop(old);
       Eventually.until(() -> "it starts", () -> starts(cluster, old));
       cluster.awaitInSync(topic, 0, 3);
@@ -253,7 +256,7 @@ class DiskStallTest {
     }
   }
 
-  /** A topic may have many partitions, and the log of each takes fsyncs. */
+  /** Creating a replica's log takes several fsyncs, and a topic may have many partitions. */
   @Test
   void shouldServeOthersWhileTheLogOfANewReplicaIsMade() throws Exception {
     try (TestCluster cluster = cluster(Flush.NONE, NEVER);
@@ -281,7 +284,7 @@ class DiskStallTest {
     }
   }
 
-  /** How many replicas have a directory on a node. */
+  /** Counts the replica directories on a node. */
   private static long replicas(TestCluster cluster, NodeId node) {
     try (Stream<Path> entries = Files.list(cluster.directory(node).resolve(NodeStorage.LOGS))) {
       return entries.filter(Files::isDirectory).count();
@@ -315,7 +318,7 @@ class DiskStallTest {
       }
       Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
 
-      // then nobody else may have what a late write may still change
+      // then the directory cannot be reused, because the blocked write may still change it
       assertThat(took).isLessThan(Duration.ofSeconds(10));
       assertThat(disk(old).hanging()).isPositive();
       assertThatThrownBy(() -> cluster.start(old))
@@ -328,7 +331,7 @@ class DiskStallTest {
     }
   }
 
-  /** Takes as long as a stop waits for a disk that may only be slow. */
+  /** This test is slow because an orderly stop waits for a disk that may merely be slow. */
   @ParameterizedTest
   @EnumSource(names = {"NONE", "GROUP"})
   @Tag("clusters")
@@ -350,7 +353,7 @@ class DiskStallTest {
       cluster.stop(old);
       Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
 
-      // then the others go on
+      // then the other nodes continue to serve
       assertThat(took).isLessThan(Duration.ofSeconds(40));
       during.get(OUTAGE_S_MAX, TimeUnit.SECONDS);
       disk(old).heal();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The time of these looks is made up; only that something hangs is real. */
+/** The watch runs on a simulated clock, but the disk operations really block. */
 @Timeout(60)
 class DiskWatchTest {
   private static final Duration STALL_MAX = Duration.ofSeconds(1);
@@ -46,7 +46,7 @@ class DiskWatchTest {
     return new DiskWatch(new NodeId(1), disk, STALL_MAX, flush, told::add);
   }
 
-  /** Does work on another thread, which hangs when this returns. */
+  /** Starts work on another thread, and returns once that thread is blocked. */
   private CompletableFuture<Void> hang(Work work) {
     CompletableFuture<Void> done =
         CompletableFuture.runAsync(

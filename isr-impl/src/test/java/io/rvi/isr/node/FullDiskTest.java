@@ -37,7 +37,7 @@ final class FullDiskTest {
   private static final ReplicaName REMOVED = replica(1);
   private static final int BATCHES = 30;
 
-  /** What has happened to the directory before the start that runs out of space. */
+  /** What happened to the directory before the start that runs out of space. */
   enum Mishap {
     KILL,
     LOST_TAIL,

@@ -57,10 +57,10 @@ class HostedReplicaTest {
     lone.close();
   }
 
-  /** What is not acknowledged is sent again, and then makes a new replica. */
+  /** The controller resends unacknowledged metadata, which then creates a new replica. */
   @Test
   void shouldNotAcknowledgeNewsThatCameWhenItWasToBeDeleted() throws Exception {
-    // given a replica that is told in one turn to go, and of its return
+    // given a replica that is removed and then assigned again in one event loop turn
     HostedReplica replica = lone.start(directory, new ClusterView());
 
     // when
@@ -78,12 +78,12 @@ class HostedReplicaTest {
     assertThat(lone.told()).containsExactly("deleted", "before");
   }
 
-  /** Whoever waits must hear of it, and the controller find another leader. */
+  /** Waiting clients must learn of the failure, and the controller must elect another leader. */
   @Test
   void shouldHaltWhenATurnFailsWhereNothingShould() throws Exception {
     try (Transport server = Transport.start("server", 1, 1 << 20);
         WireClient client = new WireClient("c", Map.of(HERE, listen(server)))) {
-      // given a replica that fails as it answers, for want of a view
+      // given a replica that fails while responding, because it has no cluster view
       HostedReplica replica = lone.start(directory, null);
       ReadRequest read = new ReadRequest(TOPIC, 0, 0, 1, Consistency.COMMITTED, 0);
       CompletableFuture<WireClient.Answer> answer = client.ask(HERE, read, null);
@@ -103,7 +103,7 @@ class HostedReplicaTest {
     }
   }
 
-  /** Notes who asks, and leaves the answer to the test. */
+  /** Records the incoming request, and leaves the response to the test. */
   private Endpoint listen(Transport server) throws IOException {
     Endpoint address = FreePorts.next();
     server.listen(
@@ -117,7 +117,7 @@ class HostedReplicaTest {
 
   @Test
   void shouldFetchAgainWhatArrivedDamaged() throws Exception {
-    // given a leader whose first answer has a flipped bit in a record
+    // given a leader whose first response has a flipped bit in a record
     ByteBuffer intact = batch();
     ByteBuffer damaged = batch();
     damaged.put(damaged.limit() - 1, (byte) (damaged.get(damaged.limit() - 1) ^ 1));
@@ -194,7 +194,7 @@ class HostedReplicaTest {
         state(version, replicas));
   }
 
-  /** A state that another node leads. */
+  /** A partition state in which another node leads. */
   private static VersionedState state(int version, NodeId... replicas) {
     return new VersionedState(
         new PartitionState(

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Requests that are well formed and make no sense, to a node that serves. What does not even decode
- * is {@code io.rvi.isr.wire.FrameTest}'s.
+ * Sends well-formed but nonsensical requests to a running node. {@code io.rvi.isr.wire.FrameTest}
+ * covers frames that cannot be decoded.
  */
 class HostileRequestsTest {
-  /** Under way at once; the rest waits, so that the node refuses none for being too many. */
+  /** The limit on requests in flight, so that the node rejects none because of overload. */
   private static final int UNDER_WAY = 64;
 
   private static final long[] EDGES = {
@@ -92,7 +92,7 @@ class HostileRequestsTest {
         .isInstanceOf(ClientMessage.ProduceReply.class);
   }
 
-  /** Each request has an answer: none was lost with its connection. */
+  /** Asserts that every request got a response, so none was lost to a closed connection. */
   private static void answered(List<CompletableFuture<WireClient.Answer>> asked, int seed) {
     for (CompletableFuture<WireClient.Answer> answer : asked) {
       assertThat(answer.join().message()).as("an answer, up to seed " + seed).isNotNull();
@@ -144,7 +144,7 @@ class HostileRequestsTest {
     return EDGES[random.nextInt(EDGES.length)];
   }
 
-  /** For an append a payload that is no batch. */
+  /** For a produce request, returns a payload that is not a valid batch. */
   private static @Nullable ByteBuf payload(Message request, Random random) {
     if (!(request instanceof ClientMessage.ProduceRequest)) {
       return null;

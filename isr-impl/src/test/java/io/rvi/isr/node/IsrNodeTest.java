@@ -36,7 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class IsrNodeTest {
-  /** Appends here are sent once, so no session may expire unless a test says so. */
+  /** Appends are not retried here, so a session must expire only when a test forces it. */
   private static final int SESSION_MS = 30_000;
 
   private static NodeSettings settings(Flush flush) {
@@ -102,7 +102,7 @@ class IsrNodeTest {
         LogClient producer =
             cluster.connect("producer", Map.of("batchBytes", "8MiB", "inFlight", "1"));
         LogClient reader = cluster.connect("reader", "10s")) {
-      // given five records in one batch, as they waited for the first
+      // given five records that share a batch, because they queued behind the first
       producer.createTopic("t", 1, 1).get();
       ReplicatedLog log = producer.open("t", 0);
       List<CompletableFuture<Appended>> appends = new ArrayList<>();
@@ -158,7 +158,7 @@ class IsrNodeTest {
       // when
       cluster.stop(leader);
 
-      // then another leads at once, not when a session expires
+      // then another node leads at once, without waiting for a session to expire
       NodeId next = cluster.awaitLeader(topic, 0);
       assertThat(next).isNotEqualTo(leader);
       appended.addAll(append(cluster, next, topic, 10, 10));
@@ -194,7 +194,7 @@ class IsrNodeTest {
   @Test
   void shouldNotTakeMetadataForALifeItHasNotHeardOfAsNoticed() throws StartException {
     try (TestCluster cluster = new TestCluster(1, settings(Flush.NONE))) {
-      // given metadata for the next life of a node, as its controller may see that one first
+      // given metadata for the node's next incarnation, which the controller may see first
       NodeId node = new NodeId(1);
       UUID topic = cluster.client.createTopic("t", 1, 1);
       cluster.awaitLeader(topic, 0);

@@ -50,7 +50,7 @@ class LogStartNodeTest {
       NodeId leader = cluster.awaitLeader(topic, 0);
       NodeId wiped = ReportedFaultsTest.another(cluster, leader);
       cluster.kill(wiped);
-      cluster.awaitInSync(topic, 0, 2); // Else what is awaited below may be its former membership.
+      cluster.awaitInSync(topic, 0, 2); // Or the next wait may see its old ISR membership.
       ReportedFaultsTest.wipe(cluster.directory(wiped));
       cluster.start(wiped);
       cluster.awaitInSync(topic, 0, 3);
@@ -60,7 +60,7 @@ class LogStartNodeTest {
         }
       }
 
-      // then it leads alone, with all that the others had kept
+      // then it leads alone, with all the records that the others had retained
       append(log, "after");
       appended.add("after");
       assertThat(cluster.awaitLeader(topic, 0)).isEqualTo(wiped);
@@ -97,7 +97,7 @@ class LogStartNodeTest {
       append(log, "after");
       assertThat(texts(log, RECORDS - 1)).containsExactly(RECORDS - 1 + PADDING, "after");
 
-      // and a consumer begins with what is left, unless it asks for what is gone
+      // and a consumer starts at the log start offset, unless it seeks to a deleted offset
       try (LogConsumer consumer = client.consumer("t")) {
         assertThat(consumer.poll(Duration.ofSeconds(10)).get(0).record().offset()).isPositive();
         consumer.seek(0, 1);

@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An event loop for one replica, without the node and the cluster around it. */
+/** Runs one replica on an event loop, without a node or cluster around it. */
 final class LoneReplica implements AutoCloseable {
   static final NodeId HERE = new NodeId(1);
   static final NodeId ELSEWHERE = new NodeId(2);
@@ -37,14 +37,14 @@ final class LoneReplica implements AutoCloseable {
   static final Member OTHER = new Member(ELSEWHERE, new UUID(2, 2), 2);
   static final int FRAME_BYTES_MAX = 1 << 20;
 
-  /** An address where nobody listens. */
+  /** An address on which nothing listens. */
   private static final Endpoint NOWHERE = new Endpoint("127.0.0.1", 1);
 
   private final Transport transport = Transport.start("replica", 1, FRAME_BYTES_MAX);
   private final EventLoop loop = transport.eventLoop();
   private final List<String> told = new CopyOnWriteArrayList<>();
 
-  /** What the replica told its node, in order: why it halted, and that it is to be deleted. */
+  /** The replica's notifications to its node, in order: reasons for halting, and deletion. */
   List<String> told() {
     return told;
   }
@@ -57,17 +57,17 @@ final class LoneReplica implements AutoCloseable {
     return transport;
   }
 
-  /** One that answers nobody, and fetches nothing. */
+  /** Starts a replica that has no reachable peer to fetch from. */
   HostedReplica start(Path directory, @Nullable ClusterView view) throws Exception {
     return start(directory, view, NOWHERE, new RealDisk(), Runnable::run, Flush.NONE);
   }
 
-  /** One that fetches from the other node. */
+  /** Starts a replica that fetches from the given leader. */
   HostedReplica startToFollow(Path directory, Endpoint leader) throws Exception {
     return start(directory, new ClusterView(), leader, new RealDisk(), Runnable::run, Flush.NONE);
   }
 
-  /** One that is to lead, with its fsyncs done by the given threads. */
+  /** Starts a replica that is to lead, and that runs its fsyncs on the given pool. */
   HostedReplica startToLead(Path directory, Disk disk, Executor pool, Flush flush)
       throws Exception {
     return start(directory, new ClusterView(), NOWHERE, disk, pool, flush);
@@ -94,7 +94,7 @@ final class LoneReplica implements AutoCloseable {
         });
   }
 
-  /** Settings of a node that tests use without a cluster. */
+  /** Node settings for tests that run without a cluster. */
   static NodeSettings settings(Flush flush, Optional<Path> bootToken) {
     return new NodeSettings(
         ReplicaConfig.withDefaults(1, flush, 2_000),
@@ -108,7 +108,7 @@ final class LoneReplica implements AutoCloseable {
         bootToken);
   }
 
-  /** A replica whose in-sync set stays as it is needs no ZooKeeper. */
+  /** A replica whose ISR never changes needs no ZooKeeper. */
   @SuppressWarnings("NullAway")
   private ReplicaContext surroundings(@Nullable ClusterView view, Peers peers, Flush flush) {
     return new ReplicaContext(

@@ -262,7 +262,7 @@ class LostTailTest {
     cluster.awaitInSync(topic, 0, 3);
   }
 
-  /** The checkpoint goes back too, as if the crash had come before the next periodic one. */
+  /** Also rolls the checkpoint back, as if the crash had preceded the next periodic checkpoint. */
   private void truncate(TestCluster cluster, NodeId node, int record, int bytes)
       throws IOException {
     Path segment = segment(cluster, node);

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Under which identity a node offers its storage, after what happened to its directory. */
+/** Tests when a node keeps its storage id, and when changes to its directory force a new one. */
 class NodeStorageTest {
   private static final UUID TOPIC = new UUID(1, 1);
   private static final ReplicaName FIRST = new ReplicaName(new TopicPartition("t", 0), TOPIC);
@@ -69,14 +69,14 @@ class NodeStorageTest {
         disk, spec, settings, BootToken.read(settings.bootToken()), Runnable::run, Runnable::run);
   }
 
-  /** The storage id that a start ends up with; killed then. */
+  /** Starts the node, kills it, and returns its storage id. */
   private UUID startAndKill() throws LogFailure {
     NodeStorage storage = open();
     storage.abandon();
     return storage.storageId();
   }
 
-  /** A node that was killed with these replicas, and its storage id. */
+  /** Creates these replicas, kills the node, and returns its storage id. */
   private UUID killedWith(ReplicaName... replicas) throws LogFailure {
     NodeStorage storage = open();
     storage.create(List.of(replicas));
@@ -108,7 +108,7 @@ class NodeStorageTest {
     }
   }
 
-  /** The directory as a process leaves it that was killed at this point, changed as told. */
+  /** Opens the underlying directory, so that a test can stage the state that a crash leaves. */
   private StorageDirectory below() throws LogFailure {
     return StorageDirectory.open(
         new RealDisk(),
@@ -116,7 +116,7 @@ class NodeStorageTest {
         new StorageDirectory.Tenant("c", NODE.value(), "boot-1", UUID::randomUUID));
   }
 
-  /** What is left of a deleted replica has such a name too. */
+  /** The leftover directory of a deleted replica has a name of the same form. */
   @Test
   void shouldKeepTheReplicaOfATopicWhateverItIsCalled() throws Exception {
     // given
@@ -152,11 +152,11 @@ class NodeStorageTest {
     // when
     storage.create(List.of(FIRST));
 
-    // then, and the log is there, so that no crash leaves a note of what never was
+    // then it is recorded and its log exists, so no crash leaves a recorded replica without a log
     assertThat(directory.resolve("identity")).content().contains("replica " + FIRST + "\n");
     assertThat(segmentOf(logOf(FIRST))).exists();
 
-    // and who can't be noted is not to be had
+    // and a replica that cannot be recorded is not made available
     Files.createDirectories(directory.resolve("identity.tmp").resolve("in the way"));
     assertThatThrownBy(() -> storage.create(List.of(SECOND))).isInstanceOf(LogFailure.class);
     assertThat(storage.found()).containsOnlyKeys(FIRST);
@@ -171,8 +171,9 @@ class NodeStorageTest {
     // when
     storage.create(List.of(FIRST, SECOND));
 
-    // then: for each its checkpoint, and its directory with that and with the segment; for both
-    // the directory of all logs, and the identity with its directory
+    // then each replica takes three fsyncs: its checkpoint, and its directory after the checkpoint
+    // and after the segment. They share three more: the logs directory, the identity file and that
+    // file's directory.
     assertThat(disk.fsyncsBegun() - before).isEqualTo(2 * 3 + 3);
     assertThat(storage.found()).containsOnlyKeys(FIRST, SECOND);
   }
@@ -189,7 +190,7 @@ class NodeStorageTest {
     // when
     second.closeClean();
 
-    // then: the mark of a clean stop, and its directory
+    // then only the clean shutdown marker and its directory are fsynced
     assertThat(disk.fsyncsBegun() - before).isEqualTo(2);
     assertThat(open().cleanStop()).isTrue();
   }
@@ -215,14 +216,14 @@ class NodeStorageTest {
     }
     UUID after = startAndKill();
 
-    // then once, as the new identity has promised nothing yet
+    // then the id changes only once, because nothing was acknowledged under the new one
     assertThat(after).isNotEqualTo(before);
     assertThat(startAndKill()).isEqualTo(after);
   }
 
   @Test
   void shouldGetANewIdentityInTheVeryStartThatCannotReadItsEnd() throws Exception {
-    // given a log that was closed well, and has rotted since
+    // given a log that was closed cleanly and has been corrupted since
     NodeStorage first = stoppedWithABatch();
     flipTheLastBit();
 
@@ -253,7 +254,7 @@ class NodeStorageTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void shouldGetANewIdentityWhenAReadHadFoundDamage(boolean stoppedInOrder) throws Exception {
-    // given a log that was closed well, and rots after the next start
+    // given a log that was closed cleanly and is corrupted after the next start
     NodeStorage first = stoppedWithABatch();
     NodeStorage second = open();
     PartitionLog rotten = log(second);
@@ -305,7 +306,7 @@ class NodeStorageTest {
     storage.remove(FIRST, 3);
     storage.abandon();
 
-    // then, and it may come and go again
+    // then it is gone, and can be created and removed again
     assertThat(logOf(FIRST)).doesNotExist();
     NodeStorage again = open();
     assertThat(again.storageId()).isEqualTo(before);
@@ -319,7 +320,7 @@ class NodeStorageTest {
 
   @Test
   void shouldTakeBackAReplicaWhoseRemovalWasCutShort() throws Exception {
-    // given a node that was killed before the directory of the replica got its other name
+    // given a node that was killed before it renamed the removed replica's directory
     UUID before = killedWith(FIRST);
     StorageDirectory killed = below();
     killed.release(FIRST.toString());
@@ -328,7 +329,7 @@ class NodeStorageTest {
     // when
     NodeStorage storage = open();
 
-    // then it is held again
+    // then the node holds the replica again
     assertThat(storage.storageId()).isEqualTo(before);
     assertThat(storage.found()).containsOnlyKeys(FIRST);
     storage.abandon();
@@ -338,7 +339,7 @@ class NodeStorageTest {
 
   @Test
   void shouldNotMissAReplicaThatWasNeverNoted() throws Exception {
-    // given a node that was killed while it made the replica's directory
+    // given a node that was killed while creating the replica's directory
     UUID before = killedWith(SECOND);
     Files.createDirectory(logOf(FIRST));
 
@@ -367,7 +368,7 @@ class NodeStorageTest {
     assertThat(startAndKill()).isNotEqualTo(before);
   }
 
-  /** It named no replicas, and did not say in {@code logs} whose they are. */
+  /** Converts to version 1, which listed no replicas and had no storage id in {@code logs}. */
   private void asVersionOneWroteIt() throws IOException {
     Path identity = directory.resolve("identity");
     List<String> lines = Files.readAllLines(identity);
@@ -392,7 +393,7 @@ class NodeStorageTest {
     Files.write(segmentOf(logOf(SECOND)), sound);
     UUID after = startAndKill();
 
-    // then once
+    // then the id changes only once
     assertThat(after).isNotEqualTo(before);
     assertThat(startAndKill()).isEqualTo(after);
   }
@@ -431,7 +432,7 @@ class NodeStorageTest {
     }
   }
 
-  /** Makes a segment one of a later format; returns what it was before. */
+  /** Marks a segment as having a newer format, and returns its original bytes. */
   private static byte[] makeNewer(Path segment) throws IOException {
     byte[] sound = Files.readAllBytes(segment);
     byte[] newer = sound.clone();

@@ -19,9 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * What a reassignment does on the disks of nodes, and when nodes and controllers fail meanwhile.
- */
+/** Tests a reassignment's effect on disk, and failures of nodes and controllers during it. */
 class ReassignmentNodeTest {
   private static final String TOPIC = "t";
 
@@ -68,7 +66,7 @@ class ReassignmentNodeTest {
           () -> "nothing is left of it: " + directories(cluster, down),
           () -> directories(cluster, down).isEmpty());
 
-      // and it can come back, with a copy of everything
+      // and the node can be assigned again, and copies the whole log
       others.add(down);
       client.reassign(TOPIC, 0, others).join();
       append(log, "r1");
@@ -91,7 +89,7 @@ class ReassignmentNodeTest {
           () -> "it is stored",
           () -> client.describe(TOPIC).join().partitions().get(0).replicas().size() == 2);
 
-      // when the controller loses its office, and the link is back
+      // when the controller's session expires, and the link is restored
       cluster.expireController();
       cluster.linkBetween(to, from).heal();
 
@@ -119,7 +117,7 @@ class ReassignmentNodeTest {
         .orElseThrow();
   }
 
-  /** The directories of replicas on a node, those about to be deleted too. */
+  /** Lists the replica directories on a node, including those that await deletion. */
   private static List<Path> directories(TestCluster cluster, NodeId node) {
     Path logs = cluster.directory(node).resolve(NodeStorage.LOGS);
     try (Stream<Path> entries = Files.list(logs)) {

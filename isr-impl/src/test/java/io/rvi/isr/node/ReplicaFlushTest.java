@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the fsyncs of a leader share. */
+/** Tests when a leader's produce requests share an fsync. */
 class ReplicaFlushTest {
   @TempDir Path directory;
 
@@ -71,7 +71,7 @@ class ReplicaFlushTest {
       int before = pieces.get();
       long end = replica.log().endOffset();
 
-      // when two requests share a turn
+      // when two requests arrive in the same event loop turn
       lone.onLoop(
           () -> {
             produce(replica, caller, Unpooled.wrappedBuffer(WireClient.batch("a")));
@@ -90,7 +90,7 @@ class ReplicaFlushTest {
     }
   }
 
-  /** Tells a replica to lead in epoch 1, alone. */
+  /** Makes the replica the leader of epoch 1, with no followers. */
   private void lead(HostedReplica replica) throws Exception {
     List<Member> inSync = List.of(SELF);
     PartitionState state =
@@ -115,7 +115,7 @@ class ReplicaFlushTest {
         });
   }
 
-  /** On the event loop that the replica has its turns on, as in a node. */
+  /** Serves requests on the replica's own event loop, as a node does. */
   private Endpoint serve(HostedReplica replica) throws IOException {
     Endpoint address = FreePorts.next();
     lone.transport()

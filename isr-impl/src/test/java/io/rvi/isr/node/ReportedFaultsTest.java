@@ -43,13 +43,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults that people reported of systems of this kind, against real nodes and a real ZooKeeper. */
+/** Reproduces faults reported for similar systems, with real nodes and a real ZooKeeper. */
 @Tag("slow")
 class ReportedFaultsTest {
-  /** Short, as most tests wait for one to expire; a busy machine may expire some by itself. */
+  /** Short, because most tests wait for an expiry. A busy machine may cause extra expiries. */
   private static final int SESSION_MS = 2_000;
 
-  /** No machine that still gets anywhere is so busy. */
+  /** Long enough that no session expires merely because the machine is busy. */
   private static final int STEADY_SESSION_MS = 30_000;
 
   private static final String PATIENT = "30s";
@@ -62,7 +62,7 @@ class ReportedFaultsTest {
     return settings(minInsync, log, SESSION_MS);
   }
 
-  /** For tests whose claim needs that no session expires. */
+  /** Settings for tests that are valid only if no session expires. */
   static NodeSettings steady(int minInsync) {
     return settings(minInsync, LogSettings.DEFAULT, STEADY_SESSION_MS);
   }
@@ -139,7 +139,7 @@ class ReportedFaultsTest {
       append(log, "under the new leader");
       WireClient.Answer atOld = cluster.client.append(old, topic, 0, "zombie").join();
 
-      // then the old one acknowledges nothing, and follows when it is back
+      // then the old leader acknowledges nothing, and becomes a follower when it reconnects
       assertThat(isAcknowledged(atOld)).isFalse();
       cluster.zooKeeperLink(old).heal();
       cluster.awaitInSync(topic, 0, 3);
@@ -209,7 +209,7 @@ class ReportedFaultsTest {
         Member before = Objects.requireNonNull(cluster.registration(follower));
         append(log, "a" + round);
 
-        // when: at once, so that its old registration is barely gone; or by a long outage
+        // when its session expires, either just before it registers again or in a long outage
         if (round % 2 == 0) {
           cluster.expireSession(follower);
         } else {
@@ -258,7 +258,7 @@ class ReportedFaultsTest {
       NodeId leader = cluster.awaitLeader(topic, 0);
       cluster.kill(another(cluster, leader));
 
-      // then appends go on without any restart
+      // then appends continue without any restart
       append(log, "after");
       cluster.awaitInSync(topic, 0, 2);
       assertThat(readAll(log)).containsExactly("before", "after");
@@ -310,7 +310,7 @@ class ReportedFaultsTest {
     try (TestCluster cluster = new TestCluster(3, steady(2));
         LogClient client = cluster.connect("client", PATIENT);
         LogClient hasty = cluster.connect("hasty", "4s")) {
-      // given a record that is at the leader alone
+      // given a record that only the leader has
       UUID topic = cluster.client.createTopic("t", 1, 3);
       ReplicatedLog log = client.open("t", 0);
       append(log, "committed");
@@ -339,7 +339,7 @@ class ReportedFaultsTest {
       ReplicatedLog log = client.open("t", 0);
       List<String> acknowledged = new ArrayList<>();
       for (int round = 0; round < 2; round++) {
-        // given a leader that has records of its own that nobody else has
+        // given a leader with records that no other replica has
         NodeId leader = cluster.awaitLeader(topic, 0);
         cluster.awaitInSync(topic, 0, 3);
         acknowledged.add("a" + round);
@@ -347,7 +347,7 @@ class ReportedFaultsTest {
         cluster.isolate(leader);
         var orphan = cluster.client.append(leader, topic, 0, "orphan" + round);
 
-        // when it dies with them, others lead, and it comes back
+        // when it dies, another node takes over, and it restarts
         cluster.zooKeeperLink(leader).cut();
         acknowledged.add("b" + round);
         append(log, "b" + round);
@@ -357,7 +357,7 @@ class ReportedFaultsTest {
         cluster.zooKeeperLink(leader).heal();
         cluster.start(leader);
 
-        // then it has what the others have
+        // then its log matches the others
         cluster.awaitInSync(topic, 0, 3);
         assertThat(readAll(log)).isEqualTo(acknowledged);
       }
@@ -395,7 +395,7 @@ class ReportedFaultsTest {
   void shouldNotLeadWithoutTheLogThatItHad(String lost) throws Exception {
     try (TestCluster cluster = new TestCluster(3, settings(1));
         LogClient client = cluster.connect("client", PATIENT)) {
-      // given records that all have
+      // given records that all replicas have
       UUID topic = cluster.client.createTopic("t", 1, 3);
       ReplicatedLog log = client.open("t", 0);
       List<String> acknowledged = new ArrayList<>();
@@ -409,7 +409,7 @@ class ReportedFaultsTest {
       followers.remove(leader);
       NodeId robbed = followers.get(0);
 
-      // when a follower comes back first, with its identity and without its logs
+      // when a follower restarts first, with its identity but without its logs
       cluster.kill(leader);
       followers.forEach(cluster::kill);
       lose(cluster.directory(robbed).resolve(NodeStorage.LOGS), lost);
@@ -453,7 +453,7 @@ class ReportedFaultsTest {
   void shouldNotElectAnOutsider() throws Exception {
     try (TestCluster cluster = new TestCluster(3, steady(1));
         LogClient client = cluster.connect("client", PATIENT)) {
-      // given the leader alone is in sync and has records that the others lack
+      // given a leader that is the only ISR member and has records that the others lack
       UUID topic = cluster.client.createTopic("t", 1, 3);
       ReplicatedLog log = client.open("t", 0);
       append(log, "before");
@@ -468,7 +468,7 @@ class ReportedFaultsTest {
       cluster.heal(leader);
       await(2 * SESSION_MS);
 
-      // then nobody leads until it is back, and it lost nothing
+      // then there is no leader until it returns, and no record is lost
       assertThat(
               cluster.running.keySet().stream()
                   .flatMap(node -> cluster.reports(node, topic).stream())

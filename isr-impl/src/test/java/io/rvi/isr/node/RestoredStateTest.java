@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real nodes, one of whose disks, or whose ZooKeeper, returns as an older version of itself. */
+/** Real nodes, with one node's disk or ZooKeeper's data restored from an older backup. */
 @Tag("slow")
 final class RestoredStateTest {
   private static final NodeId N1 = new NodeId(1);

@@ -14,9 +14,9 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * The file system, with changes or fsyncs that hang or fail as told. As with a real one, a thread
- * that hangs can't be interrupted, what it was about to do is done in the end, and a file can't be
- * closed under it.
+ * A real file system whose writes and fsyncs hang or fail on demand. As with a real disk, a blocked
+ * thread cannot be interrupted, its operation eventually takes effect, and the file cannot be
+ * closed in the meantime.
  */
 final class StallingDisk implements Disk {
   private static final CountDownLatch OPEN = new CountDownLatch(0);
@@ -30,29 +30,32 @@ final class StallingDisk implements Disk {
   private volatile CountDownLatch changes = OPEN;
   private volatile CountDownLatch fsyncs = OPEN;
 
-  /** From now on whatever changes the disk hangs, as on a frozen file system. */
+  /** Blocks all operations that change the disk from now on, as on a frozen file system. */
   void stall() {
     CountDownLatch gate = new CountDownLatch(1);
     changes = gate;
     fsyncs = gate;
   }
 
-  /** From now on fsyncs hang; the page cache takes what is written. */
+  /** Blocks fsyncs from now on. Writes still reach the page cache. */
   void stallFsyncs() {
     fsyncs = new CountDownLatch(1);
   }
 
-  /** The next write to a file fails, and no later one. */
+  /** Makes only the next write to a file fail. */
   void failNextWrite() {
     failsNextWrite.set(true);
   }
 
-  /** The next fsync of a file to return fails, and no later one. */
+  /** Makes only the next file fsync to complete fail. */
   void failNextFsync() {
     failsNextFsync.set(true);
   }
 
-  /** Fails every change and fsync after so many more; a write stores half of its bytes first. */
+  /**
+   * Allows this many more changes and fsyncs, then fails all. A failing write stores half its
+   * bytes.
+   */
   void fillUpAfter(int more) {
     changesLeft.set(more);
   }
@@ -68,7 +71,7 @@ final class StallingDisk implements Disk {
     }
   }
 
-  /** Lets all go on, those that hang too. */
+  /** Ends the stall, and releases the blocked operations. */
   void heal() {
     CountDownLatch formerChanges = changes;
     CountDownLatch formerFsyncs = fsyncs;
@@ -78,12 +81,12 @@ final class StallingDisk implements Disk {
     formerFsyncs.countDown();
   }
 
-  /** How many operations hang. */
+  /** The number of blocked operations. */
   int hanging() {
     return hanging.get();
   }
 
-  /** How many fsyncs of files and directories have begun. */
+  /** The number of file and directory fsyncs that have started. */
   int fsyncsBegun() {
     return fsyncsBegun.get();
   }
@@ -161,7 +164,7 @@ final class StallingDisk implements Disk {
   private final class StallingFile implements DiskFile {
     private final DiskFile file;
 
-    /** Shared by the operations, and taken alone to close. */
+    /** Operations hold the read lock, and closing takes the write lock. */
     private final ReadWriteLock use = new ReentrantReadWriteLock();
 
     StallingFile(DiskFile file) {

@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of nodes in this JVM with a client that speaks to them by messages. */
+/** A cluster of nodes in this JVM, with a client that sends them raw protocol messages. */
 final class TestCluster implements AutoCloseable {
   static final int TICK_MS = 100;
 
@@ -136,12 +136,12 @@ final class TestCluster implements AutoCloseable {
     return links;
   }
 
-  /** Lets a node's session expire at once; the node learns of it by itself. */
+  /** Expires a node's session at once. The node has to discover that by itself. */
   void expireSession(NodeId node) {
     zooKeeper.expire(zooKeeper.ownerOf("/rvi/" + name + "/nodes/" + node.value()));
   }
 
-  /** Lets the session of whoever is controller expire at once. */
+  /** Expires the current controller's session at once. */
   void expireController() {
     zooKeeper.expire(zooKeeper.ownerOf("/rvi/" + name + "/controller"));
   }
@@ -154,12 +154,12 @@ final class TestCluster implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** A client of the product, with this deadline. */
+  /** Connects a production client with the given request deadline. */
   LogClient connect(String clientId, String deadline) throws StartException {
     return connect(clientId, Map.of("request.deadline", deadline));
   }
 
-  /** A client of the product, with these settings. */
+  /** Connects a production client with the given settings. */
   LogClient connect(String clientId, Map<String, String> settings) throws StartException {
     LogBackend backend = new IsrBackend();
     Settings given = Settings.resolve(backend.settings(), settings);
@@ -217,7 +217,7 @@ final class TestCluster implements AutoCloseable {
     return found.get(0);
   }
 
-  /** The life in which a node is registered now, null when it is not. */
+  /** Returns the node's currently registered incarnation, or null if it is not registered. */
   @Nullable Member registration(NodeId node) {
     return stored.live().stream()
         .filter(member -> member.node().equals(node))
@@ -225,7 +225,7 @@ final class TestCluster implements AutoCloseable {
         .orElse(null);
   }
 
-  /** Waits until so many replicas are in sync and registered, and the leader knows. */
+  /** Waits until {@code count} replicas are registered and in the ISR, and the leader knows it. */
   void awaitInSync(UUID topicId, int partition, int count) {
     Eventually.until(
         () ->

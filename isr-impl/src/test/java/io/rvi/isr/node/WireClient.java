@@ -34,7 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Speaks to nodes message by message and retries nothing that was not asked for. */
+/** Sends individual protocol messages to nodes, with no implicit retries. */
 final class WireClient implements AutoCloseable {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
@@ -42,7 +42,7 @@ final class WireClient implements AutoCloseable {
   private final EventLoop loop = transport.eventLoop();
   private final Map<NodeId, Link> links = new TreeMap<>();
 
-  /** An answer; null when the request was lost. */
+  /** A response. Its message is null if the request was lost. */
   record Answer(@Nullable Message message, ByteBuffer payload) {}
 
   WireClient(String cluster, Map<NodeId, Endpoint> nodes) {
@@ -86,7 +86,7 @@ final class WireClient implements AutoCloseable {
     return answer;
   }
 
-  /** Creates a topic, asking every node until one is the controller; returns its id. */
+  /** Creates a topic and returns its id, trying each node until it finds the controller. */
   UUID createTopic(String topic, int partitions, int replicas) {
     Message request = new ClientMessage.CreateTopicRequest(topic, partitions, replicas);
     Eventually.until(
@@ -119,7 +119,7 @@ final class WireClient implements AutoCloseable {
         : List.of();
   }
 
-  /** Appends one record, without asking for retries to be recognised. */
+  /** Appends one record, without deduplication of retries. */
   CompletableFuture<Answer> append(NodeId node, UUID topicId, int partition, String payload) {
     return ask(
         node,
