@@ -37,7 +37,7 @@ final class CatchUpPaceTest {
     assertThat(pace.isRested(nowMs, end, nowMs)).isTrue();
   }
 
-  /** A follower that kept a fixed pace would never be level when producers are fast. */
+  /** A follower that kept a fixed pace would never catch up with fast producers. */
   @Test
   void shouldNotRestWhenItWouldGainTooLittle() {
     rounds(20, 1_000, 790);
@@ -47,7 +47,7 @@ final class CatchUpPaceTest {
     assertThat(pace.isRested(nowMs, end, nowMs)).isTrue();
   }
 
-  /** Some fetches, and what is stored and appended from each to the next. */
+  /** Simulates fetches, with the given amounts replicated and newly appended in each round. */
   private void rounds(int count, long storedEach, long appendedEach) {
     for (int i = 0; i < count; i++) {
       nowMs += 3;

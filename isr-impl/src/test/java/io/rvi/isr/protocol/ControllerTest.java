@@ -133,7 +133,7 @@ final class ControllerTest {
     assertThat(only(ControllerEffect.ReadState.class).partition()).isEqualTo(PARTITION);
     assertThat(controller.offline().get(PARTITION)).contains("n1/");
 
-    // when the leader has let the other in before it died
+    // when the leader turns out to have added the other replica to the ISR before it died
     handle(new ControllerEvent.StateRead(PARTITION, new VersionedState(state(N1, 3, M1, M2), 8)));
 
     assertThat(only(ControllerEffect.WriteState.class).state().leader()).isEqualTo(N2);

@@ -35,7 +35,7 @@ final class EpochHistoryTest {
     history.assign(4, 1);
     history.assign(6, 4);
 
-    // then 5 is not known here: 4 is, and ends at 4
+    // then the unknown epoch 5 resolves to epoch 4, which ends at offset 4
     assertThat(history.endOf(5, 6)).isEqualTo(new OffsetAndEpoch(4, 4));
     assertThat(history.endOf(3, 6)).isEqualTo(new OffsetAndEpoch(1, 2));
     assertThat(history.endOf(1, 6)).isEqualTo(new OffsetAndEpoch(0, EpochHistory.NO_EPOCH));
@@ -43,7 +43,7 @@ final class EpochHistoryTest {
 
   @Test
   void shouldKeepTheStartOfAnEpochThatGoesOnAfterAnEmptyLaterOne() {
-    // given records of epoch 5 from 29 on, and a leadership of epoch 6 that wrote nothing
+    // given records of epoch 5 from offset 29 on, and a term as leader in epoch 6 without writes
     EpochHistory history = EpochHistory.empty();
     history.assign(4, 15);
     history.assign(5, 29);
@@ -73,11 +73,11 @@ final class EpochHistoryTest {
     List<OffsetAndEpoch> starts = List.of(new OffsetAndEpoch(0, 1), new OffsetAndEpoch(7, 3));
 
     assertThat(EpochHistory.recover(batches, starts, 7).latestEpoch()).isEqualTo(3);
-    // and not where the log's end was lost with it
+    // but not if the log has lost the records up to that epoch's start
     assertThat(EpochHistory.recover(batches, starts, 6).latestEpoch()).isEqualTo(1);
   }
 
-  /** A log of epochs, record by record: the dumb oracle. */
+  /** Compares the history with a naive oracle that stores the epoch of every record. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void shouldAgreeWithTheRecordsThemselves(long seed) {

@@ -22,7 +22,7 @@ final class Fixtures {
 
   private Fixtures() {}
 
-  /** A node in one life on one storage: the storage has the number of the node. */
+  /** An incarnation of a node, with a storage id derived from the node's number. */
   static Member member(int node, long incarnation) {
     return new Member(new NodeId(node), new UUID(9, node), incarnation);
   }
@@ -57,12 +57,12 @@ final class Fixtures {
         PARTITION, 1, to.incarnation(), List.of(N1, N2, N3), Arrays.asList(live), state);
   }
 
-  /** A batch without a place. */
+  /** A batch that has no offset yet. */
   static RecordBatch batch(long producer, long firstSequence, int count) {
     return new ProducerState.Entry(producer, 0, firstSequence, count, -1);
   }
 
-  /** A batch with a place, as a leader sends it. */
+  /** A batch with an offset and an epoch, as a leader sends it. */
   record Placed(long baseOffset, long epoch, int count) implements RecordBatch {
     @Override
     public int sizeBytes() {
@@ -85,7 +85,7 @@ final class Fixtures {
     }
   }
 
-  /** A replica whose effects are gathered; its disk does at once what it is asked to. */
+  /** Drives a replica and collects its effects. Its disk completes every request at once. */
   static final class Driver {
     final ReplicaCore core;
     final Member self;
@@ -106,7 +106,7 @@ final class Fixtures {
       core.settle(nowMs, out);
     }
 
-    /** One turn; the effects of the last turn only are kept. */
+    /** Runs one turn. Only the effects of the latest turn are kept. */
     Driver turn(ReplicaEvent... events) {
       Effects out = new Effects();
       for (ReplicaEvent event : events) {
@@ -119,7 +119,7 @@ final class Fixtures {
       return this;
     }
 
-    /** An epoch is on disk; what follows from it belongs to the same turn. */
+    /** Completes the write of an accepted epoch. The resulting effects belong to the same turn. */
     private void accept(ReplicaEffect.PersistAcceptedEpoch accepted) {
       if (acceptsEpochs) {
         Effects out = new Effects();
@@ -136,12 +136,14 @@ final class Fixtures {
       effects.addAll(out.acknowledge());
     }
 
-    /** Leads an epoch, and serves. */
+    /** Makes the replica the serving leader of an epoch. */
     Driver lead(long epoch, Member... isr) {
       return lead(CommonPrefix.EMPTY, epoch, isr);
     }
 
-    /** Leads the first epoch after unclean elections were enabled, and serves. */
+    /**
+     * Makes the replica the serving leader of the first epoch after unclean elections were enabled.
+     */
     Driver leadWithoutPrefix(long epoch, Member... isr) {
       return lead(null, epoch, isr);
     }
@@ -169,7 +171,7 @@ final class Fixtures {
       return fetched(follower, correlationId, offset, durable, lastEpoch, round, false);
     }
 
-    /** A fetch whose answer is to begin where that of the one before ends. */
+    /** Delivers a pipelined fetch, whose response must start where the previous one ends. */
     Driver continuedBy(Member follower, long correlationId, long offset, long lastEpoch) {
       return fetched(follower, correlationId, offset, offset, lastEpoch, 0, true);
     }

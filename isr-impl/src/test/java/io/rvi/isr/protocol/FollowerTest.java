@@ -22,7 +22,7 @@ final class FollowerTest {
 
   @Test
   void shouldNotFollowALeaderOfAnEpochBeforeTheLastOfItsLog() {
-    // given a replica whose earlier life was in epoch 5
+    // given a replica that was in epoch 5 before it restarted
     Driver restarted = new Driver(M2, log(0, entry(0, 2), entry(2, 5)), CONFIG);
 
     // when it is told of an older epoch, whose leader may not know yet that it is deposed
@@ -72,15 +72,15 @@ final class FollowerTest {
 
   @Test
   void shouldCutWhereTheLogsDepartAndFetchAgain() {
-    // given a log of epochs 2, 3 and 5, as in S3
+    // given a log of epochs 2, 3 and 5, as in schedule S3
     Driver behind =
         following(new Driver(M2, log(0, entry(0, 2), entry(1, 3), entry(2, 5)), CONFIG), 7);
 
-    // when its leader knows 4, not 5
+    // when its leader has epoch 4 but not 5
     behind.turn(answer(7, 1, 3, new OffsetAndEpoch(4, 4), -1));
     assertThat(behind.only(ReplicaEffect.TruncateTo.class).offset()).isEqualTo(2);
 
-    // and it asks again with 3, which its leader does not know either
+    // and it fetches again with epoch 3, which its leader does not have either
     assertThat(behind.only(ReplicaEffect.SendFetch.class).request().lastFetchedEpoch())
         .isEqualTo(3);
     behind.turn(answer(7, 2, 2, new OffsetAndEpoch(1, 2), -1));
@@ -197,7 +197,7 @@ final class FollowerTest {
         .extracting(fetch -> fetch.request().continuing())
         .containsExactly(false, true);
 
-    // when one more may be under way
+    // when one more fetch may be in flight
     ahead.turn(answer(1, 2, 1, null, 0, new Placed(1, 1, 1)));
     assertThat(ahead.all(ReplicaEffect.SendFetch.class))
         .allSatisfy(fetch -> assertThat(fetch.request().continuing()).isTrue())
@@ -225,7 +225,7 @@ final class FollowerTest {
     Driver ahead = following(new Driver(M2, withFetchesInFlight(2)), 1);
     ahead.turn(answer(1, 1, 0, null, 0, new Placed(0, 1, 1)));
 
-    // when the answer to fetch 2, with the record at 1, never comes
+    // when the response to fetch 2, with the record at offset 1, never arrives
     ahead.turn(answer(1, 3, 2, null, 0, new Placed(2, 1, 1)));
 
     FetchRequest next = ahead.only(ReplicaEffect.SendFetch.class).request();

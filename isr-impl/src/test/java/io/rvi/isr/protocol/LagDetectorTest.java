@@ -29,7 +29,8 @@ final class LagDetectorTest {
   void shouldNotBlameAFollowerThatTrailsABusyLeaderByOneRoundTrip() {
     LagDetector lag = LagDetector.withGrace(0);
     for (long now = 0; now <= 1_000; now += 10) {
-      // It always has what the leader had at the fetch before, never all.
+      // The follower always reaches the leader's log end as of its previous fetch, but never the
+      // current one.
       lag.observe(now - 10, now, now);
     }
 
@@ -40,7 +41,7 @@ final class LagDetectorTest {
   void shouldNotBlameAFollowerThatTrailsBySeveralObservations() {
     LagDetector lag = LagDetector.withGrace(0);
     for (long now = 0; now <= 1_000; now += 10) {
-      // As with several fetches under way, or an fsync that takes longer than a fetch.
+      // This happens with several fetches in flight, or an fsync that takes longer than a fetch.
       lag.observe(now - 35, now, now);
     }
 

@@ -73,7 +73,7 @@ final class LeaderTest {
     leader.produce(5, batch(7, 0, 2));
     assertThat(leader.only(ReplicaEffect.AnswerFetch.class).head().fetchOffset()).isZero();
 
-    // when more comes before the follower has acknowledged the first
+    // when another batch arrives before the follower has acknowledged the first
     leader.produce(6, batch(7, 2, 1));
     ReplicaEffect.AnswerFetch second = leader.only(ReplicaEffect.AnswerFetch.class);
     assertThat(second.head().correlationId()).isEqualTo(2);
@@ -85,7 +85,7 @@ final class LeaderTest {
     assertThat(leader.only(ReplicaEffect.AnswerProduce.class).requestId()).isEqualTo(5);
   }
 
-  /** Appends wait for a member and for nobody else. */
+  /** Appends wait only for members of the ISR. */
   @Test
   void shouldLetOnlyAFollowerOutsideTheInSyncSetRest() {
     leader.lead(1, M1, M2).produce(5, batch(7, 0, 100));
@@ -168,7 +168,7 @@ final class LeaderTest {
     flushing.turn(new ReplicaEvent.Flushed(flush.upTo(), flush.generation()));
     assertThat(flushing.all(ReplicaEffect.AnswerProduce.class)).isEmpty();
 
-    // then its report is what was missing
+    // then its durability report completes the append
     flushing.turn(
         new ReplicaEvent.DurableReported(new DurableReport(Fixtures.TOPIC_ID, 0, M2, 1, 1, 1)));
     assertThat(flushing.only(ReplicaEffect.AnswerProduce.class).error())
@@ -259,7 +259,7 @@ final class LeaderTest {
   void shouldNotTakeADivergingFetchForAnAcknowledgement() {
     leader.lead(1, M1, M2).produce(5, batch(7, 0, 1));
 
-    // when a follower has something else at the same offset
+    // when a follower has a different record at the same offset
     leader.fetchedBy(M2, 1, 1, 0);
 
     assertThat(leader.only(ReplicaEffect.AnswerFetch.class).head().diverging())
@@ -271,7 +271,7 @@ final class LeaderTest {
   void shouldWaitForAMemberUntilItsRemovalIsStored() {
     leader.lead(1, M1, M2, M3).produce(5, batch(7, 0, 1)).fetchedBy(M2, 1, 1, 1);
 
-    // when the other lags for too long
+    // when the other follower lags for too long
     leader.pass(100).fetchedBy(M2, 2, 1, 1);
     for (int i = 0; i < 18; i++) {
       leader.pass(50);
@@ -283,7 +283,7 @@ final class LeaderTest {
     assertThat(leader.core.isrState()).isInstanceOf(IsrState.PendingShrink.class);
     assertThat(leader.all(ReplicaEffect.AnswerProduce.class)).isEmpty();
 
-    // then the record commits with the answer, not before
+    // then the record commits only once the ISR change is confirmed
     leader.turn(
         new ReplicaEvent.ProposalAnswered(
             proposal.proposed().nonce(), new WriteOutcome.Committed(2)));
@@ -292,7 +292,7 @@ final class LeaderTest {
 
   @Test
   void shouldNotTakeAFollowerBackOnlyToEvictItAgain() {
-    // given a follower that takes one record in a hundred less than are appended
+    // given a follower that replicates 1% more slowly than records are appended
     Driver two = new Driver(M1, config(2, Flush.NONE)).lead(1, M1, M2);
     int proposals = 0;
     long hundredths = 0;
@@ -310,7 +310,7 @@ final class LeaderTest {
     assertThat(proposals).as("changes of the in-sync set in 100 s").isLessThan(5);
   }
 
-  /** Stores what a leader proposes. */
+  /** Confirms the leader's ISR proposals as stored, and returns their number. */
   private static int store(Driver leader) {
     int stored = 0;
     for (var all = leader.all(ReplicaEffect.ProposeIsr.class); !all.isEmpty(); stored++) {
@@ -330,7 +330,7 @@ final class LeaderTest {
     VersionedState elected = new VersionedState(state(N1, 2, M1, M2, M3), 1);
     leader.turn(new ReplicaEvent.MetadataReceived(metadata(M1, elected, M1, M2)));
 
-    // then no time has to pass
+    // then it proposes the change immediately
     assertThat(leader.only(ReplicaEffect.ProposeIsr.class).proposed().isr())
         .containsExactly(M1, M2);
   }
@@ -361,7 +361,7 @@ final class LeaderTest {
     assertThat(second.expectedVersion()).isEqualTo(first.expectedVersion());
     assertThat(second.proposed().nonce()).isNotEqualTo(first.proposed().nonce());
 
-    // when the first turns out to have been stored
+    // when the first proposal turns out to have been stored
     leader.turn(
         new ReplicaEvent.ProposalAnswered(
             second.proposed().nonce(),
@@ -403,13 +403,13 @@ final class LeaderTest {
   void shouldAnswerALinearizableReadAfterEveryMemberHasFetchedAgain() {
     leader.lead(1, M1, M2, M3).fetchedBy(M2, 1, 0, NO_EPOCH).fetchedBy(M3, 1, 0, NO_EPOCH);
 
-    // when it arrives, waiting fetches are answered at once with the round
+    // when the read arrives, waiting fetches are answered at once with the new round number
     leader.turn(new ReplicaEvent.Read(4, -1, 100, 0, 99_999, Consistency.LINEARIZABLE));
     assertThat(leader.all(ReplicaEffect.AnswerFetch.class))
         .hasSize(2)
         .allMatch(answer -> answer.head().round() == 1);
 
-    // then one echo is not enough, two are
+    // then both followers must echo the round
     leader.fetchedBy(M2, 2, 0, 0, NO_EPOCH, 1);
     assertThat(leader.all(ReplicaEffect.AnswerRead.class)).isEmpty();
     leader.fetchedBy(M3, 2, 0, 0, NO_EPOCH, 1);

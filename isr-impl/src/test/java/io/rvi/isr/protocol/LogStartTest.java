@@ -15,7 +15,7 @@ import io.rvi.isr.protocol.Fixtures.Driver;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of replicas when old records are deleted (R20). */
+/** Tests how replicas behave when retention deletes old records (R20). */
 final class LogStartTest {
   private static final ReplicaConfig CONFIG = config(1, Flush.NONE);
 
@@ -45,7 +45,7 @@ final class LogStartTest {
         .turn(new ReplicaEvent.MetadataReceived(metadata(M2, state, M1, M2, M3)));
   }
 
-  /** What the leader says to the follower's fetch reaches the follower. */
+  /** Delivers the follower's fetch to the leader, and the response to the follower. */
   private static FetchResponse exchange(Driver leader, Driver follower) {
     FetchRequest fetch = follower.only(ReplicaEffect.SendFetch.class).request();
     leader.turn(new ReplicaEvent.FetchReceived(1, fetch));
@@ -74,7 +74,7 @@ final class LogStartTest {
     // when
     FetchResponse answer = exchange(leader, follower);
 
-    // then it also knows the epoch of the record before, as the next leader's question demands
+    // then it also knows the epoch of the preceding record, which it needs for its next fetch
     assertThat(answer.error()).isEqualTo(FetchError.BEHIND_LOG_START);
     assertThat(follower.only(ReplicaEffect.RestartAt.class).position()).isEqualTo(entry(5, 3));
     assertThat(follower.core.status().highWatermark()).isEqualTo(5);
@@ -129,7 +129,7 @@ final class LogStartTest {
 
   @Test
   void shouldTakeAProducerThatItHasForgottenOnlyFromTheBeginningOfAnEpoch() {
-    // given a replica that restarted behind all that producer 7 had appended, and now leads
+    // given a new leader whose log starts after all the records of producer 7
     Driver follower = following(RecoveredLog.empty(CONFIG));
     exchange(leader().turn(new ReplicaEvent.RecordsExpired(5)), follower);
     follower.lead(5, M2);

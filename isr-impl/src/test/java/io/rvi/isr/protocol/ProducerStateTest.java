@@ -50,10 +50,10 @@ final class ProducerStateTest {
       producers.append(batch(7, i, 1), i, 1);
     }
 
-    // when all that is not committed is cut
+    // when all uncommitted batches are truncated
     producers.truncateTo(1);
 
-    // then the committed one is known still, and the next is fresh
+    // then the committed batch is still a duplicate, and the next one is new
     assertThat(producers.judge(batch(7, 0, 1))).isEqualTo(new ProducerState.Verdict.Duplicate(0));
     assertThat(producers.judge(batch(7, 1, 1))).isInstanceOf(ProducerState.Verdict.Fresh.class);
   }

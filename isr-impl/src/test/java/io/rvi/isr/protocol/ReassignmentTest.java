@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The steps of a reassignment, each from what is stored. */
+/** Tests the steps of a reassignment, each of which follows from the stored state. */
 final class ReassignmentTest {
   private static final ControllerConfig CONFIG = ControllerConfig.withDefaults(1);
   private static final NodeId N4 = new NodeId(4);
@@ -97,7 +97,7 @@ final class ReassignmentTest {
     wish(1, N4);
     PartitionState begun = only(ControllerEffect.WriteState.class).state();
 
-    // when it dies there, and another finds the new replica in sync
+    // when the controller dies, and its successor finds the new replica in sync
     controller = new ControllerCore(CONFIG, List.of(N1, N2));
     PartitionState inSync =
         moving(begun.leader(), List.of(N4), List.of(N1, N2, N3), M1, M2, M3, M4);
@@ -133,7 +133,7 @@ final class ReassignmentTest {
     assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
   }
 
-  /** It waits where the partition lies already, and must not take it back there later. */
+  /** The waiting request names the current replicas, and must not later move the partition back. */
   @Test
   void shouldReplaceAWishThatWaitsForAReplicaToBeInSync() {
     inOffice(4, state(N1, 3, M1, M2), M1, M2, M3, M4);
@@ -158,7 +158,7 @@ final class ReassignmentTest {
     wish(2, N1, N2, N3);
     assertThat(only(ControllerEffect.AnswerAdmin.class).result()).isEqualTo(AdminResult.DONE);
 
-    // when the node that was missing is there
+    // when the missing node has registered
     handle(new ControllerEvent.RegistrationsRead(List.of(M1, M2, M3, M4)));
     wish(1, N1, N4);
 
@@ -166,7 +166,7 @@ final class ReassignmentTest {
     assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
   }
 
-  /** Each client repeats its wish; none but the last may be stored again. */
+  /** Each client retries its request, but only the latest request may be stored again. */
   @Test
   void shouldComeToRestHoweverManyWishesAreRepeated() {
     inOffice(4, state(N1, 3, M1, M2, M3), M1, M2, M3, M4);
@@ -217,7 +217,7 @@ final class ReassignmentTest {
     // when
     wish(2, N1, N2, N3);
 
-    // then it is not done yet, and the target that is stored meanwhile does not stay
+    // then it is not done yet, and the target that is stored in the meantime is replaced
     assertThat(only(ControllerEffect.AnswerAdmin.class).result()).isEqualTo(AdminResult.NOT_NOW);
     handle(
         new ControllerEvent.WriteAnswered(
@@ -246,7 +246,7 @@ final class ReassignmentTest {
     transfer(N2);
     assertThat(only(ControllerEffect.AnswerAdmin.class).result()).isEqualTo(AdminResult.DONE);
 
-    // when it is not in sync, or holds no replica
+    // when the target is not in sync, or holds no replica
     transfer(N3);
     assertThat(only(ControllerEffect.AnswerAdmin.class).result()).isEqualTo(AdminResult.NOT_NOW);
     transfer(N4);
@@ -260,14 +260,14 @@ final class ReassignmentTest {
     leader.fetchedBy(M2, 1, 0, -1).pass(10);
     assertThat(leader.all(ReplicaEffect.ProposeIsr.class)).isEmpty();
 
-    // when the new replica has caught up it joins, before anybody leaves
+    // when the new replica has caught up, it joins the ISR before any replica leaves
     leader.fetchedBy(M4, 1, 0, -1);
     ReplicaEffect.ProposeIsr joins = leader.only(ReplicaEffect.ProposeIsr.class);
     assertThat(joins.proposed().isr()).containsExactly(M1, M2, M4);
     leader.turn(
         new ReplicaEvent.ProposalAnswered(joins.proposed().nonce(), new WriteOutcome.Committed(2)));
 
-    // then the one that leaves goes, and does not come back
+    // then the departing replica leaves the ISR, and is not added again
     ReplicaEffect.ProposeIsr leaves = leader.only(ReplicaEffect.ProposeIsr.class);
     assertThat(leaves.proposed().isr()).containsExactly(M1, M4);
     assertThat(leaves.proposed().placement()).isEqualTo(joins.proposed().placement());
@@ -299,7 +299,7 @@ final class ReassignmentTest {
     replica.turn(new ReplicaEvent.StateConfirmed(8, false));
     assertThat(replica.all(ReplicaEffect.Removed.class)).isEmpty();
 
-    // when it is asked again
+    // when the confirmation is retried
     replica.pass(config(1, Flush.NONE).times().proposalRetryMs());
     replica.only(ReplicaEffect.ConfirmState.class);
     replica.turn(new ReplicaEvent.StateConfirmed(8, true));
@@ -308,7 +308,7 @@ final class ReassignmentTest {
     assertThat(replica.core.status().role()).isEqualTo(ReplicaStatus.Role.REMOVED);
   }
 
-  /** ZooKeeper was restored from before the partition came here; nobody else may have it now. */
+  /** ZooKeeper was restored from before the partition moved here, so this may be the only copy. */
   @Test
   void shouldKeepAReplicaThatTookPartInALaterEpochThanTheStateThatExcludesIt() {
     ReplicaConfig config = config(1, Flush.NONE);
@@ -331,7 +331,7 @@ final class ReassignmentTest {
         new ReplicaEvent.StateSeen(
             new VersionedState(moving(N1, List.of(N1, N2), List.of(), M1, M2), 8)));
 
-    // when later metadata makes it a follower before the answer comes
+    // when newer metadata makes it a follower before the confirmation arrives
     replica.turn(
         received(M3, new VersionedState(moving(N1, 5, List.of(N1, N3), List.of(), M1), 9)));
     replica.turn(new ReplicaEvent.StateConfirmed(8, true));
@@ -339,14 +339,14 @@ final class ReassignmentTest {
     assertThat(replica.all(ReplicaEffect.Removed.class)).isEmpty();
     assertThat(replica.core.status().role()).isEqualTo(ReplicaStatus.Role.FOLLOWER);
 
-    // nor does the old state count when it is seen again
+    // and the old state is ignored when it is seen again
     replica.turn(
         new ReplicaEvent.StateSeen(
             new VersionedState(moving(N1, List.of(N1, N2), List.of(), M1, M2), 8)));
     assertThat(replica.all(ReplicaEffect.ConfirmState.class)).isEmpty();
   }
 
-  /** Z12: a topic made anew under the same name has versions from 0 again; its id tells. */
+  /** Z12: a recreated topic's versions restart at 0, so only its id distinguishes it. */
   @Test
   void shouldIgnoreAStateOfAnotherTopicOfTheSameName() {
     PartitionState other =
@@ -403,7 +403,7 @@ final class ReassignmentTest {
         null);
   }
 
-  /** Brought about by the wish 1, and by later ones. */
+  /** A placement that results from request 1 and the given later requests. */
   private static Placement placed(List<NodeId> target, List<NodeId> leaving, long... later) {
     List<Long> wishes = new ArrayList<>(List.of(1L));
     LongStream.of(later).forEach(wishes::add);
@@ -441,7 +441,7 @@ final class ReassignmentTest {
     handle(new ControllerEvent.TransferLeadership(2, PARTITION, leader));
   }
 
-  /** The write that was asked for is stored. */
+  /** Completes the pending state write successfully. */
   private void committed() {
     ControllerEffect.WriteState write = only(ControllerEffect.WriteState.class);
     handle(
