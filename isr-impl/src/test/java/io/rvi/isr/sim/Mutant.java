@@ -33,9 +33,9 @@ import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The protocol and its simulator with a {@link Mutation}: the changed sources are compiled beside
- * the real classes, and all classes of both packages are loaded a second time with the changed ones
- * among them. Production code knows nothing of it.
+ * The protocol and its simulator with a {@link Mutation} applied. The changed sources are compiled
+ * against the real classes, and a separate class loader then loads both packages again with the
+ * changed classes. Production code needs no hooks for this.
  */
 final class Mutant {
   private static final Path SOURCES = Path.of("src/main/java/io/rvi/isr");
@@ -44,17 +44,17 @@ final class Mutant {
   private Mutant() {}
 
   /**
-   * Makes a mutant.
+   * Compiles and loads a mutant.
    *
-   * @return what a {@link MutantProbe} within it answers
-   * @throws AssertionError if the source is not what the mutation expects, or does not compile
+   * @return a {@link MutantProbe} that runs inside the mutant
+   * @throws AssertionError if the source does not match the mutation, or does not compile
    */
   static Function<String, String> of(Mutation mutation) {
     Map<String, byte[]> compiled = compile(mutation.id(), mutated(mutation));
     ClassLoader loader = new ChildFirst(compiled);
     try {
       Class<?> probe = loader.loadClass(MutantProbe.class.getName());
-      @SuppressWarnings("unchecked") // it implements just that
+      @SuppressWarnings("unchecked") // MutantProbe implements exactly this type.
       Function<String, String> loaded =
           (Function<String, String>) probe.getConstructor().newInstance();
       return loaded;

@@ -8,24 +8,25 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What is asked of a mutant, from within its class loader: words in, words out, so that no class
- * that is loaded twice is shared. Answers what was violated, or nothing.
+ * Runs checks inside a mutant's class loader. It takes and returns only strings, so that no class
+ * that is loaded twice crosses the boundary.
  */
 public final class MutantProbe implements Function<String, String> {
-  /** Loaded by name. */
+  /** Called through reflection. */
   public MutantProbe() {}
 
-  /** The question what random walks of 3 and 5 replicas find, with all kinds of faults. */
+  /** Returns the query that runs random walks with 3 and 5 replicas and all kinds of faults. */
   static String walks(long seed, int count) {
     return "walks " + seed + " " + count;
   }
 
   /**
-   * Asks the mutant.
+   * Runs a query against the mutant.
    *
    * @param question {@code schedule NAME}, {@code story NAME}, or {@code walks SEED COUNT
    *     [OMITTED_FAULT...]}
-   * @return the invariant that is violated; for walks after the number of walks it took
+   * @return the violated invariant, or an empty string if there is none; for walks, it is preceded
+   *     by the number of walks needed to find it
    */
   @Override
   public String apply(String question) {

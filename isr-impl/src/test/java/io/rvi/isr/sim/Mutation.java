@@ -3,20 +3,19 @@ package io.rvi.isr.sim;
 import java.util.List;
 
 /**
- * One rule of the protocol taken away, by small changes of its source.
+ * Small source edits that remove one rule of the protocol.
  *
- * @param id its number in the list of rules that were shown to be needed
- * @param foundBy the quickest question to a {@link MutantProbe} that finds it
- * @param rule what is done otherwise
- * @param edits the changes
+ * @param id its id in the list of necessary rules
+ * @param foundBy the fastest {@link MutantProbe} query that detects it
+ * @param rule a description of the changed behavior
  */
 record Mutation(String id, String foundBy, String rule, List<Edit> edits) {
   /**
-   * A change of one file.
+   * An edit of one file.
    *
-   * @param file below the module's packages, such as {@code protocol/LeaderState.java}
-   * @param find what is there, exactly once
-   * @param replace what is there instead
+   * @param file the path below the module's root package, such as {@code protocol/LeaderState.java}
+   * @param find the text to replace, which must occur exactly once
+   * @param replace the replacement text
    */
   record Edit(String file, String find, String replace) {}
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * That the tests of the protocol would notice if a rule were missing: each rule that was shown to
- * be needed is taken out of the source, and the result must be found to violate an invariant.
+ * Checks that the protocol's tests would detect a missing rule. Each necessary rule is removed from
+ * the source in turn, and the simulator must then find an invariant violation.
  */
 @Tag("slow")
 final class MutationTest {
@@ -98,7 +98,7 @@ final class MutationTest {
         .hasMessageContaining("no such");
   }
 
-  /** Everything that finds it; prints the finders as a table row. */
+  /** Runs every check against the mutant, and prints those that detect it as a table row. */
   @ParameterizedTest
   @MethodSource({"mutations", "mutationsOfOwnRules"})
   @Tag("nightly")

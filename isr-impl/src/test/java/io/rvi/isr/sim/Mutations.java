@@ -4,7 +4,7 @@ import static io.rvi.isr.sim.Mutation.edit;
 
 import java.util.List;
 
-/** The rules that were shown to be needed, each taken away. */
+/** Mutations that each remove one rule that is known to be necessary. */
 final class Mutations {
   private static final String WALKS = MutantProbe.walks(1, 200);
 
@@ -224,7 +224,7 @@ final class Mutations {
                   "return uncleanAllowed ? unclean(replicas) : null;",
                   "return unclean(replicas);")));
 
-  /** Rules that were found to be needed here, each taken away. */
+  /** Mutations that each remove a rule that this implementation was found to need. */
   static final List<Mutation> OF_OWN_RULES =
       List.of(
           Mutation.of(
@@ -321,7 +321,7 @@ final class Mutations {
               "a log comparison brings back records that were given up",
               edit("protocol/LogComparison.java", " && !mayHoldGivenUp(fetch)", "")));
 
-  /** Faults beside those rules, for the checks that the rules do not exercise. */
+  /** Further bugs, for the invariant checks that the other mutations do not exercise. */
   static final List<Mutation> OF_CHECKS =
       List.of(
           Mutation.of(

@@ -27,7 +27,9 @@ final class SimulationTest {
         .isGreaterThan(walks);
   }
 
-  /** What came back in the turn that deleted it was told to nobody again, and copied nothing. */
+  /**
+   * A replica that is assigned again in the turn that deletes it must be recreated and catch up.
+   */
   @Test
   void shouldHostAReplicaAgainThatComesBackWhileItIsDeleted() {
     Simulation simulation = new Simulation(Simulation.Options.of(771_730, 1, List.of(3)));

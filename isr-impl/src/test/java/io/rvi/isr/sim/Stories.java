@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Schedules beside the named ones, for rules whose loss takes a rare order of events that random
- * walks meet seldom. Under the present rules all of them hold.
+ * Additional schedules, for rules whose absence shows only in an order of events that random walks
+ * rarely reach. The unmodified protocol passes all of them.
  */
 final class Stories {
   private static final Map<String, Consumer<Stage>> ALL = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class Stories {
     return Schedules.play(name, List.of("A", "B", "C"), requireNonNull(ALL.get(name), name));
   }
 
-  /** All have r0; A leads epoch 1 and has x above it, which C does not have. */
+  /** All replicas have r0. A leads epoch 1 and has appended x, which C does not have. */
   private static Stage withTail(Stage stage) {
     return stage
         .holds("A", "r0@0")
@@ -46,7 +46,7 @@ final class Stories {
         .append("A", "x");
   }
 
-  /** B fetches beyond x, and the fetch is held up until B has cut x and A leads again. */
+  /** B's fetch beyond x is delayed until B has truncated x and A leads again. */
   private static void lateFetch(Stage stage) {
     withTail(stage)
         .fetch("B")
@@ -62,7 +62,7 @@ final class Stories {
         .replicate("C");
   }
 
-  /** As above, but B's fetch arrives in time, and A remembers it in its next epoch. */
+  /** Like {@link #lateFetch}, but the fetch arrives in time, in an earlier epoch of A. */
   private static void earlierEpoch(Stage stage) {
     withTail(stage)
         .replicate("B")
@@ -74,7 +74,10 @@ final class Stories {
         .replicate("C");
   }
 
-  /** C, not in sync, has everything and says so; then it gets an empty disk; A hears both. */
+  /**
+   * C, outside the ISR, fetches at the log end and is then wiped. Its old fetch reaches A after a
+   * new one.
+   */
   private static void lateFetchOfAnotherStorage(Stage stage) {
     stage
         .holds("A", "r0@0", "r1@0")
@@ -90,7 +93,7 @@ final class Stories {
         .late("C");
   }
 
-  /** B has x, and does not hear of the epoch in which A cut it: A leads again, in a newer one. */
+  /** B has x and misses the epoch in which A truncated it. A then leads again in a newer epoch. */
   private static void missedEpoch(Stage stage) {
     withTail(stage)
         .replicate("B")
@@ -105,8 +108,9 @@ final class Stories {
   }
 
   /**
-   * B's epoch 3, which A does not have, ends in the middle of a batch that A has of another epoch.
-   * Half of it would be a batch that no leader made, under the place of one that a leader did.
+   * B's epoch 3, which A lacks, ends in the middle of a batch that A has from another epoch.
+   * Keeping half of it would leave a batch that no leader wrote, at the offset and epoch of one
+   * that a leader did write.
    */
   private static void cutInsideBatch(Stage stage) {
     stage
@@ -117,8 +121,8 @@ final class Stories {
   }
 
   /**
-   * B acknowledges z to C, the leader of epoch 2, and forgets that epoch in a crash. Told of epoch
-   * 1, whose leader A has never had z and does not know that it is deposed, it must not follow.
+   * B acknowledges z to C, the leader of epoch 2, and forgets that epoch in a crash. B is then told
+   * of epoch 1, whose leader A lacks z and does not know that it is deposed. B must not follow A.
    */
   private static void forgottenEpoch(Stage stage, boolean slowDisk) {
     VersionedState old =
@@ -137,7 +141,10 @@ final class Stories {
     stage.tell("B").replicate("B").wait("C").kill("B").start("B").tell("B", old).replicate("B");
   }
 
-  /** A cuts x as its leader's log departs there, gets y instead, and is told to cut once more. */
+  /**
+   * A truncates x where its leader's log diverges, fetches y, and then receives the same truncation
+   * response again.
+   */
   private static void answerTwice(Stage stage) {
     stage
         .holds("A", "o0@1", "x@2")
