@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Waits for what must come about, with a bound. */
+/** Waits for a condition, with a timeout. */
 public final class Eventually {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final long POLL_NS = 5_000_000;

@@ -47,17 +47,17 @@ public final class LocalZooKeeper implements AutoCloseable {
     }
   }
 
-  /** Where it is. */
+  /** The server's connect string. */
   public String connectString() {
     return "127.0.0.1:" + port;
   }
 
-  /** Its data directory. */
+  /** The server's data directory. */
   public Path directory() {
     return root;
   }
 
-  /** Its port. */
+  /** The server's port. */
   public int port() {
     return port;
   }
@@ -71,7 +71,7 @@ public final class LocalZooKeeper implements AutoCloseable {
     }
   }
 
-  /** Serves again on the same data and port. */
+  /** Restarts the server with the same data and port. */
   public void restart() {
     try {
       ZooKeeperServer created = new ZooKeeperServer(root.toFile(), root.toFile(), tickMs);
@@ -119,12 +119,12 @@ public final class LocalZooKeeper implements AutoCloseable {
     return found == null ? 0 : found.stat.getEphemeralOwner();
   }
 
-  /** How many watches clients have set. */
+  /** The number of watches that clients have set. */
   public int watches() {
     return data().getWatchCount();
   }
 
-  /** How many znodes ZooKeeper removes by itself once their last child is gone. */
+  /** The number of container znodes, which ZooKeeper deletes once their last child is gone. */
   public int containers() {
     return data().getContainers().size();
   }
@@ -140,14 +140,16 @@ public final class LocalZooKeeper implements AutoCloseable {
     }
   }
 
-  /** A znode's content and stat, as a value of the caller's; null when there is no such znode. */
+  /**
+   * Applies {@code reader} to a znode's data and stat. Returns null if the znode does not exist.
+   */
   public <T> @Nullable T read(String path, BiFunction<byte[], Stat, T> reader) {
     DataNode found = data().getNode(path);
     if (found == null) {
       return null;
     }
     Stat stat = new Stat();
-    synchronized (found) { // As the server does: content and stat change together.
+    synchronized (found) { // The server changes the data and the stat together under this lock.
       found.copyStat(stat);
       return reader.apply(found.getData(), stat);
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** A TCP link that can be cut: passes bytes between whoever connects and a fixed address. */
+/** A TCP proxy to a fixed address, which tests can cut, throttle or make lose data. */
 public final class Relay implements AutoCloseable {
   private final ServerSocket listening;
   private final InetSocketAddress target;
@@ -47,12 +47,12 @@ public final class Relay implements AutoCloseable {
     }
   }
 
-  /** Where to connect instead of the target. */
+  /** The port to connect to instead of the target's. */
   public int port() {
     return listening.getLocalPort();
   }
 
-  /** As {@link #port}, with the host. */
+  /** The {@code host:port} to connect to instead of the target's. */
   public String address() {
     return "127.0.0.1:" + port();
   }
@@ -63,7 +63,7 @@ public final class Relay implements AutoCloseable {
     closeAll();
   }
 
-  /** Breaks all connections; new ones are welcome. */
+  /** Breaks all connections, but accepts new ones. */
   public void drop() {
     closeAll();
   }
@@ -73,34 +73,34 @@ public final class Relay implements AutoCloseable {
     bytesPerSecond = limitBytesPerSecond;
   }
 
-  /** From now on requests arrive and their answers do not. */
+  /** Drops all responses from now on, but still forwards requests. */
   public void loseAnswers() {
     answersLost = true;
   }
 
-  /** Passes so many bytes of answers, and none after. */
+  /** Forwards this many more bytes of responses, and drops the rest. */
   public void loseAnswersAfter(long bytes) {
     answersLeft.set(bytes);
   }
 
-  /** Whether an answer was lost. */
+  /** Whether any response has been dropped. */
   public boolean hasLostAnswers() {
     return lostAnswers;
   }
 
-  /** From now on requests are held back. */
+  /** Holds back all requests from now on. */
   public void holdRequests() {
     synchronized (gate) {
       holding = true;
     }
   }
 
-  /** Whether a request is held back. */
+  /** Whether a request is being held back. */
   public boolean isHolding() {
     return held;
   }
 
-  /** Lets go of the requests that were held back, also of those whose client is gone. */
+  /** Forwards the held requests, including those whose client has disconnected. */
   public void releaseRequests() {
     synchronized (gate) {
       holding = false;
@@ -129,7 +129,7 @@ public final class Relay implements AutoCloseable {
     }
   }
 
-  /** Undoes {@link #cut} and {@link #loseAnswers}; what was lost stays lost. */
+  /** Undoes {@link #cut} and {@link #loseAnswers}. Dropped data is not delivered. */
   public void heal() {
     if (answersLost || lostAnswers) {
       closeAll();
