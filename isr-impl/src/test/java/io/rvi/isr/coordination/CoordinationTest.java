@@ -66,9 +66,7 @@ class CoordinationTest {
     }
   }
 
-  /**
-   * Z4: a registration of an earlier session is replaced, and does not vanish with that session.
-   */
+  /** Z4: an earlier session's registration is replaced, and the new one outlives that session. */
   @Test
   void shouldReplaceTheRegistrationOfAKilledLifeAtOnce() {
     // given
@@ -125,7 +123,7 @@ class CoordinationTest {
 
   @Test
   void shouldTakeOverAnIdWhenTheOtherStorageIsGone() {
-    // given a node that was killed, and its disk lost
+    // given a node that was killed and has lost its disk
     Participant killed =
         Participant.started(zooKeeper.connectString(), 1, Participant.SHORT_SESSION);
     killed.abandon();
@@ -158,7 +156,7 @@ class CoordinationTest {
   /** Z18: the session timeout that was granted is read back. */
   @Test
   void shouldRefuseALongerSessionThanAskedByName() {
-    // given ZooKeeper grants two ticks at least
+    // given that ZooKeeper grants at least two ticks
     try (Participant node =
         new Participant(
             zooKeeper.connectString(), 1, UUID.randomUUID(), null, Duration.ofMillis(TICK_MS))) {
@@ -195,7 +193,7 @@ class CoordinationTest {
     for (int start = 1; start <= 2; start++) {
       try (Participant node =
           new Participant(zooKeeper.connectString(), 1, UUID.randomUUID(), remembered)) {
-        // when, then no start founds another cluster, so the next one is refused as well
+        // when, then a failed start does not create a new cluster, so the next one is refused too
         assertThatThrownBy(node::start)
             .cause()
             .isInstanceOfSatisfying(
@@ -220,11 +218,11 @@ class CoordinationTest {
       assertThat(second.createTopic(firstEpoch, topic(), state(2, "a")))
           .isEqualTo(new WriteOutcome.Committed(0));
 
-      // when the controller's session expires behind its back
+      // when the controller's session expires without its knowledge
       zooKeeper.expire(sessionOf(second));
       Eventually.until(() -> "another controller", () -> !third.won.isEmpty());
 
-      // then what it still writes is fenced, and the new one's writes are not
+      // then its writes are fenced, and the new controller's are not
       assertThat(third.won.get(0)).isGreaterThan(firstEpoch);
       assertThat(
               second.write(
@@ -315,7 +313,7 @@ class CoordinationTest {
     }
   }
 
-  /** Z2: a write whose answer was lost is unknown until a later write tells. */
+  /** Z2: if a write's response is lost, its outcome is unknown until a later write reveals it. */
   @Test
   void shouldFenceAWriteWhoseAnswerWasLost() {
     // given
@@ -326,7 +324,7 @@ class CoordinationTest {
       leader.createTopic(leader.won.get(0), topic(), state(1, "a"));
       observer.awaitState(PARTITION, 0);
 
-      // when the write lands and its answer does not
+      // when the write is applied but its response is lost
       link.loseAnswers();
       CompletableFuture<WriteOutcome> lost =
           leader.begin(
@@ -335,7 +333,7 @@ class CoordinationTest {
       assertThat(lost).isNotDone();
       link.heal();
 
-      // then it is unknown, and the next write with the same version finds out
+      // then the outcome is unknown, and the next write with the same version reveals it
       assertThat(lost.join()).isEqualTo(new WriteOutcome.Unknown());
       WriteOutcome next =
           leader.write(

@@ -10,7 +10,7 @@ import org.apache.zookeeper.Watcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nobody listens at the address; a handle without a session has threads too. */
+/** No server listens at the address, but even a handle without a session has threads to stop. */
 class HandlesTest {
   private final List<AbandonableZooKeeper> made = new ArrayList<>();
   private Runnable meanwhile = () -> {};

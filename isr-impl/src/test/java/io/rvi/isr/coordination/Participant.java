@@ -23,9 +23,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A node that does nothing but take part, and remembers what it was told. */
+/** A node that only takes part in coordination, and records the notifications it receives. */
 final class Participant implements CoordinationListener, AutoCloseable {
-  /** Outlives any pause of the machine: it expires when a test says so. */
+  /** Long enough to survive any pause of the machine, so it expires only when a test forces it. */
   private static final Duration SESSION = Duration.ofSeconds(30);
 
   /** For tests in which a session expires by itself. */
@@ -70,12 +70,12 @@ final class Participant implements CoordinationListener, AutoCloseable {
             this);
   }
 
-  /** A node on fresh storage, started. */
+  /** Starts a node on fresh storage. */
   static Participant started(String connectString, int node) {
     return started(connectString, node, SESSION);
   }
 
-  /** The same, with another session timeout. */
+  /** Starts a node on fresh storage, with the given session timeout. */
   static Participant started(String connectString, int node, Duration sessionTimeout) {
     Participant participant =
         new Participant(connectString, node, UUID.randomUUID(), null, sessionTimeout);
@@ -87,13 +87,13 @@ final class Participant implements CoordinationListener, AutoCloseable {
     return coordination.start().orTimeout(20, TimeUnit.SECONDS).join();
   }
 
-  /** The id of the present or latest session, 0 before the first. */
+  /** The id of the current or most recent session, or 0 before the first. */
   long sessionId() {
     Session by = coordination.session();
     return by == null ? 0 : by.id();
   }
 
-  /** Writes again, with the same expected version, until the outcome is known. */
+  /** Retries a write with the same expected version until its outcome is known. */
   WriteOutcome write(Consumer<Consumer<WriteOutcome>> write) {
     AtomicReference<WriteOutcome> last = new AtomicReference<>(new WriteOutcome.Unknown());
     Eventually.until(

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Live nodes keep their sessions, and with them their places in the in-sync sets; Z22 and Z23 of
- * the package Javadoc.
+ * Live nodes keep their sessions, and therefore their ISR membership. See Z22 and Z23 in the
+ * package Javadoc.
  */
 class SessionKeepingTest {
   private LocalZooKeeper zooKeeper;
@@ -81,7 +81,7 @@ class SessionKeepingTest {
       Eventually.until(() -> "in office", () -> !node.won.isEmpty());
       long expired = node.sessionId();
 
-      // when the client gives the session up, and the ensemble too
+      // when both the client and the ensemble expire the session
       link.cut();
       passTwoSessionTimeouts();
       Eventually.until(() -> "expired", () -> zooKeeper.ownerOf("/rvi/test/nodes/1") == 0);
@@ -96,9 +96,7 @@ class SessionKeepingTest {
     }
   }
 
-  /**
-   * As after a pause of this process: the client ends the session before it sees the link broken.
-   */
+  /** After a process pause, the client expires the session before it notices a disconnect. */
   @Test
   void shouldBeSuspendedWhenTheClientGivesUpASessionWithoutAWordOfTheConnection() {
     try (Relay link = Relay.to(zooKeeper.port());

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The text in which ZooKeeper holds a partition's state. */
+/** Tests the text format of a partition's state in ZooKeeper. */
 final class StateTextTest {
   private static final String PATH = "/brokers/t/0";
   private static final NodeId N1 = new NodeId(1);

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What ZooKeeper holds of a cluster now, whatever its nodes have heard of it. */
+/** Reads a cluster's current state directly from ZooKeeper, regardless of what its nodes know. */
 public final class StoredCluster {
   private final LocalZooKeeper zooKeeper;
   private final Paths paths;
 
-  /** The cluster of this name. */
+  /** Creates a view of the named cluster. */
   public StoredCluster(LocalZooKeeper zooKeeper, String cluster) {
     this.zooKeeper = zooKeeper;
     this.paths = new Paths(cluster);
   }
 
-  /** Who is registered. */
+  /** Returns the registered nodes. */
   public List<Member> live() {
     List<Member> live = new ArrayList<>();
     for (String id : zooKeeper.childrenOf(paths.nodes())) {

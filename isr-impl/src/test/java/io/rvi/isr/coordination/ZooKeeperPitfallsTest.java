@@ -82,7 +82,7 @@ class ZooKeeperPitfallsTest {
       createTopic(leader);
       observer.awaitState(PARTITION, 0);
 
-      // when the request is under way as the client loses its connection
+      // when the client loses its connection while the request is in flight
       link.holdRequests();
       CompletableFuture<WriteOutcome> late = change(leader, "late", 0);
       Eventually.until(() -> "the request is held", link::isHolding);
@@ -90,7 +90,7 @@ class ZooKeeperPitfallsTest {
       assertThat(late.join()).isEqualTo(new WriteOutcome.Unknown());
       link.releaseRequests();
 
-      // then the next write with the same version wins or learns, and only one is stored
+      // then a write with the same version succeeds or sees the other, and only one is stored
       WriteOutcome next =
           leader.write(
               out -> leader.coordination.changeInSyncSet(PARTITION, state("next"), 0, out));
@@ -121,7 +121,7 @@ class ZooKeeperPitfallsTest {
       again.start();
       Eventually.until(() -> "controller", () -> !again.won.isEmpty());
 
-      // then it has an epoch of its own, and the earlier one is fenced
+      // then it has a new epoch, and the earlier one is fenced
       assertThat(again.won.get(0)).isGreaterThan(earlier);
       assertThat(
               again.write(
@@ -143,7 +143,7 @@ class ZooKeeperPitfallsTest {
       }
       observer.awaitState(PARTITION, 50);
 
-      // when the registration goes and comes
+      // when the registration is deleted and created again
       long before = leader.incarnations.get(0);
       zooKeeper.expire(leader.sessionId());
 
@@ -299,7 +299,7 @@ class ZooKeeperPitfallsTest {
       long began = System.nanoTime();
       node.loop.execute(() -> await(release));
 
-      // when others go on for longer than its session
+      // when its event loop is blocked for longer than its session timeout
       createTopicBy(node, other);
       Eventually.until(
           () -> "two sessions long",
@@ -394,7 +394,7 @@ class ZooKeeperPitfallsTest {
         node.awaitState(PARTITION, version + 1);
       }
 
-      // then it has a life for each session, and the last session's registration stands
+      // then it has one incarnation per session, and the last session's registration remains
       Eventually.until(
           () -> "registered in its present session",
           () -> zooKeeper.ownerOf(OWN_NODE) == node.sessionId());
@@ -414,7 +414,7 @@ class ZooKeeperPitfallsTest {
     createTopicBy(controller, controller);
   }
 
-  /** Whichever of two is controller creates the topic. */
+  /** Creates the topic through whichever of the two is the controller. */
   private static void createTopicBy(Participant one, Participant other) {
     Eventually.until(() -> "a controller", () -> !one.won.isEmpty() || !other.won.isEmpty());
     Participant controller = other.won.isEmpty() ? one : other;
