@@ -69,7 +69,7 @@ class AppendQueueTest {
     return queue;
   }
 
-  /** How many records go into each request, when none is answered before all may be sent. */
+  /** Returns the record count of each request, if no response arrives before the window is full. */
   private static List<Integer> batches(AppendQueue queue) {
     List<Integer> sizes = new ArrayList<>();
     for (int free = IN_FLIGHT; free > 0 && !queue.isEmpty(); free--) {

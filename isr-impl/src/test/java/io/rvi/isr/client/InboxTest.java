@@ -14,7 +14,9 @@ class InboxTest {
   private final PendingAppend first = new PendingAppend(new byte[1], 0);
   private final PendingAppend second = new PendingAppend(new byte[1], 0);
 
-  /** The second comes between the first and the answer of the loop, as of another thread. */
+  /**
+   * The second append arrives, as if from another thread, just before the loop rejects the first.
+   */
   @Test
   void shouldEndWhatWasPutBehindAnAppendThatTheLoopRejects() {
     // given
@@ -42,7 +44,7 @@ class InboxTest {
     assertThat(refused).containsExactly(first, second);
   }
 
-  /** A loop that has ended by the time that it answers. */
+  /** An event loop that shuts down while a task is being submitted. */
   private static final class EndingLoop extends AbstractExecutorService {
     private final boolean rejects;
     private Runnable meanwhile = () -> {};

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The client against nodes that do as a test says. */
+/** Tests the client against scripted nodes. */
 @Tag("slow")
 class IsrLogClientTest {
   private static final long PRODUCER = 99;
@@ -117,7 +117,7 @@ class IsrLogClientTest {
       others.add(one.next());
     }
 
-    // when another partition appends one record at a time, then the first batch leaves at once
+    // when another partition appends one record at a time, then its first batch is sent at once
     ReplicatedLog log = client.open("t", 1);
     var unusedFirst = append(log, "b");
     assertThat(one.next().header().recordCount()).isOne();
@@ -251,7 +251,7 @@ class IsrLogClientTest {
 
   @Test
   void shouldSendEverythingAgainInOrderAfterAnEarlierBatchFailed() throws Exception {
-    // given three batches under way
+    // given three batches in flight
     ReplicatedLog log = log("inFlight", "3", "batchBytes", "1B");
     List<CompletableFuture<Appended>> appends = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
@@ -296,7 +296,7 @@ class IsrLogClientTest {
 
   @Test
   void shouldMoveAllThatWasNeverStoredToTheNewEpochTogether() throws Exception {
-    // given three batches under way, and one that waits
+    // given three batches in flight, and one queued
     ReplicatedLog log = log("inFlight", "3", "batchBytes", "1B");
     CompletableFuture<Appended> given = append(log, "a");
     List<CompletableFuture<Appended>> others = new ArrayList<>();
@@ -305,12 +305,12 @@ class IsrLogClientTest {
     }
     List<ScriptedNode.Produce> sent = List.of(one.next(), one.next(), one.next());
 
-    // when the first is given up while the others still await their replies
+    // when the first is abandoned while the others still await their replies
     sent.get(0).refuse(WireError.FORGOTTEN_DUPLICATE);
     sent.get(1).refuse(WireError.OUT_OF_ORDER_SEQUENCE);
     sent.get(2).refuse(WireError.OUT_OF_ORDER_SEQUENCE);
 
-    // then none is left in the old epoch, where those behind it would overtake it
+    // then all move to the new producer epoch, so that later batches cannot overtake any of them
     List<ScriptedNode.Produce> again = List.of(one.next(), one.next(), one.next());
     for (int i = 0; i < 3; i++) {
       assertThat(again.get(i).header().producerEpoch()).isOne();
@@ -336,7 +336,7 @@ class IsrLogClientTest {
     ScriptedNode.Produce produce = one.next();
     produce.commit(1);
 
-    // then the leader takes it though it may never have seen the one before
+    // then the leader can accept it even if it never saw the previous batch
     BatchHeader header = produce.header();
     assertThat(header.producerId()).isEqualTo(PRODUCER);
     assertThat(header.producerEpoch()).isOne();
@@ -346,7 +346,7 @@ class IsrLogClientTest {
 
   @Test
   void shouldLeaveABatchThatMayBeStoredWhereItIsWhenTheOneBeforeItWasGivenUp() throws Exception {
-    // given two batches whose sends may have stored them
+    // given two batches that earlier attempts may have stored
     ReplicatedLog log = log("inFlight", "2", "batchBytes", "1B");
     CompletableFuture<Appended> first = append(log, "a");
     CompletableFuture<Appended> second = append(log, "b");
@@ -359,7 +359,7 @@ class IsrLogClientTest {
     firstAgain.refuse(WireError.FORGOTTEN_DUPLICATE);
     secondAgain.refuse(WireError.OUT_OF_ORDER_SEQUENCE);
 
-    // then neither is sent under another number
+    // then neither is resent under a new sequence number
     assertThat(failure(first)).isInstanceOf(UnknownOutcomeException.class);
     assertThat(failure(second)).isInstanceOf(UnknownOutcomeException.class);
     assertThat(one.hasNone()).isTrue();
@@ -438,7 +438,7 @@ class IsrLogClientTest {
     CompletableFuture<Appended> append = append(log, "a");
     ScriptedNode.Produce stuck = one.next();
 
-    // when another node knows better
+    // when another node knows of a newer leader
     two.lead(2, 2);
     ScriptedNode.Produce again = two.next();
     again.commit(0);
@@ -450,7 +450,7 @@ class IsrLogClientTest {
 
   @Test
   void shouldFindTheSuccessorOfASilentLeaderBeforeItCountsAsDead() throws Exception {
-    // given a deadline before the silence of a leader would end its connection
+    // given a deadline that expires before a silent leader's connection would time out
     ReplicatedLog log = log("failureDetection", "8s", "request.deadline", "7900ms");
     CompletableFuture<Appended> append = append(log, "a");
     ScriptedNode.Produce unanswered = one.next();
@@ -467,7 +467,7 @@ class IsrLogClientTest {
 
   @Test
   void shouldNotWaitForANodeOutOfReachToSayWhoLeads() throws Exception {
-    // given a third node that takes connections and says nothing
+    // given a third node that accepts connections but never responds
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       ReplicatedLog log =
           client(
@@ -567,7 +567,9 @@ class IsrLogClientTest {
     awaitRestoreError(log);
   }
 
-  /** Each description asks every node twice, and so follows all earlier requests to them. */
+  /**
+   * Each describe call asks every node twice, so it completes after all earlier requests to them.
+   */
   private static IsrLogClient described(IsrLogClient client) throws Exception {
     for (int i = 0; i < 3; i++) {
       client.describe("t").get(60, TimeUnit.SECONDS);
@@ -621,7 +623,7 @@ class IsrLogClientTest {
     one.highWatermark(10);
     assertThat(log.highWatermark(Consistency.COMMITTED).get(60, TimeUnit.SECONDS)).isEqualTo(10);
 
-    // when a replica that is behind answers
+    // when a lagging replica responds
     one.highWatermark(4);
 
     // then

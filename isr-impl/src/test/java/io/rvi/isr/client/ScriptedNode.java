@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A node that is real on the wire and does what a test says behind it. */
+/** A fake node that speaks the real wire protocol and responds as the test directs. */
 final class ScriptedNode implements RequestHandler, AutoCloseable {
   static final UUID TOPIC_ID = new UUID(5, 6);
   private static final int FRAME_BYTES_MAX = 4 << 20;
@@ -108,7 +108,7 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
     return endpoint;
   }
 
-  /** From now on names this leader in this epoch. */
+  /** Reports this leader and epoch from now on. */
   void lead(int newLeader, long newEpoch) {
     leader = newLeader;
     epoch = newEpoch;
@@ -127,7 +127,7 @@ final class ScriptedNode implements RequestHandler, AutoCloseable {
     topicKnown = false;
   }
 
-  /** From now on refuses every produce request at once. */
+  /** Rejects every produce request immediately from now on. */
   void refuseAll(WireError error) {
     refuseAll(error, Duration.ZERO);
   }
