@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of one node, in a process of its own that is killed and started again, and a client
- * that writes to its one partition as fast as it can. As a program, that process: {@code NAME
+ * A single-node cluster in its own process, which is killed and restarted, and a client that writes
+ * to its only partition as fast as it can. The main method is that process, and takes {@code NAME
  * DIRECTORY PORT ZOOKEEPER}.
  */
 final class KilledNode {
@@ -38,7 +38,7 @@ final class KilledNode {
   private static final int PAYLOAD_BYTES = 256 << 10;
   private static final int UNDER_WAY_MAX = 64;
 
-  /** Written between two kills: two segments, so that each kill finds some that is not flushed. */
+  /** Two segments' worth, so that there is unflushed data at every kill. */
   private static final long BYTES_BETWEEN_KILLS = 256L << 20;
 
   private static final Map<String, String> SETTINGS =
@@ -87,15 +87,16 @@ final class KilledNode {
                     all()));
     System.out.println(node.status());
     while (System.in.read() >= 0) {
-      // Until whoever started this process ends, or kills it.
+      // Wait until the parent process exits or kills this one.
     }
     Runtime.getRuntime().halt(1);
   }
 
   /**
-   * Starts the process and waits until an append that began before it is acknowledged, and read.
+   * Starts the process, and waits until an append issued before the start has been acknowledged and
+   * read back.
    *
-   * @return how long that took, in words
+   * @return a description of how long that took
    */
   String start() throws Exception {
     long begun = System.nanoTime();
@@ -143,7 +144,7 @@ final class KilledNode {
     return (System.nanoTime() - begun) / 1e9;
   }
 
-  /** Writes so much, and does not wait for the last acknowledgements. */
+  /** Writes this many bytes, without waiting for the last acknowledgements. */
   void write(long bytes) throws InterruptedException {
     ReplicatedLog opened = Objects.requireNonNull(log);
     byte[] payload = new byte[PAYLOAD_BYTES];
@@ -164,7 +165,7 @@ final class KilledNode {
     }
   }
 
-  /** Kills the process while appends are under way. */
+  /** Kills the process while appends are in flight. */
   void killAmidWrites() throws InterruptedException {
     write(BYTES_BETWEEN_KILLS);
     kill();
