@@ -11,19 +11,22 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
-/** The contract, on nodes and a ZooKeeper in this JVM. */
+/** Runs the log contract against nodes and a ZooKeeper server in this JVM. */
 @Tag("slow")
 class IsrContractTest extends LogContract {
   private static final int TICK_MS = 100;
 
-  /** Pings every three seconds, and outlives any pause of a busy machine. */
+  /**
+   * A session with this timeout pings every three seconds, and survives a busy machine's pauses.
+   */
   private static final int PINGING_MS = 10_000;
 
   private static LocalZooKeeper zooKeeper;
 
   /**
-   * A session whose pings keep the server's selector turning: in one that sleeps, a connection that
-   * was closed at both ends stays an open file until the next request of anybody.
+   * A session whose pings keep waking the server's selector. While the selector sleeps, a
+   * connection that both ends have closed keeps its file descriptor until any client sends a
+   * request.
    */
   private static ZooKeeper pinging;
 

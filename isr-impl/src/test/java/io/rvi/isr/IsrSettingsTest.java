@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What settings mean together. */
+/** Tests how settings combine. */
 final class IsrSettingsTest {
   private static Retention retention(Map<String, String> given) {
     List<Setting<?>> known = new ArrayList<>(CommonSettings.all());

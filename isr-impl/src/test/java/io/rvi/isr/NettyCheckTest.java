@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nodes and clients name a Netty that they cannot run on. */
+/** Nodes and clients report an incompatible Netty when they start. */
 final class NettyCheckTest {
   @TempDir private Path directory;
 
@@ -69,7 +69,7 @@ final class NettyCheckTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** Loads the backend anew, and hides from it the classes whose names begin with a prefix. */
+  /** Reloads the backend, hiding the classes whose names begin with a given prefix. */
   private static final class Without extends URLClassLoader {
     private final String hidden;
 
