@@ -3,17 +3,15 @@ package io.rvi.raft;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.rvi.raft.link.internal.Transport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A candidate keeps dialling a voter that is away, so that it notices the return at once. */
 final class AbsentVoterTest {
@@ -22,7 +20,8 @@ final class AbsentVoterTest {
 
   @ParameterizedTest
   @EnumSource(Transport.class)
-  void shouldDialAgainAfterEachFailedVoteRequest(Transport transport, @TempDir Path root) throws Exception {
+  void shouldDialAgainAfterEachFailedVoteRequest(Transport transport, @TempDir Path root)
+      throws Exception {
     AtomicInteger dials = new AtomicInteger();
     try (ScriptedGroup group = new ScriptedGroup(root, transport);
         ServerSocket absent =
@@ -34,8 +33,7 @@ final class AbsentVoterTest {
       await(
           DIALS + " attempts to connect",
           () -> {
-            assertThatExceptionOfType(group.failure())
-                .isThrownBy(() -> group.campaign(1, 2));
+            assertThatExceptionOfType(group.failure()).isThrownBy(() -> group.campaign(1, 2));
             return dials.get() >= DIALS;
           });
     }

@@ -2,12 +2,10 @@ package io.rvi.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.rvi.raft.config.RaftSettings;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.contract.FreePorts;
+import io.rvi.raft.config.RaftSettings;
 import io.rvi.spi.ClientSpec;
 import io.rvi.spi.Settings;
 import java.io.File;
@@ -18,7 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The first client of a process, modelled by a class loader that has loaded nothing yet. */
 final class ColdClientTest {
@@ -36,7 +35,11 @@ final class ColdClientTest {
     // Left open, because gRPC's threads still load classes while they shut down.
     ColdLoader loader = new ColdLoader(classPath);
     Callable<?> connect =
-        (Callable<?>) loader.loadClass(Connect.class.getName()).getConstructor(String.class).newInstance(transport);
+        (Callable<?>)
+            loader
+                .loadClass(Connect.class.getName())
+                .getConstructor(String.class)
+                .newInstance(transport);
 
     // when
     try (AutoCloseable client = (AutoCloseable) connect.call()) {
@@ -51,7 +54,13 @@ final class ColdClientTest {
     @Override
     public LogClient call() throws Exception {
       var nodes = Map.of(new NodeId(1), FreePorts.next());
-      return new RaftBackend().connect(new ClientSpec("c", "cold", nodes, Settings.resolve(RaftSettings.all(), Map.of("raft.transport", transport))));
+      return new RaftBackend()
+          .connect(
+              new ClientSpec(
+                  "c",
+                  "cold",
+                  nodes,
+                  Settings.resolve(RaftSettings.all(), Map.of("raft.transport", transport))));
     }
   }
 

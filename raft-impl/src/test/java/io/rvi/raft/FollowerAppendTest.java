@@ -5,10 +5,7 @@ import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import org.junit.jupiter.params.provider.EnumSource;
 import io.rvi.raft.link.internal.Transport;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -21,7 +18,6 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a real follower stores and acknowledges when its append thread or its disk is delayed. */
@@ -99,8 +98,7 @@ final class FollowerAppendTest {
   void shouldNotVoteOnALogThatAStalledAppendWillChange() throws Exception {
     CompletableFuture<Long> stalled = stallAfterTermCheck(followerWith(1), entries(1, 1, 1, 2));
 
-    assertThatExceptionOfType(group.failure())
-        .isThrownBy(() -> group.requestVote(2, 1));
+    assertThatExceptionOfType(group.failure()).isThrownBy(() -> group.requestVote(2, 1));
 
     released.complete(null);
     assertThat(stalled.get()).isEqualTo(1);

@@ -1,4 +1,5 @@
 package io.rvi.raft;
+
 import io.rvi.contract.ContractClusters;
 import io.rvi.contract.EmbeddedClusters;
 import io.rvi.contract.LogContract;

@@ -11,10 +11,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,8 +34,7 @@ final class LateCreationTest {
   @Test
   void shouldKeepTheFirstLeaderInsteadOfRiskingAnotherElection() throws Exception {
     // given
-    SentRequests.intercept(
-        (local, remote, arguments) -> send(local, arguments[0]));
+    SentRequests.intercept((local, remote, arguments) -> send(local, arguments[0]));
     try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(3, Map.of())) {
       LogClient client =
           cluster.connect("client", Map.of("request.deadline", DEADLINE.toSeconds() + "s"));

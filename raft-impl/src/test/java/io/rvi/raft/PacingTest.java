@@ -2,9 +2,6 @@ package io.rvi.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.provider.ValueSource;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.contract.ContractCluster;
@@ -14,7 +11,9 @@ import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a leader does while a follower is down. */
 @Tag("slow")
@@ -26,7 +25,8 @@ final class PacingTest {
   void shouldNotKeepAProcessorBusyWhileAFollowerIsDown(String transport) throws Exception {
     // given an idle partition of which one follower is down
     try (ContractCluster cluster =
-            EmbeddedClusters.of(new RaftBackend()).create(3, Map.of("request.deadline", "30s", "raft.transport", transport));
+            EmbeddedClusters.of(new RaftBackend())
+                .create(3, Map.of("request.deadline", "30s", "raft.transport", transport));
         LogClient client = cluster.connect("pacing", Map.of())) {
       client.createTopic("t", 1, 3).get();
       client.open("t", 0).append(new byte[1]).get();
@@ -47,7 +47,9 @@ final class PacingTest {
   private static long appenderCpuNanos() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     return Arrays.stream(threads.getThreadInfo(threads.getAllThreadIds()))
-        .filter(info -> info != null && info.getThreadName().matches(".*(LogAppender|raft-\\d+-network).*"))
+        .filter(
+            info ->
+                info != null && info.getThreadName().matches(".*(LogAppender|raft-\\d+-network).*"))
         .mapToLong(info -> Math.max(0, threads.getThreadCpuTime(info.getThreadId())))
         .sum();
   }

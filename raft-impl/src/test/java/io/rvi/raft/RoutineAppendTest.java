@@ -40,6 +40,9 @@ final class RoutineAppendTest {
       assertThat(isRoutine(follower, 1, 2, 2)).as("a heartbeat").isTrue();
       assertThat(isRoutine(follower, 2, 2, 3)).as("a later term").isFalse();
       assertThat(isRoutine(follower, 1, 1, 3)).as("an overlap").isFalse();
+      assertThat(requests(follower).isRoutine(follower, entries(1, 0, 2, 2).build()))
+          .as("a conflict")
+          .isFalse();
       assertThat(isRoutine(follower, 1, 2, 1_000)).as("many entries").isFalse();
       assertThat(
               new DirectRequests(follower.getRaftServer(), fenced -> true)

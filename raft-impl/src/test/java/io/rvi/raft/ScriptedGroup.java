@@ -2,25 +2,21 @@ package io.rvi.raft;
 
 import static io.rvi.raft.Waits.await;
 
-import io.rvi.raft.link.internal.tcp.Connection;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.time.Duration;
-import io.rvi.raft.link.internal.tcp.Frame;
-import io.rvi.raft.link.internal.tcp.NetworkThread;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.NodeId;
 import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
-import io.rvi.raft.transport.NodeServices;
-import io.rvi.raft.transport.OpenedGate;
+import io.rvi.raft.link.internal.Transport;
+import io.rvi.raft.link.internal.tcp.Connection;
+import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -29,10 +25,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -52,6 +48,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
@@ -212,9 +209,7 @@ final class ScriptedGroup implements AutoCloseable {
             result.complete(AppendEntriesReplyProto.getDefaultInstance());
           }
         };
-    RaftServerProtocolServiceGrpc.newStub(channel(node))
-        .appendEntries(replies)
-        .onNext(built);
+    RaftServerProtocolServiceGrpc.newStub(channel(node)).appendEntries(replies).onNext(built);
     return result.orTimeout(30, TimeUnit.SECONDS);
   }
 

@@ -1,8 +1,9 @@
 package io.rvi.raft;
-import org.apache.ratis.util.CodeInjectionForTesting;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
-import java.util.List;
+
 import io.rvi.raft.transport.internal.tcp.TcpServer;
+import java.util.List;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.util.CodeInjectionForTesting;
 
 /** Lets a test see, delay or fail the requests that the nodes in this JVM send to each other. */
 final class SentRequests {

@@ -7,9 +7,7 @@ import io.rvi.contract.ContractCluster;
 import io.rvi.contract.EmbeddedClusters;
 import java.util.Map;
 import java.util.Random;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -3,30 +3,31 @@ package io.rvi.raft;
 import static io.rvi.raft.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import io.rvi.spi.ClientSpec;
-import java.util.stream.Collectors;
-import io.rvi.raft.link.internal.Dialer;
-import io.rvi.spi.Endpoint;
-import io.rvi.contract.FreePorts;
-import java.util.HashMap;
-import java.util.List;
+
 import io.rvi.api.LogClient;
-import io.rvi.spi.LogNode;
-import java.util.Map;
 import io.rvi.api.NodeId;
-import io.rvi.spi.NodeSpec;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
+import io.rvi.contract.FreePorts;
 import io.rvi.raft.config.RaftSettings;
+import io.rvi.raft.link.internal.Dialer;
+import io.rvi.raft.link.internal.Transport;
+import io.rvi.spi.ClientSpec;
+import io.rvi.spi.Endpoint;
+import io.rvi.spi.LogNode;
+import io.rvi.spi.NodeSpec;
 import io.rvi.spi.Settings;
 import io.rvi.spi.StartException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import io.rvi.raft.link.internal.Transport;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which transport nodes and clients use, and what they say if they differ. */
@@ -131,11 +132,13 @@ final class TransportChoiceTest {
         node,
         new RaftBackend()
             .startNode(
-                new NodeSpec("c", node, endpoints.get(node), endpoints, data, Map.of(), of(given))));
+                new NodeSpec(
+                    "c", node, endpoints.get(node), endpoints, data, Map.of(), of(given))));
   }
 
   private LogClient connect(Map<String, String> given) throws StartException {
-    LogClient client = new RaftBackend().connect(new ClientSpec("c", "client", endpoints, of(given)));
+    LogClient client =
+        new RaftBackend().connect(new ClientSpec("c", "client", endpoints, of(given)));
     clients.add(client);
     return client;
   }

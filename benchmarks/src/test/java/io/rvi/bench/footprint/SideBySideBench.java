@@ -1,24 +1,23 @@
 package io.rvi.bench.footprint;
 
-import io.rvi.bench.internal.trial.ClusterWarmUp;
-import io.rvi.bench.lab.Cluster;
-import io.rvi.bench.load.Arrivals;
-import io.rvi.bench.load.Operation;
-import io.rvi.bench.load.warmup.WarmUpCurve;
-import io.rvi.bench.load.warmup.WarmUpLimits;
-import io.rvi.bench.load.warmup.WarmUpLoad;
-import java.util.stream.IntStream;
-import io.rvi.api.NodeId;
 import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.internal.Payloads;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.ClosedLoop;
 import io.rvi.bench.load.ClosedLoopPlan;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,12 +26,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
- * Warm-up, latency and throughput of several three-node clusters, measured in interleaved rounds and
- * printed as ratios to the last cluster. Records are 1 KiB and the flush class is {@code none}.
+ * Warm-up, latency and throughput of several three-node clusters, measured in interleaved rounds
+ * and printed as ratios to the last cluster. Records are 1 KiB and the flush class is {@code none}.
  *
  * <p>Arguments: {@code ROUNDS DIRECTORY PARTITIONS BACKEND[,key=value|,-JvmFlag...]...}. With more
  * than one partition, throughput is also measured on a topic of that size. The clusters warm up in
@@ -44,10 +44,11 @@ final class SideBySideBench {
   private static final Arrivals IDLE_RATE = new Arrivals.Constant(100);
   private static final Duration WINDOW = Duration.ofSeconds(2);
   private static final Duration DEADLINE = Duration.ofSeconds(30);
-  private static final WarmUpLimits WARM_UP = new WarmUpLimits(Duration.ZERO, Duration.ofMinutes(5));
+  private static final WarmUpLimits WARM_UP =
+      new WarmUpLimits(Duration.ZERO, Duration.ofMinutes(5));
 
   /** Another load reaches new code, which is compiled in these rounds. */
-  private static final int UNCOUNTED_ROUNDS = 2;
+  private static final int UNCOUNTED_ROUNDS = 3;
 
   private static final Payloads RECORDS = new Payloads(1_024, 1);
 
@@ -77,10 +78,13 @@ final class SideBySideBench {
   }
 
   private void measure(int partitions) throws Exception {
-    compare("one at a time, 3 replicas, p50 us", s -> p50(WarmUpLoad.closedLoop(s.three(), DEADLINE)));
-    compare("100/s, 3 replicas, p50 us", s -> p50(WarmUpLoad.openLoop(s.three(), IDLE_RATE, DEADLINE)));
+    compare(
+        "one at a time, 3 replicas, p50 us", s -> p50(WarmUpLoad.closedLoop(s.three(), DEADLINE)));
+    compare(
+        "100/s, 3 replicas, p50 us", s -> p50(WarmUpLoad.openLoop(s.three(), IDLE_RATE, DEADLINE)));
     compare("one at a time, 1 replica, p50 us", s -> p50(WarmUpLoad.closedLoop(s.one(), DEADLINE)));
-    compare("100/s, 1 replica, p50 us", s -> p50(WarmUpLoad.openLoop(s.one(), IDLE_RATE, DEADLINE)));
+    compare(
+        "100/s, 1 replica, p50 us", s -> p50(WarmUpLoad.openLoop(s.one(), IDLE_RATE, DEADLINE)));
     compare("records/s, 1 partition", s -> throughput(s.three()));
     if (partitions > 1) {
       Map<Subject, Operation> many = new HashMap<>();
@@ -99,6 +103,8 @@ final class SideBySideBench {
     // Long enough that a saturated machine causes no failover.
     Map<String, String> settings =
         new HashMap<>(Map.of("flush", "none", "failureDetection", "3s", "request.deadline", "60s"));
+    // Another leader would run code that is not compiled yet.
+    settings.put("leader.imbalance.check.interval", "0ms");
     List<String> flags = new ArrayList<>(JvmSpec.DEFAULT.flags());
     for (String word : List.of(words).subList(1, words.length)) {
       if (word.startsWith("-")) {
@@ -120,7 +126,11 @@ final class SideBySideBench {
     Operation three = roundRobin(client, "three", 1);
     WarmUpCurve curve = ClusterWarmUp.forClosedLoop(cluster, WARM_UP, three, 1, DEADLINE);
     System.out.printf(
-        Locale.ROOT, "%s after %.0f s  %s%n", curve.steady() ? "warm" : "NOT warm", curve.seconds(), name);
+        Locale.ROOT,
+        "%s after %.0f s  %s%n",
+        curve.steady() ? "warm" : "NOT warm",
+        curve.seconds(),
+        name);
     sync();
     return new Subject(name, client, three, roundRobin(client, "one", 1));
   }

@@ -1,12 +1,12 @@
 package io.rvi.raft.client;
 
-import io.rvi.raft.link.internal.Dialer;
-import io.rvi.raft.link.internal.tcp.NetworkThread;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.config.RatisProperties;
 import io.rvi.raft.link.NodeLink;
+import io.rvi.raft.link.internal.Dialer;
+import io.rvi.raft.link.internal.Transport;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.spi.ClientSpec;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +37,13 @@ final class Links {
   /** What else to check if no node responds; empty if this client adapts to the nodes. */
   String transportAdvice() {
     return RaftSettings.requiredTransport(spec.settings())
-        .map(own -> ", and that the nodes use " + Transport.KEY + "=" + own.text() + " as this client does")
+        .map(
+            own ->
+                ", and that the nodes use "
+                    + Transport.KEY
+                    + "="
+                    + own.text()
+                    + " as this client does")
         .orElse("");
   }
 

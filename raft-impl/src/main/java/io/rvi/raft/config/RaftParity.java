@@ -1,7 +1,7 @@
 package io.rvi.raft.config;
 
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.Flush;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.tuning.RatisInternals;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
@@ -55,7 +55,9 @@ public final class RaftParity {
     boolean isGrpc = RaftSettings.transportOfNewCluster(settings) == Transport.GRPC;
     stated.put(
         ParityItem.TRANSPORT,
-        isGrpc ? "gRPC over TCP, by Ratis with rvi's interceptors" : "frames of its own over TCP, by Netty");
+        isGrpc
+            ? "gRPC over TCP, by Ratis with rvi's interceptors"
+            : "frames of its own over TCP, by Netty");
     int window = CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT);
     stated.put(ParityItem.REPLICATION_WINDOW, Integer.toString(window));
     stated.put(ParityItem.IMPLEMENTATION, implementation(settings, isGrpc));

@@ -1,17 +1,17 @@
 package io.rvi.raft.config;
 
-import java.util.Optional;
-import io.rvi.spi.SettingException;
-import io.rvi.spi.Settings;
 import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.transport.PacedGrpc;
 import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * This backend's settings: the common ones, and Ratis's own keys under their upstream names. The

@@ -1,11 +1,10 @@
 package io.rvi.raft.config;
 
-import io.rvi.raft.link.internal.tcp.Frame;
-import java.util.Optional;
-import io.rvi.raft.transport.internal.tcp.TcpTransport;
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.Flush;
+import io.rvi.raft.link.internal.Transport;
+import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.transport.PacedGrpc;
+import io.rvi.raft.transport.internal.tcp.TcpTransport;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
@@ -15,6 +14,7 @@ import io.rvi.spi.Settings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;

@@ -1,10 +1,9 @@
 package io.rvi.raft.link;
 
+import io.rvi.api.NodeId;
 import io.rvi.raft.link.internal.ClientRpc;
 import io.rvi.raft.link.internal.Dialer;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
-import io.rvi.api.NodeId;
-import io.rvi.raft.tuning.DirectReplies;
 import io.rvi.raft.wire.Names;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
@@ -14,11 +13,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.client.RaftClientRpc;
-import org.apache.ratis.conf.Parameters;
+import java.util.function.Consumer;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.client.GrpcClientRpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupListReply;
 import org.apache.ratis.protocol.GroupListRequest;
@@ -30,9 +26,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A connection to one node. Requests reach each of the node's groups in the order in which they are
@@ -48,7 +41,7 @@ public final class NodeLink {
 
   private final RaftPeerId peer;
   private final ClientRpc rpc;
-  private final Runnable onBreak;
+  private final Consumer<Throwable> onBreak;
   private final ClientId clientId;
   private final AtomicLong calls = new AtomicLong();
 
@@ -57,7 +50,7 @@ public final class NodeLink {
 
   private volatile boolean broken;
 
-  private NodeLink(RaftPeerId peer, ClientId clientId, ClientRpc rpc, Runnable onBreak) {
+  private NodeLink(RaftPeerId peer, ClientId clientId, ClientRpc rpc, Consumer<Throwable> onBreak) {
     this.peer = peer;
     this.clientId = clientId;
     this.rpc = rpc;
@@ -79,7 +72,7 @@ public final class NodeLink {
     RaftPeer peer =
         RaftPeer.newBuilder().setId(Names.peer(node)).setAddress(Addresses.of(endpoint)).build();
     ClientRpc rpc = dialer.open(peer, endpoint, clientId);
-    return new NodeLink(peer.getId(), clientId, rpc, () -> dialer.forget(endpoint));
+    return new NodeLink(peer.getId(), clientId, rpc, failure -> dialer.failed(endpoint, failure));
   }
 
   /**
@@ -173,7 +166,7 @@ public final class NodeLink {
     try {
       return rpc.administer(request);
     } catch (IOException e) {
-      markBroken();
+      markBroken(e);
       throw e;
     }
   }
@@ -184,10 +177,10 @@ public final class NodeLink {
     rpc.close();
   }
 
-  private void markBroken() {
+  private void markBroken(Throwable failure) {
     if (!broken) {
       broken = true;
-      onBreak.run();
+      onBreak.accept(failure);
     }
   }
 
@@ -206,7 +199,7 @@ public final class NodeLink {
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {
-                markBroken();
+                markBroken(failure);
               }
             });
   }

@@ -57,8 +57,8 @@ final class GroupView {
    * its own term before it acknowledges them, and older entries before it becomes ready.
    *
    * @param question called once leadership is confirmed
-   * @return the answer. If the replica does not lead or is closing, the future fails with a
-   *     {@code StateMachineException}, the only failure that Ratis returns as a normal reply.
+   * @return the answer. If the replica does not lead or is closing, the future fails with a {@code
+   *     StateMachineException}, the only failure that Ratis returns as a normal reply.
    */
   CompletableFuture<Message> ifLeading(
       ReplicaHost host, Supplier<CompletableFuture<Message>> question) {

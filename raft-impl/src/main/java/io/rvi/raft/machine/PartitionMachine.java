@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The Raft log is its only store, so Ratis replays the log from the first entry at startup.
  * Ratis applies entries on one thread and runs queries on others.
  *
- * <p>A query reports errors in its answer instead of failing. Ratis returns only a
- * {@code StateMachineException} as a normal reply. On gRPC, any other failure closes the whole
- * stream, which fails the other requests on it too.
+ * <p>A query reports errors in its answer instead of failing. Ratis returns only a {@code
+ * StateMachineException} as a normal reply. On gRPC, any other failure closes the whole stream,
+ * which fails the other requests on it too.
  */
 public final class PartitionMachine extends BaseStateMachine {
   private final ReplicaHost host;

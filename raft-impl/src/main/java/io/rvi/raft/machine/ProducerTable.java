@@ -12,11 +12,11 @@ import java.util.UUID;
  * <p>The table is replicated state. Only applied log entries change it, so it is identical on all
  * replicas at the same log index.
  *
- * <p>A sequence number is <em>settled</em> once it is below the producer's
- * {@link AppendRequest#floor}, which means that the producer will never send it again. A batch with
- * the sequence numbers {@code [first, first + count)} is new if it starts at the next expected
- * number, or if all the numbers that it skips are settled ({@code first <= floor}). A batch that
- * its producer abandoned therefore does not block later batches, and can no longer be stored once a
+ * <p>A sequence number is <em>settled</em> once it is below the producer's {@link
+ * AppendRequest#floor}, which means that the producer will never send it again. A batch with the
+ * sequence numbers {@code [first, first + count)} is new if it starts at the next expected number,
+ * or if all the numbers that it skips are settled ({@code first <= floor}). A batch that its
+ * producer abandoned therefore does not block later batches, and can no longer be stored once a
  * later one has been.
  *
  * <p>The table is bounded. It keeps the {@value #PRODUCERS_MAX} producers that appended most

@@ -1,7 +1,7 @@
 package io.rvi.raft.node;
 
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.NodeId;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * A node's data directory, locked for exclusive use and checked to belong to this node.
  *
  * <p>It holds {@code identity} (backend, cluster, node), {@code nodes} (the cluster's nodes),
- * {@code transport} (see {@link TransportChoice}), {@code lock}, {@code groups.list} (see {@link GroupRegistry}), {@code groups} (a Ratis directory
- * per group), {@code marks} (see {@link NewestSegments}) and {@code none}, which stays empty.
+ * {@code transport} (see {@link TransportChoice}), {@code lock}, {@code groups.list} (see {@link
+ * GroupRegistry}), {@code groups} (a Ratis directory per group), {@code marks} (see {@link
+ * NewestSegments}) and {@code none}, which stays empty.
  *
  * <p>The node list is fixed because a node recomputes replica placement from the list when it
  * replays the catalog's log. With a different list, a node could delete the only replica of a
@@ -71,7 +72,8 @@ final class NodeDirectory implements AutoCloseable {
     Path file = root.resolve(TRANSPORT);
     try {
       boolean isTcp =
-          Files.exists(file) && MetadataFile.TRANSPORT.read(file).strip().equals(Transport.TCP.text());
+          Files.exists(file)
+              && MetadataFile.TRANSPORT.read(file).strip().equals(Transport.TCP.text());
       return isTcp ? Transport.TCP : Transport.GRPC;
     } catch (IOException e) {
       throw unusable(root, e);

@@ -1,10 +1,10 @@
 package io.rvi.raft.node;
 
-import io.rvi.raft.transport.OpenedGate;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.machine.ReplicaHost;
 import io.rvi.raft.node.internal.LogHeap;
 import io.rvi.raft.transport.LeadershipChecks;
+import io.rvi.raft.transport.OpenedGate;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.Standing;
@@ -238,7 +238,11 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
 
   @Override
   public void transportMismatch(String advice) {
-    parts.get().mismatch().seen(advice, System.nanoTime());
+    String remedy =
+        parts.get().groups().created().isEmpty()
+            ? "; without that key, this node follows its running peers once it is restarted"
+            : "";
+    parts.get().mismatch().seen(advice + remedy, System.nanoTime());
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.rvi.raft.node;
 
-import io.rvi.raft.link.internal.Transport;
 import io.rvi.api.NodeId;
 import io.rvi.raft.config.RatisProperties;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.raft.machine.CatalogMachine;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.node.internal.LogHeap;
@@ -251,10 +251,7 @@ public final class RaftNode implements LogNode {
     NodeServices services = new NodeServices(gate);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        (builder, types) ->
-            services
-                .customize(builder, types)
-                .addService(heartbeats.service()));
+        (builder, types) -> services.customize(builder, types).addService(heartbeats.service()));
     leadership.putInto(parameters);
     heartbeats.putInto(parameters);
     host.putInto(parameters);
@@ -320,7 +317,10 @@ public final class RaftNode implements LogNode {
         Stream.concat(
                 unreadable.details(),
                 Stream.of(
-                    mismatch.detail(System.nanoTime()), heap.refusalAsLeader().orElse(""), repairs.overdue(), elections.skippedLogs()))
+                    mismatch.detail(System.nanoTime()),
+                    heap.refusalAsLeader().orElse(""),
+                    repairs.overdue(),
+                    elections.skippedLogs()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "));
     return new NodeStatus(NodeStatus.State.RUNNING, detail);

@@ -1,17 +1,18 @@
 package io.rvi.raft.node;
+
+import io.rvi.api.NodeId;
+import io.rvi.raft.config.RaftSettings;
 import io.rvi.raft.link.internal.Dialer;
+import io.rvi.raft.link.internal.Transport;
 import io.rvi.spi.Endpoint;
+import io.rvi.spi.NodeSpec;
+import io.rvi.spi.StartException;
 import java.util.HashMap;
 import java.util.Map;
-import io.rvi.api.NodeId;
-import io.rvi.spi.NodeSpec;
-import io.rvi.raft.config.RaftSettings;
-import io.rvi.spi.StartException;
-import io.rvi.raft.link.internal.Transport;
-
 
 /**
- * Decides which transport a node uses, so that an upgrade with unchanged settings splits no cluster.
+ * Decides which transport a node uses, so that an upgrade with unchanged settings splits no
+ * cluster.
  *
  * <p>The settings come first. Otherwise a node that holds groups keeps the transport that its
  * directory records, or gRPC if an earlier release created it. A node without groups is new or was

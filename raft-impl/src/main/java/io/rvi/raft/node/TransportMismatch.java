@@ -1,8 +1,8 @@
 package io.rvi.raft.node;
+
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 
 /** Reports a peer or client that uses the other transport, for as long as it keeps trying. */
 final class TransportMismatch {

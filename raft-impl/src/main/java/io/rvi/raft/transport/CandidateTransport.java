@@ -7,18 +7,14 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.OptionalLong;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +51,8 @@ final class CandidateTransport implements InvocationHandler {
   public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     try {
       return method.getName().equals("requestVote")
-          ? Candidacy.requestVote(server, checks, (RequestVoteRequestProto) arguments[0], this::send)
+          ? Candidacy.requestVote(
+              server, checks, (RequestVoteRequestProto) arguments[0], this::send)
           : method.invoke(transport, arguments);
     } catch (InvocationTargetException e) {
       throw e.getTargetException();
@@ -68,7 +65,8 @@ final class CandidateTransport implements InvocationHandler {
     } catch (StatusRuntimeException e) {
       // Ratis resets the backoff only in a leader's appenders, and it can grow to two minutes.
       PeerChannels.skipBackoff(
-          (GrpcServicesImpl) transport, RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
+          (GrpcServicesImpl) transport,
+          RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
       throw e;
     }
   }

@@ -1,7 +1,7 @@
 package io.rvi.raft.transport;
 
-import java.util.Objects;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.ratis.conf.Parameters;

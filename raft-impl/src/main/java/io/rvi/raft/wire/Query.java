@@ -77,8 +77,8 @@ public sealed interface Query {
   }
 
   /**
-   * Requests the last applied index of a node's replica of a group. The reply is encoded by
-   * {@link #answer}. It is empty if the node does not host the group or is not fit to take over its
+   * Requests the last applied index of a node's replica of a group. The reply is encoded by {@link
+   * #answer}. It is empty if the node does not host the group or is not fit to take over its
    * leadership. Send it to the catalog, for the reason given at {@link Status}.
    */
   record Applied(UUID group) implements Query {

@@ -12,8 +12,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  * The reply to {@link Query.Read}.
  *
  * @param highWatermark the replica's high watermark at the time of the read
- * @param payloads the records from the requested offset on; empty unless the verdict is
- *     {@link Verdict#OK}
+ * @param payloads the records from the requested offset on; empty unless the verdict is {@link
+ *     Verdict#OK}
  * @param complaint the error message for {@link Verdict#FAILED}, otherwise empty
  */
 public record ReadReply(

@@ -7,8 +7,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * The state of a replica that matters in an election. A list of these is the reply to
- * {@link Query.Standings}.
+ * The state of a replica that matters in an election. A list of these is the reply to {@link
+ * Query.Standings}.
  *
  * @param term the replica's current term
  * @param lastTerm the term of its last flushed entry, or 0 if it has none

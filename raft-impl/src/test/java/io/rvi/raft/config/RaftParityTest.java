@@ -1,15 +1,15 @@
 package io.rvi.raft.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.rvi.spi.SettingException;
+
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RaftParityTest {
   private static Map<ParityItem, String> stated(String flush) {

@@ -38,7 +38,15 @@ final class SharedHeartbeatsTest {
   void shouldKeepTheLeadersOfIdleGroupsButNotOneWhoseAppenderHangs() throws Exception {
     try (ContractCluster cluster =
             EmbeddedClusters.of(new RaftBackend())
-                .create(2, Map.of("request.deadline", "60s", "failureDetection", "2s", "raft.transport", "grpc"));
+                .create(
+                    2,
+                    Map.of(
+                        "request.deadline",
+                        "60s",
+                        "failureDetection",
+                        "2s",
+                        "raft.transport",
+                        "grpc"));
         LogClient client = cluster.connect("client", Map.of())) {
       // given
       client.createTopic("t", PARTITIONS, 2).get();

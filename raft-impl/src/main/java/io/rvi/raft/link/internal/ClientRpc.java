@@ -1,14 +1,16 @@
 package io.rvi.raft.link.internal;
-import java.util.concurrent.CompletableFuture;
+
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 
-
 /** The transport under one {@code NodeLink}. Requests arrive in the order of sending. */
 public interface ClientRpc {
-  /** Sends a write or a query. Fails with a {@link TimeoutIOException} if no reply comes in time. */
+  /**
+   * Sends a write or a query. Fails with a {@link TimeoutIOException} if no reply comes in time.
+   */
   CompletableFuture<RaftClientReply> send(RaftClientRequest request);
 
   /** Sends a request for the list of groups or for a voter change, and waits for a bounded time. */

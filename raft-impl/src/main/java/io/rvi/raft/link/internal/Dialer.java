@@ -1,29 +1,32 @@
 package io.rvi.raft.link.internal;
 
-import java.util.ArrayList;
-import java.util.concurrent.BlockingQueue;
-import org.apache.ratis.protocol.ClientId;
-import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
 import io.rvi.raft.link.internal.tcp.Connection;
-import java.time.Duration;
-import io.rvi.spi.Endpoint;
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.GrpcPeerException;
-import java.io.IOException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
-import org.jspecify.annotations.Nullable;
+import io.rvi.spi.Endpoint;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.conf.RaftProperties;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
-import org.apache.ratis.thirdparty.com.google.common.util.concurrent.Uninterruptibles;
+import java.util.function.Supplier;
 import org.apache.ratis.client.RaftClientConfigKeys;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.exceptions.RaftException;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.Uninterruptibles;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.util.JavaUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens connections to nodes, on the transport that the settings require. If they require none, it
@@ -71,9 +74,12 @@ public final class Dialer {
             });
   }
 
-  /** A request to a node has failed. The node may return with the other transport. */
-  public void forget(Endpoint endpoint) {
-    grpcNodes.remove(endpoint);
+  /** If the failure is that of the connection, the node may return with the other transport. */
+  public void failed(Endpoint endpoint, Throwable failure) {
+    Throwable cause = JavaUtils.unwrapCompletionException(failure);
+    if (!(cause instanceof RaftException || cause instanceof TimeoutIOException)) {
+      grpcNodes.remove(endpoint);
+    }
   }
 
   /** The transport of the first of these nodes to answer; empty if none does. Blocks. */

@@ -1,21 +1,21 @@
 package io.rvi.raft.link.internal;
-import org.apache.ratis.protocol.ClientId;
-import java.util.concurrent.CompletableFuture;
+
 import io.rvi.raft.tuning.DirectReplies;
-import org.apache.ratis.grpc.client.GrpcClientRpc;
-import org.apache.ratis.grpc.GrpcFactory;
 import java.io.IOException;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.client.GrpcClientRpc;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Ratis's own gRPC client for one node. */
 final class GrpcRpc implements ClientRpc {

@@ -1,11 +1,11 @@
 package io.rvi.raft.link.internal;
-import java.util.concurrent.CompletableFuture;
+
 import io.rvi.raft.link.internal.tcp.GrpcPeerException;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
-import java.util.function.Supplier;
-
 
 /**
  * Uses TCP until the node turns out to speak gRPC. Such a node has not understood any request, so

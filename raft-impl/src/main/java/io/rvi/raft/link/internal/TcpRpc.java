@@ -1,26 +1,26 @@
 package io.rvi.raft.link.internal;
 
 import io.rvi.raft.link.internal.tcp.ClientReplies;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CompletableFuture;
 import io.rvi.raft.link.internal.tcp.Connection;
-import java.time.Duration;
-import io.rvi.spi.Endpoint;
-import java.util.concurrent.Executor;
 import io.rvi.raft.link.internal.tcp.Frame;
-import org.apache.ratis.protocol.GroupListRequest;
-import java.io.IOException;
-import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecutors;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
-import org.jspecify.annotations.Nullable;
+import io.rvi.spi.Endpoint;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
-import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.SetConfigurationRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.protocol.GroupListRequest;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.MoreExecutors;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
 
 /** One TCP connection from a client to a node. */
 final class TcpRpc implements ClientRpc {
@@ -35,7 +35,8 @@ final class TcpRpc implements ClientRpc {
   /** Takes over one reference to {@code network}. */
   TcpRpc(NetworkThread network, Endpoint endpoint, Duration timeout, int frameBytesMax) {
     this.network = network;
-    this.connection = new Connection(network, endpoint, frameBytesMax, new Connection.Listener() {});
+    this.connection =
+        new Connection(network, endpoint, frameBytesMax, new Connection.Listener() {});
     this.timeout = timeout;
     this.completions = MoreExecutors.newSequentialExecutor(network.blocking());
   }

@@ -1,9 +1,9 @@
 package io.rvi.raft.link.internal;
+
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import org.apache.ratis.conf.RaftProperties;
-
 
 /** How nodes and clients exchange Ratis's messages. All nodes of a cluster must use the same. */
 public enum Transport {

@@ -1,4 +1,7 @@
-/** Chooses the transport of a connection to a node. Read {@link io.rvi.raft.link.internal.Dialer} first. */
+/**
+ * Chooses the transport of a connection to a node. Read {@link io.rvi.raft.link.internal.Dialer}
+ * first.
+ */
 @NullMarked
 package io.rvi.raft.link.internal;
 

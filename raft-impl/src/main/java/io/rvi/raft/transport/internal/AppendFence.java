@@ -1,8 +1,5 @@
 package io.rvi.raft.transport.internal;
 
-import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -10,14 +7,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.function.CheckedSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Orders the appends and votes that reach one replica, and holds each acknowledgement until the
@@ -74,7 +74,9 @@ final class AppendFence {
     return delivery.isLocked();
   }
 
-  /** Runs a call while no vote can begin. Returns null at once if a vote or append has the fence. */
+  /**
+   * Runs a call while no vote can begin. Returns null at once if a vote or append has the fence.
+   */
   <T> @Nullable T ifFree(Supplier<@Nullable T> call) {
     if (!delivery.tryLock()) {
       return null;
@@ -101,7 +103,9 @@ final class AppendFence {
       RaftServer.Division replica, AppendEntriesRequestProto request) throws IOException {
     RaftLog log = replica.getRaftLog();
     CheckedSupplier<CompletableFuture<AppendEntriesReplyProto>, IOException> deliver =
-        () -> ((RaftServerAsynchronousProtocol) replica).appendEntriesAsync(withVerifiedCommit(log, request));
+        () ->
+            ((RaftServerAsynchronousProtocol) replica)
+                .appendEntriesAsync(withVerifiedCommit(log, request));
     return (canAdvanceTerm(replica, request) ? exclusively(deliver) : deliver.get())
         .thenApply(reply -> withMatchIndex(log, request, reply));
   }

@@ -1,16 +1,16 @@
 package io.rvi.raft.transport.internal;
-import org.apache.ratis.server.leader.FollowerInfo;
+
 import io.rvi.raft.transport.LeadershipChecks;
-import org.apache.ratis.server.leader.LogAppender;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.transport.StepDown;
 import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.TimeoutExecutor;
-
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops one appender of either transport. It registers the appender for leadership
@@ -70,9 +70,9 @@ public final class AppenderLifecycle {
   /**
    * Reports that the appender could not read or send, and returns whether the leader steps down.
    *
-   * <p>Ratis removes a joining node's failed appender, finds no lagging follower left, and makes the
-   * node a voter without its log. Such an appender must therefore not throw, so that its follower
-   * still counts as lagging. The leader abandons the voter change by stepping down.
+   * <p>Ratis removes a joining node's failed appender, finds no lagging follower left, and makes
+   * the node a voter without its log. Such an appender must therefore not throw, so that its
+   * follower still counts as lagging. The leader abandons the voter change by stepping down.
    */
   public boolean failed(Throwable cause) {
     if (cause instanceof RaftLogIOException unreadable && appender.isRunning()) {

@@ -1,16 +1,16 @@
 package io.rvi.raft.transport.internal;
-import org.apache.ratis.util.function.CheckedFunction;
+
+import io.rvi.raft.transport.ReplicaChecks;
 import java.io.IOException;
 import java.util.OptionalLong;
-import org.apache.ratis.util.ProtoUtils;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.server.RaftServer;
-import io.rvi.raft.transport.ReplicaChecks;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.function.CheckedFunction;
 
 /** Applies a node's {@link ReplicaChecks} to the vote requests of its own candidates. */
 public final class Candidacy {

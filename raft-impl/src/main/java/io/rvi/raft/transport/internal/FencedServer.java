@@ -1,16 +1,9 @@
 package io.rvi.raft.transport.internal;
 
 import io.rvi.raft.transport.ReplicaChecks;
-import java.util.function.Supplier;
 import io.rvi.raft.tuning.VoteFile;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,6 +11,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto.TypeCase;
@@ -44,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Ratis server as a transport sees it. Appends, votes and election requests pass through the
- * node's {@link ReplicaChecks} and the replica's {@link AppendFence}. Every method may block, except
- * where it says otherwise. Thread-safe.
+ * node's {@link ReplicaChecks} and the replica's {@link AppendFence}. Every method may block,
+ * except where it says otherwise. Thread-safe.
  */
 public final class FencedServer {
   private final RaftServer server;

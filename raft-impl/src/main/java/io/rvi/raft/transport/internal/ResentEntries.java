@@ -1,13 +1,13 @@
 package io.rvi.raft.transport.internal;
 
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
@@ -32,7 +32,10 @@ final class ResentEntries {
     }
     return server
         .appendEntriesAsync(
-            request.toBuilder().clearEntries().setPreviousLog(TermIndex.valueOf(last).toProto()).build())
+            request.toBuilder()
+                .clearEntries()
+                .setPreviousLog(TermIndex.valueOf(last).toProto())
+                .build())
         .thenApply(reply -> asReplyToBatch(reply, last.getIndex()));
   }
 

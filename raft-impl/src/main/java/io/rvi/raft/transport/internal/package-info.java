@@ -1,4 +1,7 @@
-/** The corrections to Ratis's leader and follower that both transports apply. Read {@link io.rvi.raft.transport.internal.FencedServer} first. */
+/**
+ * The corrections to Ratis's leader and follower that both transports apply. Read {@link
+ * io.rvi.raft.transport.internal.FencedServer} first.
+ */
 @NullMarked
 package io.rvi.raft.transport.internal;
 

@@ -1,19 +1,20 @@
 package io.rvi.raft.tuning.internal;
+
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.DivisionInfo;
-import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.LifeCycle;
 
 /**
  * Recognizes the appends that a replica can take without waiting.
  *
- * <p>An append waits if it changes a replica's term or role, overlaps the log, or fills the log
- * writer's queue. A slow disk thus moves its own appends off the network thread. The caller must
- * also rule out a vote in progress.
+ * <p>An append waits if it changes a replica's term or role, overlaps or contradicts the log, or
+ * fills the log writer's queue. A slow disk thus moves its own appends off the network thread. The
+ * caller must also rule out a vote in progress.
  */
 public final class RoutineAppends {
   private static final int BACKLOG_MAX = 16;
@@ -48,7 +49,8 @@ public final class RoutineAppends {
             && info.getCurrentTerm() == request.getLeaderTerm()
             && info.getLeaderId() != null
             && request.getEntriesCount() < room
-            && (request.getEntriesCount() == 0 || request.getEntries(0).getIndex() == next);
+            && (request.getEntriesCount() == 0 || request.getEntries(0).getIndex() == next)
+            && !conflicts(log, request);
       }
       // A leader that has been removed sleeps with its lock held.
       return info.isLeaderReady()
@@ -59,4 +61,10 @@ public final class RoutineAppends {
     }
   }
 
+  /** The node may have to read the log to decide whether the conflicting entries can go. */
+  private static boolean conflicts(RaftLog log, AppendEntriesRequestProto request) {
+    TermIndex own =
+        request.hasPreviousLog() ? log.getTermIndex(request.getPreviousLog().getIndex()) : null;
+    return own != null && own.getTerm() != request.getPreviousLog().getTerm();
+  }
 }

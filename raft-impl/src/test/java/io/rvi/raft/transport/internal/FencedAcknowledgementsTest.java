@@ -2,16 +2,15 @@ package io.rvi.raft.transport.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.apache.ratis.server.DivisionInfo;
 import io.rvi.raft.Fakes;
 import java.util.Map;
-import org.apache.ratis.server.RaftServer;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 

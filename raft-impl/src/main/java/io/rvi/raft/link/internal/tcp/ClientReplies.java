@@ -1,11 +1,11 @@
 package io.rvi.raft.link.internal.tcp;
 
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
-import org.apache.ratis.client.impl.ClientProtoUtils;
 
 /**
  * Converts the replies to clients. A success omits the ids, which the frame's id makes redundant,

@@ -1,30 +1,30 @@
 package io.rvi.raft.link.internal.tcp;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
-import java.net.UnknownHostException;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
-import org.apache.ratis.thirdparty.com.google.protobuf.StringValue;
-import java.util.concurrent.Future;
 import org.apache.ratis.util.IOUtils;
-import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An outgoing connection, which is dialled by its first request and never again. Requests leave in
@@ -149,7 +149,11 @@ public final class Connection {
     } else if (!dialled) {
       dialled = true;
       network.opened(this);
-      network.blocking().execute(this::resolve);
+      try {
+        network.blocking().execute(this::resolve);
+      } catch (OutOfMemoryError e) {
+        end(new IOException("no thread to look up " + endpoint, e));
+      }
     }
   }
 
@@ -157,7 +161,11 @@ public final class Connection {
     return network
         .loop()
         .schedule(
-            () -> fail(id, new TimeoutIOException(endpoint + " did not respond in " + timeout.toMillis() + " ms")),
+            () ->
+                fail(
+                    id,
+                    new TimeoutIOException(
+                        endpoint + " did not respond in " + timeout.toMillis() + " ms")),
             timeout.toNanos(),
             TimeUnit.NANOSECONDS);
   }
@@ -183,7 +191,8 @@ public final class Connection {
   /** Runs on the pool, because a lookup can block. */
   private void resolve() {
     try {
-      Iterator<InetAddress> addresses = List.of(InetAddress.getAllByName(endpoint.host())).iterator();
+      Iterator<InetAddress> addresses =
+          List.of(InetAddress.getAllByName(endpoint.host())).iterator();
       var unused = network.submit(() -> dial(addresses));
     } catch (UnknownHostException e) {
       var unused = network.submit(() -> end(new IOException("unknown host " + endpoint.host(), e)));

@@ -1,13 +1,13 @@
 package io.rvi.raft.link.internal.tcp;
 
-import java.nio.ByteBuffer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
-import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the bytes of one connection into frames. At the first malformed one it reports an {@link
@@ -53,7 +53,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
       throw new GrpcPeerException(context.channel().remoteAddress());
     }
     if (in.getByte(start) != Frame.MAGIC) {
-      throw new MalformedFrameException("the bytes are not a frame of rvi's Raft backend; check the address");
+      throw new MalformedFrameException(
+          "the bytes are not a frame of rvi's Raft backend; check the address");
     }
     if (in.getByte(start + 1) != Frame.VERSION) {
       throw new MalformedFrameException(
@@ -65,7 +66,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
     }
     Frame.Kind kind = Frame.Kind.of(in.getByte(start + 2));
     if (kind == null) {
-      throw new MalformedFrameException("a frame has the unknown kind " + in.getUnsignedByte(start + 2));
+      throw new MalformedFrameException(
+          "a frame has the unknown kind " + in.getUnsignedByte(start + 2));
     }
     if (in.readableBytes() < Frame.HEADER_BYTES) {
       return null;

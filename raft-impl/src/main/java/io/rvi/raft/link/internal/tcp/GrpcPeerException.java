@@ -1,6 +1,6 @@
 package io.rvi.raft.link.internal.tcp;
-import java.io.IOException;
 
+import java.io.IOException;
 
 /** The other end of a TCP connection has sent the first bytes of gRPC instead of a frame. */
 public final class GrpcPeerException extends IOException {

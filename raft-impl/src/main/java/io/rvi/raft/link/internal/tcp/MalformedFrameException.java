@@ -1,6 +1,6 @@
 package io.rvi.raft.link.internal.tcp;
-import java.io.IOException;
 
+import java.io.IOException;
 
 /** A frame breaks the format or its limits, which ends its connection. */
 public final class MalformedFrameException extends IOException {

@@ -1,26 +1,26 @@
 package io.rvi.raft.link.internal.tcp;
 
-import java.util.function.Function;
-import org.apache.ratis.thirdparty.io.netty.channel.Channel;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.time.Duration;
 import io.rvi.spi.Endpoint;
-import java.util.concurrent.Executor;
-import java.util.HashSet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ThreadFactoryBuilder;
 import org.apache.ratis.thirdparty.io.netty.bootstrap.Bootstrap;
 import org.apache.ratis.thirdparty.io.netty.bootstrap.ServerBootstrap;
 import org.apache.ratis.thirdparty.io.netty.buffer.PooledByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.channel.AdaptiveRecvByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelFuture;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInitializer;
@@ -31,15 +31,14 @@ import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.socket.SocketChannel;
 import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioSocketChannel;
-import org.apache.ratis.thirdparty.io.netty.handler.flush.FlushConsolidationHandler;
 import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One Netty event loop, with a pool for the work that may block. A node or client uses a single
  * loop for all its connections, so that a request and the messages that it causes need no handoff.
- * It uses NIO, whose sockets other threads may safely write to. It ends when its last reference is released. Thread-safe.
+ * It uses NIO, whose sockets other threads may safely write to. It ends when its last reference is
+ * released. Thread-safe.
  */
 public final class NetworkThread {
   /** A connection counts as full above the upper mark, until it has drained to the lower one. */
@@ -73,7 +72,10 @@ public final class NetworkThread {
             IDLE_THREAD_S,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            new ThreadFactoryBuilder().setDaemon(true).setNameFormat(name.replace("%", "%%") + "-worker-%d").build(),
+            new ThreadFactoryBuilder()
+                .setDaemon(true)
+                .setNameFormat(name.replace("%", "%%") + "-worker-%d")
+                .build(),
             (task, closed) -> task.run());
   }
 
@@ -141,7 +143,8 @@ public final class NetworkThread {
   }
 
   /** Accepts connections, each of which delivers its frames to a new handler. Blocks. */
-  public void listen(Endpoint endpoint, int bodyBytesMax, Function<Channel, ChannelHandler> handlers)
+  public void listen(
+      Endpoint endpoint, int bodyBytesMax, Function<Channel, ChannelHandler> handlers)
       throws IOException {
     ChannelFuture bound =
         new ServerBootstrap()
@@ -167,7 +170,8 @@ public final class NetworkThread {
         .connect(address);
   }
 
-  private static ChannelHandler initializer(int bodyBytesMax, Function<Channel, ChannelHandler> handlers) {
+  private static ChannelHandler initializer(
+      int bodyBytesMax, Function<Channel, ChannelHandler> handlers) {
     return new ChannelInitializer<SocketChannel>() {
       @Override
       protected void initChannel(SocketChannel channel) {
@@ -179,11 +183,7 @@ public final class NetworkThread {
             .setWriteBufferWaterMark(UNSENT_BYTES)
             .setRecvByteBufAllocator(
                 new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_MIN, READ_BYTES_MAX));
-        channel
-            .pipeline()
-            .addLast(
-                new FrameDecoder(bodyBytesMax),
-                handlers.apply(channel));
+        channel.pipeline().addLast(new FrameDecoder(bodyBytesMax), handlers.apply(channel));
       }
     };
   }

@@ -1,29 +1,36 @@
 package io.rvi.raft.transport.internal.tcp;
 
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.jspecify.annotations.Nullable;
-import org.apache.ratis.util.ProtoUtils;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Builds one appender's messages. They equal Ratis's, except that they omit the addresses and
- * commit indexes of the followers, which would be most of a message's fields.
+ * Builds one appender's messages. They equal Ratis's, except that most omit the addresses and
+ * commit indexes of the followers, which would be the bulk of their fields. Not thread-safe.
  */
 final class AppendMessages {
+  /** A damaged replica needs those commit indexes to tell whether it can be replaced. */
+  private static final long ALL_COMMITS_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   private final RaftServer.Division leader;
   private final RaftRpcRequestProto header;
   private final RaftPeerProto self;
 
   /** Appenders are created within their leader's term, and never send in a later one. */
   private final long term;
+
+  private long allCommitsDueNanos = System.nanoTime();
 
   AppendMessages(RaftServer.Division leader, RaftPeerId follower) {
     this.leader = leader;
@@ -45,12 +52,17 @@ final class AppendMessages {
    *     entries or raised the commit index.
    */
   AppendEntriesRequestProto build(
-      long callId, @Nullable TermIndex previous, List<LogEntryProto> entries, long announced, boolean joining) {
-    long committed = leader.getRaftLog().getLastCommittedIndex();
+      long callId,
+      @Nullable TermIndex previous,
+      List<LogEntryProto> entries,
+      long announced,
+      boolean joining) {
+    Collection<CommitInfoProto> commits = commits();
     if (leader.getInfo().getCurrentTerm() != term) {
       throw new IllegalStateException(leader.getMemberId() + " no longer leads in term " + term);
     }
-    long verified = (previous == null ? RaftLog.INVALID_LOG_INDEX : previous.getIndex()) + entries.size();
+    long verified =
+        (previous == null ? RaftLog.INVALID_LOG_INDEX : previous.getIndex()) + entries.size();
     AppendEntriesRequestProto.Builder request =
         AppendEntriesRequestProto.newBuilder()
             .setServerRequest(header.toBuilder().setCallId(callId))
@@ -58,8 +70,20 @@ final class AppendMessages {
             .setLeaderCommit(Math.min(announced, verified))
             .setInitializing(joining)
             .addAllEntries(entries)
-            // A replica that is being refilled needs the leader's whole commit index.
-            .addCommitInfos(CommitInfoProto.newBuilder().setServer(self).setCommitIndex(committed));
+            .addAllCommitInfos(commits);
     return (previous == null ? request : request.setPreviousLog(previous.toProto())).build();
+  }
+
+  /**
+   * The leader's own commit index always comes first, where a replica that is refilled reads it.
+   */
+  private Collection<CommitInfoProto> commits() {
+    long now = System.nanoTime();
+    if (now - allCommitsDueNanos >= 0) {
+      allCommitsDueNanos = now + ALL_COMMITS_INTERVAL_NANOS;
+      return leader.getCommitInfos();
+    }
+    long committed = leader.getRaftLog().getLastCommittedIndex();
+    return List.of(CommitInfoProto.newBuilder().setServer(self).setCommitIndex(committed).build());
   }
 }

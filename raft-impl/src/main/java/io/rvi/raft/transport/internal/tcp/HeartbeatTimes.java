@@ -1,9 +1,9 @@
 package io.rvi.raft.transport.internal.tcp;
+
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import java.util.concurrent.TimeUnit;
-
 
 /**
  * When heartbeats are due. Ratis sends one once a follower has been silent for half the minimum

@@ -1,24 +1,24 @@
 package io.rvi.raft.transport.internal.tcp;
 
-import java.util.ArrayDeque;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import java.util.concurrent.CompletableFuture;
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.GrpcPeerException;
-import java.util.HashMap;
+import io.rvi.raft.link.internal.tcp.MalformedFrameException;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import io.rvi.raft.transport.ReplicaChecks;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
 import org.apache.ratis.util.JavaUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.rvi.raft.link.internal.tcp.MalformedFrameException;
-import java.util.Map;
-import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import io.rvi.raft.link.internal.tcp.NetworkThread;
-import java.util.Objects;
-import java.util.Queue;
-import io.rvi.raft.transport.ReplicaChecks;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
  * The requests that arrive on one connection. Its state belongs to the network thread.
@@ -98,9 +98,18 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
               } catch (IOException | RuntimeException | OutOfMemoryError e) {
                 respondWhenDone(request, CompletableFuture.failedFuture(e));
               } finally {
-                var unused = network.submit(() -> advance(context, group));
+                var unused = network.submit(() -> advanceOrClose(context, group));
               }
             });
+  }
+
+  /** A lane without a worker would hold its group's requests forever. */
+  private void advanceOrClose(ChannelHandlerContext context, ByteString group) {
+    try {
+      advance(context, group);
+    } catch (OutOfMemoryError e) {
+      exceptionCaught(context, e);
+    }
   }
 
   /** Continues with the requests behind the one that the pool has just handled. */
@@ -127,7 +136,8 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
                 replies.write(
                     failure == null
                         ? new Frame(kind, id, body)
-                        : Frame.failure(id, JavaUtils.unwrapCompletionException(failure).toString())));
+                        : Frame.failure(
+                            id, JavaUtils.unwrapCompletionException(failure).toString())));
   }
 
   @Override

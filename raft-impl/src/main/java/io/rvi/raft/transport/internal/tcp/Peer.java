@@ -1,13 +1,13 @@
 package io.rvi.raft.transport.internal.tcp;
-import java.util.concurrent.ConcurrentHashMap;
+
 import io.rvi.raft.link.internal.tcp.Connection;
-import io.rvi.spi.Endpoint;
 import io.rvi.raft.link.internal.tcp.GrpcPeerException;
-import java.io.IOException;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.spi.Endpoint;
+import java.io.IOException;
 import java.util.Set;
-
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The two connections from a node to one peer, which all groups share. One carries entries. The

@@ -1,10 +1,10 @@
 package io.rvi.raft.transport.internal.tcp;
 
-import java.nio.ByteBuffer;
 import io.rvi.raft.link.internal.tcp.Frame;
 import java.io.IOException;
-import java.util.concurrent.RejectedExecutionException;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
@@ -70,7 +70,8 @@ final class ReplyWriter {
           .eventLoop()
           .execute(
               () -> {
-                var unused = channel.writeAndFlush(bytes).addListener(write -> written(write.isSuccess()));
+                var unused =
+                    channel.writeAndFlush(bytes).addListener(write -> written(write.isSuccess()));
               });
     } catch (RejectedExecutionException closed) {
       bytes.release();

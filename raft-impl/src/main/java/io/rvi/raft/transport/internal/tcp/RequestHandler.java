@@ -1,32 +1,33 @@
 package io.rvi.raft.transport.internal.tcp;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.rvi.raft.link.internal.tcp.ClientReplies;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import io.rvi.raft.transport.internal.FencedServer;
 import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.raft.transport.internal.FencedServer;
+import io.rvi.raft.tuning.internal.RoutineAppends;
 import java.io.IOException;
 import java.util.Map;
-import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
+import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.server.RaftServer;
-import io.rvi.raft.transport.ReplicaChecks;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import io.rvi.raft.tuning.internal.RoutineAppends;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.client.impl.ClientProtoUtils;
-import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.SetConfigurationRequestProto;
-import org.apache.ratis.proto.RaftProtos.GroupListReplyProto;
-import org.apache.ratis.proto.RaftProtos.GroupListRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.jspecify.annotations.Nullable;
 
 /** Passes the requests of all connections to the node's server. Thread-safe. */
 final class RequestHandler {
@@ -35,7 +36,9 @@ final class RequestHandler {
   private final FencedServer fenced;
   private final RoutineAppends routine;
 
-  /** The replicas that have had an append, by group. Ratis's own lookup waits for an opening one. */
+  /**
+   * The replicas that have had an append, by group. Ratis's own lookup waits for an opening one.
+   */
   private final Map<ByteString, RaftServer.Division> replicas = new ConcurrentHashMap<>();
 
   /** The leaders' requests that await a reply. Ratis never answers those of a closed replica. */

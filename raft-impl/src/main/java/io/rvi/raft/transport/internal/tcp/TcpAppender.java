@@ -1,39 +1,38 @@
 package io.rvi.raft.transport.internal.tcp;
 
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import io.rvi.raft.transport.LeadershipChecks;
+import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.transport.internal.AppenderLifecycle;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.util.CodeInjectionForTesting;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.server.leader.FollowerInfo;
-import io.rvi.raft.link.internal.tcp.Frame;
-import java.io.IOException;
-import org.apache.ratis.server.leader.LeaderState;
-import io.rvi.raft.transport.LeadershipChecks;
-import org.apache.ratis.util.LifeCycle;
-import java.util.List;
-import org.apache.ratis.server.leader.LogAppenderBase;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import io.rvi.raft.link.internal.tcp.NetworkThread;
-import org.jspecify.annotations.Nullable;
-import java.util.OptionalLong;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import io.rvi.raft.transport.ReplicaChecks;
-import org.apache.ratis.server.protocol.TermIndex;
-import java.util.concurrent.TimeUnit;
-import org.apache.ratis.retry.RetryPolicy;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends a leader's log to one follower, as its {@link Pipeline} allows. Ratis decides what the
@@ -43,9 +42,9 @@ import org.apache.ratis.retry.RetryPolicy;
  * appended the client's entry and so sends it without a handoff. Only the newest entry is sure to
  * be in memory, so a pool reads any backlog.
  *
- * <p>Ratis follows each commit with a message that announces it. Here the announced index
- * advances once per tick, so that followers apply entries in batches. The next entries carry it, or
- * a heartbeat if a whole tick passes without any.
+ * <p>Ratis follows each commit with a message that announces it. Here the announced index advances
+ * once per tick, so that followers apply entries in batches. The next entries carry it, or a
+ * heartbeat if a whole tick passes without any.
  */
 final class TcpAppender extends LogAppenderBase {
   private static final Logger LOG = LoggerFactory.getLogger(TcpAppender.class);
@@ -218,11 +217,11 @@ final class TcpAppender extends LogAppenderBase {
       if (next == end - 1) {
         send(read(next, end));
       } else if (next < end) {
-        readingSinceNanos = OptionalLong.of(System.nanoTime());
         long generation = pipeline.generation();
         network.blocking().execute(() -> readBacklog(generation, next, end));
+        readingSinceNanos = OptionalLong.of(System.nanoTime());
       }
-    } catch (RaftLogIOException | RuntimeException e) {
+    } catch (RaftLogIOException | RuntimeException | OutOfMemoryError e) {
       failed(e);
     }
   }

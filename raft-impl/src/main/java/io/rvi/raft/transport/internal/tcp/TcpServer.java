@@ -1,38 +1,38 @@
 package io.rvi.raft.transport.internal.tcp;
 
 import io.rvi.raft.link.Addresses;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.rvi.raft.transport.internal.Candidacy;
-import org.apache.ratis.util.CodeInjectionForTesting;
-import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import io.rvi.spi.Endpoint;
 import io.rvi.raft.link.internal.tcp.Frame;
+import io.rvi.raft.link.internal.tcp.NetworkThread;
+import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.raft.transport.internal.Candidacy;
+import io.rvi.spi.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
-import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
-import io.rvi.raft.link.internal.tcp.NetworkThread;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerRpc;
-import io.rvi.raft.transport.ReplicaChecks;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.rpc.RpcType;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import java.util.concurrent.TimeUnit;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's port, its connections to its peers, and the one timer of all its appenders. */
 public final class TcpServer implements RaftServerRpc {
@@ -68,10 +68,15 @@ public final class TcpServer implements RaftServerRpc {
   public void start() throws IOException {
     int bodyBytesMax = Frame.bodyBytesMax(server.getProperties());
     network.listen(
-        listen, bodyBytesMax, channel -> new InboundRequests(network, handler, checks, new ReplyWriter(channel, bodyBytesMax)));
+        listen,
+        bodyBytesMax,
+        channel ->
+            new InboundRequests(network, handler, checks, new ReplyWriter(channel, bodyBytesMax)));
     long tickNanos = HeartbeatTimes.of(server.getProperties()).tickNanos();
     var unused =
-        network.loop().scheduleWithFixedDelay(this::tick, tickNanos, tickNanos, TimeUnit.NANOSECONDS);
+        network
+            .loop()
+            .scheduleWithFixedDelay(this::tick, tickNanos, tickNanos, TimeUnit.NANOSECONDS);
   }
 
   private void tick() {

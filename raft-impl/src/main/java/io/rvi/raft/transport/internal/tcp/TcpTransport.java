@@ -1,18 +1,18 @@
 package io.rvi.raft.transport.internal.tcp;
-import io.rvi.spi.Endpoint;
-import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.server.leader.LeaderState;
+
 import io.rvi.raft.transport.LeadershipChecks;
-import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.conf.Parameters;
+import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.spi.Endpoint;
 import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
-import io.rvi.raft.transport.ReplicaChecks;
-import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.ServerFactory;
-
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
 
 /** The TCP transport, as Ratis sees it. Ratis makes an instance by the name of this class. */
 public final class TcpTransport implements RpcType {

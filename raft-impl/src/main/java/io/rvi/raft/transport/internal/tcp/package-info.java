@@ -1,4 +1,8 @@
-/** A node's side of the TCP transport. Read {@link io.rvi.raft.transport.internal.tcp.TcpAppender} for the leader, and then {@link io.rvi.raft.transport.internal.tcp.InboundRequests} for the receiver. */
+/**
+ * A node's side of the TCP transport. Read {@link io.rvi.raft.transport.internal.tcp.TcpAppender}
+ * for the leader, and then {@link io.rvi.raft.transport.internal.tcp.InboundRequests} for the
+ * receiver.
+ */
 @NullMarked
 package io.rvi.raft.transport.internal.tcp;
 

@@ -3,19 +3,15 @@ package io.rvi.raft.link.internal.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
 import java.io.ByteArrayOutputStream;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufUtil;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
@@ -23,7 +19,11 @@ import org.apache.ratis.thirdparty.io.netty.buffer.UnpooledByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
 import org.apache.ratis.thirdparty.io.netty.channel.embedded.EmbeddedChannel;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Properties of the frames, over seeded random messages, splits and damage. */
 final class FrameTest {
@@ -129,7 +129,8 @@ final class FrameTest {
       Frame.Kind kind = Frame.Kind.values()[random.nextInt(Frame.Kind.values().length)];
       byte[] content = new byte[random.nextInt(BODY_BYTES_MAX - 8)];
       random.nextBytes(content);
-      var field = UnknownFieldSet.Field.newBuilder().addLengthDelimited(ByteString.copyFrom(content));
+      var field =
+          UnknownFieldSet.Field.newBuilder().addLengthDelimited(ByteString.copyFrom(content));
       ByteString body =
           random.nextInt(4) == 0
               ? ByteString.EMPTY
