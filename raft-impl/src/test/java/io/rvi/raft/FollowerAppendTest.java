@@ -42,6 +42,9 @@ final class FollowerAppendTest {
   private static final String COMPOSE = "raft.server.log.append-entries.compose.enabled";
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
+  /** A batch this long goes to a pool. A stalled network thread would deliver nothing else. */
+  private static final int POOLED_END = 30;
+
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final Disk disk = new Disk();
   private ScriptedGroup group;
@@ -80,7 +83,7 @@ final class FollowerAppendTest {
   void shouldNotLetAStalledAppendTruncateACommittedEntry(boolean compose) throws Exception {
     group.set(COMPOSE, compose);
     RaftServer.Division follower = followerWith(1);
-    CompletableFuture<Long> stale = stallAfterTermCheck(follower, entries(1, 1, 1, 2));
+    CompletableFuture<Long> stale = stallAfterTermCheck(follower, entries(1, 1, 1, POOLED_END));
 
     var committed = entries(2, 1, 1, 2).setLeaderCommit(1);
     boolean mustRetry = group.send(1, committed).get() < 0;
@@ -96,12 +99,12 @@ final class FollowerAppendTest {
 
   @Test
   void shouldNotVoteOnALogThatAStalledAppendWillChange() throws Exception {
-    CompletableFuture<Long> stalled = stallAfterTermCheck(followerWith(1), entries(1, 1, 1, 2));
+    CompletableFuture<Long> stalled = stallAfterTermCheck(followerWith(1), entries(1, 1, 1, POOLED_END));
 
     assertThatExceptionOfType(group.failure()).isThrownBy(() -> group.requestVote(2, 1));
 
     released.complete(null);
-    assertThat(stalled.get()).isEqualTo(1);
+    assertThat(stalled.get()).isEqualTo(POOLED_END - 1);
     assertThat(group.requestVote(2, 1).getServerReply().getSuccess()).isFalse();
   }
 

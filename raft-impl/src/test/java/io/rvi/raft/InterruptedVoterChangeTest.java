@@ -117,8 +117,7 @@ final class InterruptedVoterChangeTest {
   @Test
   void shouldNotKeepLeadingWithoutAnAppenderForAVoter() throws Exception {
     RaftServer.Division leader = group.start(1, 1, 2, 3);
-    group.start(2, 1, 2, 3);
-    group.start(3, 1, 2, 3);
+    List<RaftServer.Division> voters = List.of(group.start(2, 1, 2, 3), group.start(3, 1, 2, 3));
     group.start(4, 1, 2, 3).close();
     group.send(1, entries(1, 0, 0, 1)).get();
     AtomicBoolean failed = new AtomicBoolean();
@@ -135,8 +134,15 @@ final class InterruptedVoterChangeTest {
         .isThrownBy(() -> group.configure(1, 1, 2, 3, 4))
         .withMessageContaining("NOPROGRESS");
 
-    await(
-        "an election, which recreates the appenders", () -> leader.getInfo().getCurrentTerm() > 2);
+    if (transport == Transport.GRPC) {
+      await("an election, which recreates the appenders", () -> leader.getInfo().getCurrentTerm() > 2);
+    } else { // This appender survives the failure, so Ratis has no reason to drop it.
+      write(leader);
+      long end = leader.getRaftLog().getNextIndex();
+      await(
+          "both voters to have the write",
+          () -> voters.stream().allMatch(voter -> voter.getRaftLog().getNextIndex() == end));
+    }
   }
 
   @Test
