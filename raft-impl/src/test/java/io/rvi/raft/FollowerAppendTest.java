@@ -99,7 +99,8 @@ final class FollowerAppendTest {
 
   @Test
   void shouldNotVoteOnALogThatAStalledAppendWillChange() throws Exception {
-    CompletableFuture<Long> stalled = stallAfterTermCheck(followerWith(1), entries(1, 1, 1, POOLED_END));
+    CompletableFuture<Long> stalled =
+        stallAfterTermCheck(followerWith(1), entries(1, 1, 1, POOLED_END));
 
     assertThatExceptionOfType(group.failure()).isThrownBy(() -> group.requestVote(2, 1));
 

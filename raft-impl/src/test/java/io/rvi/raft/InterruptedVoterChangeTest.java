@@ -135,7 +135,9 @@ final class InterruptedVoterChangeTest {
         .withMessageContaining("NOPROGRESS");
 
     if (transport == Transport.GRPC) {
-      await("an election, which recreates the appenders", () -> leader.getInfo().getCurrentTerm() > 2);
+      await(
+          "an election, which recreates the appenders",
+          () -> leader.getInfo().getCurrentTerm() > 2);
     } else { // This appender survives the failure, so Ratis has no reason to drop it.
       write(leader);
       long end = leader.getRaftLog().getNextIndex();

@@ -9,6 +9,7 @@ import io.rvi.raft.transport.internal.FencedServer;
 import io.rvi.raft.tuning.internal.RoutineAppends;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.client.impl.ClientProtoUtils;
@@ -42,8 +43,9 @@ final class RequestHandler {
   private final Map<ByteString, RaftServer.Division> replicas = new ConcurrentHashMap<>();
 
   /** The leaders' requests that await a reply. Ratis never answers those of a closed replica. */
-  private final Map<CompletableFuture<?>, RaftServer.Division> unanswered =
-      new ConcurrentHashMap<>();
+  private final Set<Unanswered> unanswered = ConcurrentHashMap.newKeySet();
+
+  private record Unanswered(RaftServer.Division replica, CompletableFuture<?> reply) {}
 
   RequestHandler(RaftServer server, ReplicaChecks checks) {
     this.server = server;
@@ -120,8 +122,9 @@ final class RequestHandler {
     }
     CompletableFuture<AppendEntriesReplyProto> reply =
         fenced.append(replica, (AppendEntriesRequestProto) request);
-    unanswered.put(reply, replica);
-    var unused = reply.whenComplete((answer, failure) -> unanswered.remove(reply));
+    Unanswered entry = new Unanswered(replica, reply);
+    unanswered.add(entry);
+    var unused = reply.whenComplete((answer, failure) -> unanswered.remove(entry));
     return reply;
   }
 
@@ -143,11 +146,11 @@ final class RequestHandler {
   /** Forgets the replicas that have closed, and fails the requests that they left unanswered. */
   void releaseClosedReplicas() {
     replicas.values().removeIf(replica -> !replica.getInfo().isAlive());
-    unanswered.forEach(
-        (reply, replica) -> {
-          if (!replica.getInfo().isAlive()) {
-            reply.completeExceptionally(new IOException(replica.getMemberId() + " has closed"));
-          }
-        });
+    for (Unanswered entry : unanswered) {
+      if (!entry.replica().getInfo().isAlive()) {
+        String name = entry.replica().getMemberId().toString();
+        entry.reply().completeExceptionally(new IOException(name + " has closed"));
+      }
+    }
   }
 }
