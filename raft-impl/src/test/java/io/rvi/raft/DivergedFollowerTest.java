@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -27,13 +26,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource(Transport.class)
 final class DivergedFollowerTest {
-  @Parameter private Transport transport;
-
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final long LOG_END = 1_000;
 
+  private final Transport transport;
   private ScriptedGroup group;
   private RaftServer.Division follower;
+
+  DivergedFollowerTest(Transport transport) {
+    this.transport = transport;
+  }
 
   @BeforeEach
   void startFollower(@TempDir Path root) throws Exception {

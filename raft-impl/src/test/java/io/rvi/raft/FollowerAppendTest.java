@@ -25,7 +25,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,8 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @EnumSource(Transport.class)
 final class FollowerAppendTest {
-  @Parameter private Transport transport;
-
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";
   private static final String COMPOSE = "raft.server.log.append-entries.compose.enabled";
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
@@ -47,6 +44,7 @@ final class FollowerAppendTest {
 
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final Disk disk = new Disk();
+  private final Transport transport;
   private ScriptedGroup group;
 
   /** Ratis's log writer waits for these futures before it fsyncs or finishes a truncation. */
@@ -63,6 +61,10 @@ final class FollowerAppendTest {
     public CompletableFuture<Void> truncate(long index) {
       return truncation;
     }
+  }
+
+  FollowerAppendTest(Transport transport) {
+    this.transport = transport;
   }
 
   @BeforeEach

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,9 +37,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @EnumSource(Transport.class)
 final class InterruptedVoterChangeTest {
-  @Parameter private Transport transport;
-
+  private final Transport transport;
   private ScriptedGroup group;
+
+  InterruptedVoterChangeTest(Transport transport) {
+    this.transport = transport;
+  }
 
   @BeforeEach
   void createGroup(@TempDir Path root) throws IOException {

@@ -94,10 +94,10 @@ final class TcpIsolationTest {
     await("an unwritten entry", () -> follower.getRaftLog().getNextIndex() == 2);
 
     // when there are more entries than the log writer's queue holds
-    CompletableFuture<Long> last = null;
-    for (int index = 2; index < 100; index++) {
-      last = append(connection, entries(1, 1, index, index + 1));
+    for (int index = 2; index < 99; index++) {
+      unused = append(connection, entries(1, 1, index, index + 1));
     }
+    CompletableFuture<Long> last = append(connection, entries(1, 1, 99, 100));
 
     // then
     assertThat(connection.await(Frame.Kind.PING, Empty.getDefaultInstance(), WAIT_MAX))

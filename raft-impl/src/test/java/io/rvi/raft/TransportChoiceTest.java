@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -66,7 +67,7 @@ final class TransportChoiceTest {
       assertThat(append(upgraded)).isEqualTo(records++);
       awaitOnAll(upgraded, records);
     }
-    running.remove(LAST).halt();
+    Objects.requireNonNull(running.remove(LAST)).halt();
     DataDirs.deleteTree(root.resolve(LAST.toString()));
     restart(LAST, UNSET);
 
@@ -102,9 +103,9 @@ final class TransportChoiceTest {
     Map<String, String> other = new HashMap<>(isTcp ? GRPC : TCP);
 
     restart(LAST, other);
-    NodeId onTcp = isTcp ? NODES.get(0) : LAST;
-    await("advice", () -> running.get(onTcp).status().detail().contains("raft.transport=grpc"));
-    running.remove(LAST).halt();
+    LogNode onTcp = Objects.requireNonNull(running.get(isTcp ? NODES.get(0) : LAST));
+    await("advice", () -> onTcp.status().detail().contains("raft.transport=grpc"));
+    Objects.requireNonNull(running.remove(LAST)).halt();
     assertThat(append(client)).isZero();
 
     other.put("request.deadline", "5s");
@@ -133,7 +134,13 @@ final class TransportChoiceTest {
         new RaftBackend()
             .startNode(
                 new NodeSpec(
-                    "c", node, endpoints.get(node), endpoints, data, Map.of(), of(given))));
+                    "c",
+                    node,
+                    Objects.requireNonNull(endpoints.get(node)),
+                    endpoints,
+                    data,
+                    Map.of(),
+                    of(given))));
   }
 
   private LogClient connect(Map<String, String> given) throws StartException {

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Properties of the frames, over seeded random messages, splits and damage. */
 final class FrameTest {
   private static final int BODY_BYTES_MAX = 8_192;
+  private static final List<Frame.Kind> KINDS = List.of(Frame.Kind.values());
 
   private final List<Object> frames = new ArrayList<>();
   private final List<Throwable> failures = new ArrayList<>();
@@ -126,7 +127,7 @@ final class FrameTest {
   private static List<Frame> randomFrames(Random random) throws IOException {
     List<Frame> made = new ArrayList<>();
     for (int left = 1 + random.nextInt(8); left > 0; left--) {
-      Frame.Kind kind = Frame.Kind.values()[random.nextInt(Frame.Kind.values().length)];
+      Frame.Kind kind = KINDS.get(random.nextInt(KINDS.size()));
       byte[] content = new byte[random.nextInt(BODY_BYTES_MAX - 8)];
       random.nextBytes(content);
       var field =
