@@ -4,6 +4,8 @@
 backend: raft, ratis
 experiment: latency
 replicas: 3
+# The transport is a setting too, and unmodified Ratis uses gRPC.
+raft.transport: grpc
 # Unmodified Ratis cannot run without fsync.
 flush: group
 # The load and the method are those of the preset designs.

@@ -104,6 +104,7 @@ final class TransportChoiceTest {
 
     restart(LAST, other);
     LogNode onTcp = Objects.requireNonNull(running.get(isTcp ? NODES.get(0) : LAST));
+    assertThat(Dialer.detect(endpoints.values())).contains(Transport.GRPC);
     await("advice", () -> onTcp.status().detail().contains("raft.transport=grpc"));
     Objects.requireNonNull(running.remove(LAST)).halt();
     assertThat(append(client)).isZero();

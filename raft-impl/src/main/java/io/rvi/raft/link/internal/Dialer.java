@@ -82,7 +82,10 @@ public final class Dialer {
     }
   }
 
-  /** The transport of the first of these nodes to answer; empty if none does. Blocks. */
+  /**
+   * The transport of those of these nodes that answer; empty if none does. Blocks. An answer in
+   * gRPC wins, because one in TCP may come from another wiped node of the same cluster.
+   */
   public static Optional<Transport> detect(Collection<Endpoint> nodes) {
     NetworkThread network = NetworkThread.shared();
     BlockingQueue<Optional<Transport>> answers = new LinkedBlockingQueue<>();
@@ -98,8 +101,9 @@ public final class Dialer {
             (reply, failure) -> answers.add(transportOf(failure)));
       }
       Optional<Transport> found = Optional.empty();
-      for (int i = 0; i < nodes.size() && found.isEmpty(); i++) {
-        found = Uninterruptibles.takeUninterruptibly(answers);
+      for (int i = 0; i < nodes.size() && !found.equals(Optional.of(Transport.GRPC)); i++) {
+        Optional<Transport> answer = Uninterruptibles.takeUninterruptibly(answers);
+        found = answer.isPresent() ? answer : found;
       }
       return found;
     } finally {

@@ -49,7 +49,8 @@ final class TcpRpc implements ClientRpc {
         Frame.Kind.CLIENT,
         ClientProtoUtils.toRaftClientRequestProto(request),
         timeout,
-        (reply, failure) -> executor.execute(() -> complete(result, request, reply, failure)));
+        (reply, failure) ->
+            NetworkThread.executeOrRun(executor, () -> complete(result, request, reply, failure)));
     return result;
   }
 

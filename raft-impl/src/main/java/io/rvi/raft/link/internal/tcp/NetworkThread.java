@@ -142,6 +142,18 @@ public final class NetworkThread {
     return blocking;
   }
 
+  /**
+   * Runs a short task on an executor, or on this thread if the JVM can start no other. That may
+   * delay this thread, whereas a lost task would leave a request incomplete forever.
+   */
+  public static void executeOrRun(Executor executor, Runnable task) {
+    try {
+      executor.execute(task);
+    } catch (OutOfMemoryError noThread) {
+      task.run();
+    }
+  }
+
   /** Accepts connections, each of which delivers its frames to a new handler. Blocks. */
   public void listen(
       Endpoint endpoint, int bodyBytesMax, Function<Channel, ChannelHandler> handlers)

@@ -1,13 +1,16 @@
 package io.rvi.raft.transport.internal.tcp;
 
 import io.rvi.raft.link.internal.tcp.Connection;
+import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.GrpcPeerException;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.spi.Endpoint;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 
 /**
  * The two connections from a node to one peer, which all groups share. One carries entries. The
@@ -17,6 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * of it, and the one for entries may be waiting for replies. Thread-safe.
  */
 final class Peer implements Connection.Listener {
+  private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(20);
+
   private final NetworkThread network;
   private final Endpoint endpoint;
   private final int bodyBytesMax;
@@ -25,6 +30,10 @@ final class Peer implements Connection.Listener {
 
   /** Replaced only on the network thread. */
   private volatile Connections connections;
+
+  // These two belong to the network thread.
+  private long keepAliveDueNanos = System.nanoTime() + KEEP_ALIVE_INTERVAL.toNanos();
+  private boolean keepAliveInFlight;
 
   private record Connections(Connection entries, Connection control) {}
 
@@ -67,6 +76,21 @@ final class Peer implements Connection.Listener {
   void tick() {
     appenders.removeIf(appender -> !appender.isRunning());
     appenders.forEach(TcpAppender::tick);
+    keepAlive(System.nanoTime());
+  }
+
+  /** A firewall could silently drop an idle connection for entries, while heartbeats still pass. */
+  private void keepAlive(long nowNanos) {
+    if (!appenders.isEmpty() && !keepAliveInFlight && nowNanos - keepAliveDueNanos >= 0) {
+      keepAliveDueNanos = nowNanos + KEEP_ALIVE_INTERVAL.toNanos();
+      keepAliveInFlight = true;
+      entries()
+          .call(
+              Frame.Kind.PING,
+              Empty.getDefaultInstance(),
+              null,
+              (reply, failure) -> keepAliveInFlight = false);
+    }
   }
 
   @Override

@@ -272,7 +272,7 @@ final class TcpAppender extends LogAppenderBase {
     pipeline.backOff(System.nanoTime());
     if (isRunning()) { // Otherwise the term has ended, or the log has closed.
       LOG.warn("{} can't send: {}", this, cause.toString());
-      network.blocking().execute(() -> lifecycle.failed(cause));
+      NetworkThread.executeOrRun(network.blocking(), () -> lifecycle.failed(cause));
     }
   }
 
@@ -346,7 +346,7 @@ final class TcpAppender extends LogAppenderBase {
         resumeAt(sent.firstIndex());
       }
       // This takes the replica's lock, which is held while a vote is stored.
-      network.blocking().execute(() -> onFollowerTerm(reply.getTerm()));
+      NetworkThread.executeOrRun(network.blocking(), () -> onFollowerTerm(reply.getTerm()));
     }
     leadership.heard(this, reply);
   }
