@@ -5,7 +5,7 @@ backend: raft, ratis
 experiment: latency
 replicas: 3
 # The transport is a setting too, and unmodified Ratis uses gRPC.
-raft.transport: grpc
+raft.raft.transport: grpc
 # Unmodified Ratis cannot run without fsync.
 flush: group
 # The load and the method are those of the preset designs.
