@@ -21,7 +21,10 @@
     <module>raft-impl</module>
     <module>reference-impl</module>
     <module>benchmarks/lab</module>
-    <module>benchmarks/analysis</module>
+    <module>benchmarks/core</module>
+    <module>benchmarks/experiments</module>
+    <module>benchmarks/tools</module>
+    <module>benchmarks/relocation</module>
     <module>benchmarks</module>
   </modules>
 
@@ -100,9 +103,13 @@
       <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-analysis</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-experiments</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-analysis</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-experiments</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-tools</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>${curator.version}</version></dependency>
       <dependency><groupId>org.apache.curator</groupId><artifactId>curator-client</artifactId><version>${curator.version}</version></dependency>

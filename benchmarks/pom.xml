@@ -8,7 +8,9 @@
   <dependencies>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId></dependency>
-    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-analysis</artifactId></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-core</artifactId></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-experiments</artifactId></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-tools</artifactId></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>runtime</scope></dependency>
@@ -27,7 +29,9 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-analysis</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-experiments</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-tools</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>

@@ -1,5 +1,7 @@
 package io.rvi.bench;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,16 +17,21 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import io.rvi.bench.analysis.internal.documents.report.Metrics;
-import io.rvi.bench.analysis.internal.stored.plan.Rules;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.documents.report.Metrics;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.stored.plan.Rules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +39,15 @@ import org.openjdk.jmh.annotations.Benchmark;
 
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = Sources.MainCode.class)
 final class ArchitectureTest {
+  /** The shared packages that turn stored data into figures and documents. */
+  private static final String[] ANALYSIS = {
+    "..bench.internal.stored..",
+    "..bench.internal.figures..",
+    "..bench.internal.judgements..",
+    "..bench.internal.documents..",
+    "..bench.internal.analysis.."
+  };
+
   @ArchTest
   static final ArchRule NO_BACKEND_IS_KNOWN =
       noClasses()
@@ -61,6 +77,7 @@ final class ArchitectureTest {
               "..bench.experiment",
               "..bench.report..",
               "..bench.config..",
+              "..internal.analysis..",
               "..internal.engine..",
               "..internal.experiments..",
               "..internal.documents..",
@@ -96,8 +113,10 @@ final class ArchitectureTest {
               "..bench.experiment..",
               "..internal.engine",
               "..internal.experiments..",
-              "..internal.trial..",
-              "..analysis.internal..");
+              "..internal.trial..")
+          .orShould()
+          .dependOnClassesThat()
+          .resideInAnyPackage(ANALYSIS);
 
   @ArchTest
   static final ArchRule STATISTICS_AND_MODEL_ARE_ARITHMETIC =
@@ -154,13 +173,14 @@ final class ArchitectureTest {
               "..bench.cli..",
               "..internal.engine..",
               "..internal.trial..",
-              "..analysis.internal..",
-              "..internal.backend..")
-          .and()
-          .resideOutsideOfPackages("..internal.experiments..", "..internal.comparison..")
+              "..internal.backend..",
+              "..internal.tools.review..",
+              "..internal.tools.predict..")
+          .or()
+          .resideInAnyPackage(ANALYSIS)
           .should()
           .dependOnClassesThat()
-          .resideInAPackage("..internal.experiments..");
+          .resideInAnyPackage("..internal.experiments..", "..internal.tools.attach.report..");
 
   /** Compiled classes do not show string constants to ArchUnit, so this reads the sources. */
   @ArchTest
@@ -176,7 +196,7 @@ final class ArchitectureTest {
       if (type.isTopLevelClass()
           && !type.isEquivalentTo(Metrics.class)
           && !type.getPackageName()
-              .matches(".*(internal.(experiments|stored.legacy).*|jmh_generated)")) {
+              .matches(".*(internal.(experiments|tools.attach.report|stored.legacy).*|jmh_generated)")) {
         String source = Files.readString(Sources.file(type));
         names
             .matcher(source)
@@ -215,7 +235,7 @@ final class ArchitectureTest {
   static final ArchRule ENGINE_AND_CLI_USE_NO_EXPERIMENTS_DATA =
       noClasses()
           .that()
-          .resideInAnyPackage("..bench.cli..", "..internal.engine..")
+          .resideInAnyPackage("..bench.cli..", "..internal.engine..", "..internal.analysis..")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
@@ -232,12 +252,11 @@ final class ArchitectureTest {
           .orShould()
           .callMethod(Rules.class, "version");
 
-  /** The module needs the lab's data types and backend list, so Maven alone cannot forbid this. */
+  /** An analysis shares its package with the trials, so this follows everything that it uses. */
   @ArchTest
   static void analysisStartsNoCluster(JavaClasses all) {
     assertThat(
-            all.stream()
-                .filter(type -> Sources.module(type).equals("analysis"))
+            usedByAnalysis(all).stream()
                 .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
                 .map(access -> access.getTargetOwner().getSimpleName() + "." + access.getName())
                 .distinct())
@@ -247,6 +266,28 @@ final class ArchitectureTest {
                 call.matches(
                     "(Lab|Cluster|ZooKeeperEnsemble|Fleet|FaultRunner|Floor|OpenLoop|ClosedLoop)\\..*|.*Backend\\.(startNode|connect|launch)"))
         .containsOnly("Lab.backend", "Lab.backends");
+  }
+
+  /** The analyses, the code that reads bundles, and every class above the lab that they reach. */
+  private static Set<JavaClass> usedByAnalysis(JavaClasses all) {
+    Deque<JavaClass> open =
+        all
+            .that(
+                resideInAnyPackage(ANALYSIS)
+                    .or(resideInAnyPackage("..bench.report", "..bench.result"))
+                    .or(resideInAnyPackage("..tools.(review|predict|compare|export).."))
+                    .or(assignableTo(ExperimentAnalysis.class)))
+            .stream()
+            .collect(Collectors.toCollection(ArrayDeque::new));
+    Set<JavaClass> reached = new HashSet<>();
+    while (!open.isEmpty()) {
+      JavaClass type = open.pop();
+      if (all.contain(type.getName()) && !Sources.module(type).equals("lab") && reached.add(type)) {
+        type.getDirectDependenciesFromSelf()
+            .forEach(use -> open.push(use.getTargetClass().getBaseComponentType()));
+      }
+    }
+    return reached;
   }
 
   @ArchTest
@@ -288,6 +329,7 @@ final class ArchitectureTest {
               "..stored.samples..",
               "..internal.figures..",
               "..internal.judgements..",
+              "..internal.analysis..",
               "..internal.engine..",
               "..internal.trial..");
 

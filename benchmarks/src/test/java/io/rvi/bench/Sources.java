@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 final class Sources {
   private Sources() {}
 
-  /** The module: {@code lab}, {@code analysis} or {@code benchmarks}. */
+  /** The module: a directory under {@code benchmarks}, or {@code benchmarks} itself. */
   static String module(JavaClass type) {
     String location = type.getSource().orElseThrow().getUri().toString();
-    return Stream.of("lab", "analysis")
+    return Stream.of("lab", "core", "experiments", "tools")
         .filter(name -> location.contains("/benchmarks/" + name + "/target/"))
         .findAny()
         .orElse("benchmarks");

@@ -1,17 +1,17 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.internal.UserPaths;
-import io.rvi.bench.internal.attach.AttachSession;
-import io.rvi.bench.internal.attach.input.AttachConfig;
-import io.rvi.bench.internal.attach.input.TargetsFile;
+import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.tools.attach.AttachSession;
+import io.rvi.bench.internal.tools.attach.input.AttachConfig;
+import io.rvi.bench.internal.tools.attach.input.TargetsFile;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;

@@ -1,9 +1,9 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.stored.Catalog;
-import io.rvi.bench.analysis.internal.stored.Integrity;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.stored.Integrity;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;

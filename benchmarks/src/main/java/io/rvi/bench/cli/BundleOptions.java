@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.stored.Catalog;
-import io.rvi.bench.analysis.internal.stored.Integrity;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.stored.Integrity;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleShelf;

@@ -1,14 +1,14 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.figures.DecisionTables;
-import io.rvi.bench.analysis.internal.figures.LoadFigures;
-import io.rvi.bench.analysis.internal.figures.Pairing;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.lab.Topology;
 import java.util.ArrayList;
 import java.util.List;

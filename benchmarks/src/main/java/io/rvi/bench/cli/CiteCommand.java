@@ -1,12 +1,12 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.documents.ConditionsText;
-import io.rvi.bench.analysis.internal.documents.report.FirstScreen;
-import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.report.FirstScreen;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;

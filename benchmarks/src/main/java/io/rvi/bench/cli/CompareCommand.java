@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.stored.meaning.UnitScale;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.internal.stored.meaning.UnitScale;
 import io.rvi.bench.report.BundleComparison;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

@@ -1,6 +1,6 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.comparison.BundlePair;
+import io.rvi.bench.internal.tools.compare.BundlePair;
 import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;

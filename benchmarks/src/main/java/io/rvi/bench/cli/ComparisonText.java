@@ -1,6 +1,6 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.stored.meaning.UnitScale;
+import io.rvi.bench.internal.stored.meaning.UnitScale;
 import io.rvi.bench.report.BundleComparison.Row;
 import io.rvi.bench.report.TextTable;
 import io.rvi.bench.result.BundleException;

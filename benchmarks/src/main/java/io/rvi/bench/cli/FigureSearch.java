@@ -1,12 +1,12 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.documents.report.Metrics;
-import io.rvi.bench.analysis.internal.engine.StoredReport;
-import io.rvi.bench.analysis.internal.figures.Groups;
-import io.rvi.bench.analysis.internal.stored.Catalog;
-import io.rvi.bench.analysis.internal.stored.MeaningFiles;
-import io.rvi.bench.analysis.internal.stored.meaning.Basis;
-import io.rvi.bench.analysis.internal.stored.meaning.Meanings;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.report.Metrics;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.figures.model.Design;
-import io.rvi.bench.analysis.internal.figures.model.Estimate;
-import io.rvi.bench.analysis.internal.figures.model.LatencyModel;
-import io.rvi.bench.analysis.internal.figures.model.Overhead;
 import io.rvi.bench.config.ScenarioFile;
+import io.rvi.bench.internal.tools.predict.Design;
+import io.rvi.bench.internal.tools.predict.Estimate;
+import io.rvi.bench.internal.tools.predict.LatencyModel;
+import io.rvi.bench.internal.tools.predict.Overhead;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.Scenario;
 import io.rvi.bench.result.BundleException;

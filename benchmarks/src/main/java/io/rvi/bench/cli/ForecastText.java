@@ -1,10 +1,10 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
 import io.rvi.bench.config.ScenarioFile;
 import io.rvi.bench.config.internal.OpenEnds.Figure;
 import io.rvi.bench.config.internal.OpenEnds.Mark;
 import io.rvi.bench.config.internal.OpenEnds.Relation;
+import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Forecast;
 import io.rvi.bench.model.internal.Quorums;

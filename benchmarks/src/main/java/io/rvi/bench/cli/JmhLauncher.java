@@ -2,9 +2,9 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.result.BundleException;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Cell;
@@ -9,6 +8,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.jmh.JmhCell;

@@ -1,8 +1,8 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.stored.Places;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.internal.stored.Places;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.Sha256;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.figures.description.Figures;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -13,6 +12,7 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.report.RunJson;

@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.figures.model.LatencyModel;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
@@ -8,6 +7,7 @@ import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ScenarioFile;
 import io.rvi.bench.config.internal.OpenEnds;
 import io.rvi.bench.config.internal.UserPaths;
+import io.rvi.bench.internal.tools.predict.LatencyModel;
 import io.rvi.bench.model.Outlook;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Forecast;

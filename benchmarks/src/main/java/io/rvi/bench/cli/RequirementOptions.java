@@ -1,9 +1,9 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.documents.review.Requirements;
-import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.tools.review.Requirements;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;

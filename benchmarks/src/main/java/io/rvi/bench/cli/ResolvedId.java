@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.engine.StoredReport;
-import io.rvi.bench.analysis.internal.stored.Catalog;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.CitedFigure;

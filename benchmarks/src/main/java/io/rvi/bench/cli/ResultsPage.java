@@ -1,7 +1,7 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.engine.StoredReview;
-import io.rvi.bench.analysis.internal.stored.Catalog;
+import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.tools.review.StoredReview;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import java.nio.file.Path;

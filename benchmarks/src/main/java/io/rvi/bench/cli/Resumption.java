@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.stored.Places;
-import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.resume.Journal;
 import io.rvi.bench.internal.engine.resume.RunIdentity;
+import io.rvi.bench.internal.input.ShellWords;
+import io.rvi.bench.internal.stored.Places;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.NoSuchBundleException;
 import java.io.IOException;

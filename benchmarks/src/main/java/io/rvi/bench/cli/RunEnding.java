@@ -1,13 +1,13 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
-import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.judgements.RunVerdict;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;

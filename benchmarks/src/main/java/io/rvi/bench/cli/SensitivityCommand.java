@@ -1,6 +1,5 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.figures.DecisionTables;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
@@ -13,6 +12,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;

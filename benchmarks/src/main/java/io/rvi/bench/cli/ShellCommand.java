@@ -1,11 +1,11 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.Origin;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;

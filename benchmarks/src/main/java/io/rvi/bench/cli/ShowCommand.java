@@ -1,17 +1,17 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.documents.ReportData;
-import io.rvi.bench.analysis.internal.documents.render.Block;
-import io.rvi.bench.analysis.internal.documents.render.Block.Items;
-import io.rvi.bench.analysis.internal.documents.render.Block.Paragraph;
-import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
-import io.rvi.bench.analysis.internal.documents.report.FirstScreen;
-import io.rvi.bench.analysis.internal.documents.report.Summary;
-import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.engine.StoredReport;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Items;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.documents.report.FirstScreen;
+import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.report.Provenance;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;

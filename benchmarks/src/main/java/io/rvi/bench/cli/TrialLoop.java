@@ -1,14 +1,14 @@
 package io.rvi.bench.cli;
 
-import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.figures.Pairing;
-import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.resume.Journal;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import java.io.IOException;

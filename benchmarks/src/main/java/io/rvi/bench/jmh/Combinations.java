@@ -1,8 +1,8 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.lab.Topology;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
-import io.rvi.bench.analysis.internal.experiments.jmh.Losses;
-import io.rvi.bench.analysis.internal.figures.RunData;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.Losses;
+import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;

@@ -1,6 +1,6 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import java.util.LinkedHashSet;
 import java.util.List;

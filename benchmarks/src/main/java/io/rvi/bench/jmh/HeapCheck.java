@@ -2,13 +2,13 @@ package io.rvi.bench.jmh;
 
 import static io.rvi.bench.jmh.ExpectedTime.number;
 
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
-import io.rvi.bench.analysis.internal.figures.Groups;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.engine.LogHeap;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;

@@ -1,19 +1,19 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.experiments.jmh.JmhPlan;
-import io.rvi.bench.analysis.internal.experiments.jmh.Losses;
-import io.rvi.bench.analysis.internal.figures.RunData;
-import io.rvi.bench.analysis.internal.judgements.RunVerdict;
-import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ParitySheet;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.RunInputs;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
+import io.rvi.bench.internal.experiments.jmh.JmhPlan;
+import io.rvi.bench.internal.experiments.jmh.Losses;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;

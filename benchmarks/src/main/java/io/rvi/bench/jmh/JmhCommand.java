@@ -1,12 +1,12 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,12 +1,12 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.JmhParameters;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;

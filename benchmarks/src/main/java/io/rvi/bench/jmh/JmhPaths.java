@@ -1,8 +1,8 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.stored.Places;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.stored.Places;
 import io.rvi.bench.lab.internal.host.TemporaryDirectory;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;

@@ -1,11 +1,5 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.engine.Planner;
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
-import io.rvi.bench.analysis.internal.experiments.jmh.JmhAnalysis;
-import io.rvi.bench.analysis.internal.experiments.jmh.JmhPlan;
-import io.rvi.bench.analysis.internal.stored.RunFiles;
-import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
@@ -16,8 +10,14 @@ import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
+import io.rvi.bench.internal.experiments.jmh.JmhPlan;
 import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.ShellWords;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;

@@ -1,13 +1,13 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.engine.Planner;
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
-import io.rvi.bench.analysis.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.LoadScope;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.warmup.WarmUpLimits;

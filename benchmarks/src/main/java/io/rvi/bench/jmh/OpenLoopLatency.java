@@ -1,12 +1,12 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.PacedFloor;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.LoadResult;

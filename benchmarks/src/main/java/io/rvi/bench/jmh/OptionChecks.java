@@ -1,6 +1,6 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.input.Problems;
 import java.util.ArrayList;
 import java.util.Arrays;

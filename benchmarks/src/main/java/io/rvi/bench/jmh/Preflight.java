@@ -2,8 +2,6 @@ package io.rvi.bench.jmh;
 
 import io.rvi.api.Consistency;
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
-import io.rvi.bench.analysis.internal.experiments.outage.OutageAnalysis;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.WorkloadKeys;
@@ -11,6 +9,8 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.HostRoles;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.outage.OutageAnalysis;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LabException;

@@ -1,11 +1,11 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.cli.internal.ShellWords;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.internal.KeyHints;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;

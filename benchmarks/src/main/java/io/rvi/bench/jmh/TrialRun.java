@@ -1,8 +1,5 @@
 package io.rvi.bench.jmh;
 
-import io.rvi.bench.analysis.internal.engine.Planner;
-import io.rvi.bench.analysis.internal.experiments.jmh.TrialScores;
-import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
 import io.rvi.bench.experiment.CrashFinding;
@@ -13,8 +10,11 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.internal.analysis.Planner;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
+import io.rvi.bench.internal.experiments.jmh.TrialScores;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.stats.Mark;

@@ -3,13 +3,13 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.engine.Analyses;
-import io.rvi.bench.analysis.internal.experiments.attach.AttachPlan;
-import io.rvi.bench.analysis.internal.experiments.attach.Disturbance;
-import io.rvi.bench.analysis.internal.figures.RunData;
-import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.tools.attach.report.AttachPlan;
+import io.rvi.bench.internal.tools.attach.report.Disturbance;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;

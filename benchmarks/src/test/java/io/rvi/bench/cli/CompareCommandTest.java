@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.experiments.jmh.JmhAnalysis;
-import io.rvi.bench.analysis.internal.figures.RunData;
-import io.rvi.bench.analysis.internal.figures.description.DescribedFigure;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;

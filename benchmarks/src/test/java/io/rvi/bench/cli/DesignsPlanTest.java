@@ -3,8 +3,6 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.analysis.internal.figures.DecisionTables;
-import io.rvi.bench.analysis.internal.stored.plan.LoadLevel;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
@@ -18,6 +16,8 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.stats.SampleSize;
 import java.time.Duration;

@@ -2,8 +2,6 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.stored.Deviations;
-import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.config.RunKeys;
@@ -11,6 +9,8 @@ import io.rvi.bench.internal.engine.ConfigJson;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.report.ReportFiles;

@@ -2,11 +2,11 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.experiments.distance.DistanceFigures;
-import io.rvi.bench.analysis.internal.experiments.distance.Windows;
-import io.rvi.bench.analysis.internal.figures.RunData;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.internal.experiments.distance.DistanceFigures;
+import io.rvi.bench.internal.experiments.distance.Windows;
+import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;

@@ -3,8 +3,8 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.stored.Catalog;
 import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleWriter;

@@ -2,12 +2,12 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.engine.Analyses;
-import io.rvi.bench.analysis.internal.figures.RunData;
-import io.rvi.bench.analysis.internal.judgements.RunVerdict;
-import io.rvi.bench.analysis.internal.stored.RunFiles;
 import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;

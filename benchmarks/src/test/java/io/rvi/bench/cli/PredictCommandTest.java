@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.figures.model.Design;
-import io.rvi.bench.analysis.internal.figures.model.Estimate;
-import io.rvi.bench.analysis.internal.figures.model.Extrapolation;
-import io.rvi.bench.analysis.internal.figures.model.LatencyModel;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
+import io.rvi.bench.internal.tools.predict.Design;
+import io.rvi.bench.internal.tools.predict.Estimate;
+import io.rvi.bench.internal.tools.predict.Extrapolation;
+import io.rvi.bench.internal.tools.predict.LatencyModel;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
 import java.io.ByteArrayOutputStream;

@@ -3,8 +3,6 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rvi.bench.analysis.internal.figures.Groups;
-import io.rvi.bench.analysis.internal.figures.SharedClusters;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.ParitySheet;
@@ -18,6 +16,8 @@ import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.SharedClusters;
 import io.rvi.bench.jmh.JmhCommand;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;

@@ -3,14 +3,14 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.stored.Interruptions;
-import io.rvi.bench.analysis.internal.stored.Interruptions.Interruption;
-import io.rvi.bench.analysis.internal.stored.MeaningFiles;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.resume.Journal;
+import io.rvi.bench.internal.stored.Interruptions;
+import io.rvi.bench.internal.stored.Interruptions.Interruption;
+import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;

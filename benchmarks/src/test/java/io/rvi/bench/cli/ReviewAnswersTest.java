@@ -2,9 +2,9 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
-import io.rvi.bench.analysis.internal.documents.review.Answer;
-import io.rvi.bench.analysis.internal.documents.review.Requirements;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.tools.review.Answer;
+import io.rvi.bench.internal.tools.review.Requirements;
 import io.rvi.bench.report.PublishedReview;
 import java.io.IOException;
 import java.util.List;

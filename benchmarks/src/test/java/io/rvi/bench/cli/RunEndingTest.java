@@ -3,14 +3,14 @@ package io.rvi.bench.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.judgements.RunVerdict;
-import io.rvi.bench.analysis.internal.stored.meaning.Problem;
-import io.rvi.bench.analysis.internal.stored.meaning.Severity;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.ConfigFile;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.Lab;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,9 +2,6 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.figures.DecisionTables;
-import io.rvi.bench.analysis.internal.figures.LoadFigures;
-import io.rvi.bench.analysis.internal.figures.SharedClusters;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
@@ -14,6 +11,9 @@ import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.SharedClusters;
 import io.rvi.bench.lab.Lab;
 import java.util.List;
 import java.util.Map;

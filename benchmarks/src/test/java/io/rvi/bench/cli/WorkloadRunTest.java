@@ -2,9 +2,6 @@ package io.rvi.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.engine.RunReport;
-import io.rvi.bench.analysis.internal.figures.RunData;
-import io.rvi.bench.analysis.internal.figures.SharedClusters;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
@@ -13,6 +10,9 @@ import io.rvi.bench.experiment.FlawedBackends;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.SharedClusters;
 import io.rvi.bench.report.Export;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;

@@ -3,9 +3,9 @@ package io.rvi.bench.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.analysis.internal.stored.Deviations;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.Lab;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.rvi.bench.extension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.engine.ExperimentAnalysis;
 import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.ResultId;

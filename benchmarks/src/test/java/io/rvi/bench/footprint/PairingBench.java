@@ -2,12 +2,12 @@ package io.rvi.bench.footprint;
 
 import io.rvi.api.LogClient;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.analysis.internal.figures.PairedRatio;
-import io.rvi.bench.analysis.internal.figures.PairedRatio.Series;
 import io.rvi.bench.check.internal.Payloads;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
+import io.rvi.bench.internal.figures.PairedRatio;
+import io.rvi.bench.internal.figures.PairedRatio.Series;
 import io.rvi.bench.internal.trial.ClusterWarmUp;
 import io.rvi.bench.internal.trial.LoadedCluster;
 import io.rvi.bench.internal.trial.PairedGroup;

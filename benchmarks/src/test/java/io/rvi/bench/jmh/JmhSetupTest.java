@@ -3,12 +3,12 @@ package io.rvi.bench.jmh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.analysis.internal.experiments.jmh.Combination;
-import io.rvi.bench.analysis.internal.figures.Pairing;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

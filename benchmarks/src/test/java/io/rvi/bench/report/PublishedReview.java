@@ -1,8 +1,8 @@
 package io.rvi.bench.report;
 
-import io.rvi.bench.analysis.internal.documents.review.Review;
-import io.rvi.bench.analysis.internal.engine.StoredReview;
-import io.rvi.bench.analysis.internal.stored.Catalog;
+import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.tools.review.Review;
+import io.rvi.bench.internal.tools.review.StoredReview;
 import io.rvi.bench.result.BundleException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.documents.render.Sentence;
-import io.rvi.bench.analysis.internal.documents.review.Requirements;
-import io.rvi.bench.analysis.internal.documents.review.Review;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.tools.review.Requirements;
+import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.model.internal.Survival;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.engine.StoredReport;
-import io.rvi.bench.analysis.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;

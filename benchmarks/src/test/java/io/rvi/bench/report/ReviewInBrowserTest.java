@@ -2,10 +2,10 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rvi.bench.analysis.internal.documents.render.Block;
-import io.rvi.bench.analysis.internal.documents.render.TextRenderer;
-import io.rvi.bench.analysis.internal.documents.review.Requirements;
-import io.rvi.bench.analysis.internal.engine.StoredReport;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.tools.review.Requirements;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;

@@ -4,7 +4,7 @@ import static io.rvi.bench.docs.Page.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rvi.bench.analysis.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.stats.Mark;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package io.rvi.bench.cli.internal;
 
-import io.rvi.bench.analysis.internal.judgements.RunVerdict;
-import io.rvi.bench.analysis.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Severity;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.stored.plan.LoadLevel;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
@@ -10,6 +9,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Environment;

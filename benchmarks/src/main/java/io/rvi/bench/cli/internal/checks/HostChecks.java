@@ -1,13 +1,13 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.analysis.internal.figures.description.BasisBuilder;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.HostLimits;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.internal.engine.survey.Survey;
+import io.rvi.bench.internal.figures.description.BasisBuilder;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;

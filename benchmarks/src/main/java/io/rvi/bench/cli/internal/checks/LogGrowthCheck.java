@@ -1,9 +1,5 @@
 package io.rvi.bench.cli.internal.checks;
 
-import io.rvi.bench.analysis.internal.figures.Groups;
-import io.rvi.bench.analysis.internal.figures.Pairing;
-import io.rvi.bench.analysis.internal.figures.SharedClusters;
-import io.rvi.bench.analysis.internal.stored.plan.Layouts;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;
@@ -15,6 +11,10 @@ import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.SharedClusters;
+import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;

@@ -1,12 +1,12 @@
 package io.rvi.bench.cli.internal.checks;
 
-import io.rvi.bench.analysis.internal.figures.CellFilter;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.ClusterSpec;

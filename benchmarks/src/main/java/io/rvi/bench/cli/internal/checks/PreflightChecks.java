@@ -2,13 +2,13 @@ package io.rvi.bench.cli.internal.checks;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.rvi.bench.analysis.internal.stored.Places;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.cli.internal.Terminal;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.stored.Places;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.ExternalZooKeeper;
 import io.rvi.bench.lab.LoopVolume;

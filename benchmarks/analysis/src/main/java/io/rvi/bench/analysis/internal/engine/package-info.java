@@ -1,9 +1,0 @@
-/**
- * Calls every experiment's analysis to order a plan, judge a run and derive its report, without
- * depending on any specific experiment. Start with {@code ExperimentAnalysis}, and then read {@code
- * RunReport}.
- */
-@NullMarked
-package io.rvi.bench.analysis.internal.engine;
-
-import org.jspecify.annotations.NullMarked;

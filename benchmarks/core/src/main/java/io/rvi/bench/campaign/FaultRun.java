@@ -1,0 +1,40 @@
+package io.rvi.bench.campaign;
+
+import io.rvi.bench.experiment.internal.audit.Audits;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.LabException;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Runs the fault trials of a run one at a time, each on a fresh cluster. */
+public final class FaultRun {
+  /** The name of a trial's history file. */
+  public static final String HISTORY = RunFiles.FAULT_HISTORY;
+
+  private final Lab lab;
+
+  /** Creates a runner that starts its clusters in the given lab. */
+  public FaultRun(Lab lab) {
+    this.lab = lab;
+  }
+
+  /**
+   * Runs one trial. A failure is returned in the finding rather than thrown, so that the remaining
+   * trials can run.
+   *
+   * @param history the file to write the history to; its directory must exist
+   */
+  public FaultFinding run(FaultStep step, Path history) throws InterruptedException {
+    try {
+      FaultTrialFinding found = new FaultTrial(step.plan(), history).run(lab);
+      return new FaultFinding(
+          FaultRecord.of(step, found.faults()),
+          found.verdict(),
+          Audits.ackedBeforeLast(history, found.faults().events()));
+    } catch (StartException | IOException | LabException e) {
+      return new FaultFinding(FaultRecord.failed(step, String.valueOf(e.getMessage())), null);
+    }
+  }
+}

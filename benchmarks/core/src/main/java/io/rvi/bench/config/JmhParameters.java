@@ -1,0 +1,235 @@
+package io.rvi.bench.config;
+
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Translates the configuration keys that describe a cluster into JMH parameters. A key that the
+ * user did not set leaves the benchmark's default alone, and an explicit {@code -p} wins.
+ */
+public final class JmhParameters {
+  /** The parameters that stand for the keys of a workload file. */
+  private static final Map<String, Setting<?>> WORKLOAD =
+      Map.of(
+          "partitions", WorkloadKeys.PARTITIONS,
+          "producers", WorkloadKeys.PRODUCERS,
+          "consumers", WorkloadKeys.CONSUMERS,
+          "recordBytes", RunKeys.RECORD_BYTES,
+          "ratePerSecond", RunKeys.RATE_PER_SECOND,
+          "seconds", RunKeys.DURATION,
+          "warmUpSeconds", RunKeys.WARMUP);
+
+  private final ConfigLayers layers;
+  private final Function<String, Collection<String>> explicit;
+  private final Map<String, List<String>> values = new TreeMap<>();
+  private final Set<String> used = new HashSet<>();
+  private final List<Deviation> unhonoured = new ArrayList<>();
+
+  /**
+   * Reads and checks a configuration.
+   *
+   * @param explicit the values given with {@code -p} for a parameter; empty if there are none
+   * @throws ConfigException naming the key and its origin
+   */
+  public JmhParameters(
+      Collection<LogBackend> backends,
+      ConfigSources sources,
+      Function<String, Collection<String>> explicit) {
+    Problems problems = new Problems();
+    Map<Setting<?>, String> overridden = new HashMap<>();
+    WORKLOAD.forEach(
+        (parameter, key) -> {
+          if (!explicit.apply(parameter).isEmpty()) {
+            overridden.put(key, "-p " + parameter);
+          }
+        });
+    this.layers = new ConfigLayers(backends, sources, sources.readFile(), overridden, problems);
+    if (explicit.apply("backend").isEmpty()) {
+      layers.checkBackends(problems);
+    }
+    problems.throwIfAny();
+    used.add(RunKeys.BACKEND_PATH.key());
+    this.explicit = explicit;
+    map("backend", RunKeys.BACKEND, names -> names);
+    map("replicas", RunKeys.REPLICAS, JmhParameters::texts);
+    map("flush", RunKeys.FLUSH, JmhParameters::texts);
+    map("recordBytes", RunKeys.RECORD_BYTES, bytes -> texts(List.of(bytes)));
+    map("topology", RunKeys.TOPOLOGY, topology -> texts(List.of(topology)));
+    map("dataDir", RunKeys.WORK, work -> List.of(layers.expand(work)));
+    mapWorkload();
+    mapSettings();
+    mapHosts();
+  }
+
+  private void mapHosts() {
+    Collection<String> topologies =
+        values.getOrDefault("topology", List.copyOf(explicit.apply("topology")));
+    List<Topology> remote =
+        Stream.of(Topology.values())
+            .filter(Topology::isRemote)
+            .filter(
+                one ->
+                    topologies.stream().anyMatch(name -> name.strip().equalsIgnoreCase(one.name())))
+            .toList();
+    if (remote.size() > 1) {
+      throw new ConfigException("-p topology: hosts and kubernetes need separate runs; give one");
+    }
+    for (Topology topology : remote) {
+      HostKeys.of(topology).forEach(key -> used.add(key.key()));
+      List<HostSpec> hosts =
+          HostKeys.hosts(
+              topology, layers, (key, reason) -> add(key, Deviations.Kind.UNSUPPORTED, reason));
+      values.put("hostsFile", List.of(HostSpec.write(hosts).toString()));
+    }
+  }
+
+  /** The configured values by parameter; explicit settings go after the configured ones. */
+  public Map<String, List<String>> values() {
+    return Map.copyOf(values);
+  }
+
+  /** What was asked for and does not take effect as written. */
+  public List<Deviation> deviations() {
+    return Stream.of(layers.deviations(), unhonoured, unused()).flatMap(List::stream).toList();
+  }
+
+  private void add(Setting<?> key, Deviations.Kind kind, String reason) {
+    unhonoured.add(new Deviation(key.key(), layers.origin(key.key()), kind, reason));
+  }
+
+  private List<Deviation> unused() {
+    return layers.assignments(layers.backends()).stream()
+        .filter(given -> given.origin().isUsers() && !used.contains(given.key()))
+        .map(
+            given ->
+                new Deviation(
+                    given.key(), given.origin(), Deviations.Kind.UNUSED, whyUnused(given.key())))
+        .toList();
+  }
+
+  /** The directory for result bundles. A caller that asks for it gets no warning about the key. */
+  public Path output() {
+    used.add(RunKeys.OUTPUT.key());
+    return Path.of(layers.expand(layers.value(RunKeys.OUTPUT)));
+  }
+
+  /** The value of {@code fsyncDelay}. A caller that asks for it gets no warning about the key. */
+  public String fsyncDelay() {
+    used.add(FsyncDelay.KEY.key());
+    return layers.value(FsyncDelay.KEY);
+  }
+
+  /** One warning for each key that the user set and that does not take full effect. */
+  public List<String> warnings() {
+    return Stream.of(
+            Deviation.notes(layers.deviations()).stream(),
+            Deviation.notes(unhonoured).stream(),
+            unused().stream().map(one -> layers.at(one.key()) + one.reason()))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  /** Without a workload file, a run's rate and times leave the benchmarks' defaults alone. */
+  private void mapWorkload() {
+    WorkloadKeys.LAYOUT.forEach(key -> map(key.key(), key, count -> texts(List.of(count))));
+    used.add(WorkloadKeys.FILE.key());
+    if (!layers.value(WorkloadKeys.FILE).equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
+      map("ratePerSecond", RunKeys.RATE_PER_SECOND, rate -> texts(List.of(rate)));
+      map("seconds", RunKeys.DURATION, JmhParameters::seconds);
+      map("warmUpSeconds", RunKeys.WARMUP, JmhParameters::seconds);
+    }
+  }
+
+  /** Rounded up. */
+  private static List<String> seconds(Duration time) {
+    return texts(List.of(time.plusSeconds(1).minusNanos(1).toSeconds()));
+  }
+
+  private String whyUnused(String key) {
+    for (Setting<?> host : HostKeys.ALL) {
+      if (host.key().equals(key)) {
+        return "not used, because the topology is not " + HostKeys.topologyOf(host);
+      }
+    }
+    if (key.equals(RunKeys.OUTPUT.key())) {
+      return "not used, because only \"rvi jmh\" writes a bundle";
+    }
+    if (key.equals(RunKeys.PRESET.key())) {
+      return "JMH uses only the preset's backend settings";
+    }
+    return layers.backends().stream().anyMatch(backend -> key.startsWith(backend + "."))
+        ? "not used, because that backend is not selected"
+        : "not used by JMH; -lp lists the parameters that -p can set";
+  }
+
+  private <T> void map(String parameter, Setting<T> setting, Function<T, List<String>> texts) {
+    used.add(setting.key());
+    if (!layers.isUsers(setting)) {
+      return;
+    }
+    List<String> configured = texts.apply(layers.value(setting));
+    List<String> given = explicit.apply(parameter).stream().map(String::strip).toList();
+    if (given.isEmpty()) {
+      values.put(parameter, configured);
+    } else if (!Set.copyOf(texts(given)).equals(Set.copyOf(texts(configured)))
+        && layers.deviations().stream().noneMatch(one -> one.key().equals(setting.key()))) {
+      add(setting, Deviations.Kind.OVERRIDDEN, "overridden by -p " + parameter);
+    }
+  }
+
+  private static List<String> texts(List<?> items) {
+    return items.stream().map(item -> item.toString().toLowerCase(Locale.ROOT)).toList();
+  }
+
+  private Collection<String> backends() {
+    return explicit.apply("backend").isEmpty()
+        ? layers.value(RunKeys.BACKEND)
+        : explicit.apply("backend").stream().map(SettingType.NAME::parse).toList();
+  }
+
+  /** JMH crosses all parameters, so a single value carries the settings of every backend. */
+  private void mapSettings() {
+    ConfigLayers.COMMON.forEach(setting -> used.add(setting.key()));
+    List<String> settings = new ArrayList<>();
+    for (String backend : backends()) {
+      used.addAll(layers.keysOf(backend));
+      layers.textsOf(backend).forEach((key, text) -> settings.add(setting(backend, key, text)));
+    }
+    if (!settings.isEmpty()) {
+      values.put("settings", List.of(String.join(";", settings)));
+    }
+  }
+
+  private static String setting(String backend, String key, String text) {
+    if (text.contains(";")) {
+      throw new ConfigException(
+          backend
+              + "."
+              + key
+              + ": a semicolon separates settings in JMH; remove it from the value");
+    }
+    return backend + ":" + key + "=" + text;
+  }
+}

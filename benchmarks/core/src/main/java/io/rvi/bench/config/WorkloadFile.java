@@ -1,0 +1,309 @@
+package io.rvi.bench.config;
+
+import io.rvi.bench.config.internal.DriverFile;
+import io.rvi.bench.config.internal.GivenValues.Sourced;
+import io.rvi.bench.config.internal.Input;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.config.internal.YamlNode;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.stored.Deviations.Kind;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.SettingType;
+import io.rvi.spi.Settings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Translates an OpenMessaging Benchmark workload into run keys, and names what it cannot. */
+final class WorkloadFile {
+  private static final String TOPICS = "topics";
+  private static final String PARTITIONS = "partitionsPerTopic";
+  private static final String PRODUCERS = "producersPerTopic";
+  private static final String SUBSCRIPTIONS = "subscriptionsPerTopic";
+  private static final String CONSUMERS = "consumerPerSubscription";
+  private static final String SIZE = "messageSize";
+  private static final String RATE = "producerRate";
+  private static final String DURATION = "testDurationMinutes";
+  private static final String WARMUP = "warmupDurationMinutes";
+
+  private static final List<String> NUMBERS =
+      List.of(
+          TOPICS, PARTITIONS, PRODUCERS, SUBSCRIPTIONS, CONSUMERS, SIZE, RATE, DURATION, WARMUP);
+
+  private static final int DURATION_MINUTES_MAX = 24 * 60;
+  private static final int WARMUP_MINUTES_MAX = 59;
+
+  private static final String PAYLOAD = "payloads are always random bytes";
+  private static final String BACKLOG = "consumers read from the start and build no backlog";
+
+  /** A field without a key. Values that match {@code harmless} ask for what rvi does anyway. */
+  private record Unsupported(String field, String harmless, String reason) {}
+
+  private static final List<Unsupported> UNSUPPORTED =
+      List.of(
+          new Unsupported("payloadFile", "", PAYLOAD),
+          new Unsupported("useRandomizedPayloads", "true|false", PAYLOAD),
+          new Unsupported("randomBytesRatio", "1(\\.0*)?", PAYLOAD),
+          new Unsupported("randomizedPayloadPoolSize", "0", "no two records share a payload"),
+          new Unsupported(
+              "keyDistributor", "NO_KEY", "records have no keys, and go to the partitions in turn"),
+          new Unsupported("consumerBacklogSizeGB", "0", BACKLOG),
+          new Unsupported("backlogDrainRatio", "1(\\.0*)?", BACKLOG));
+
+  private static final List<String> FIELDS =
+      Stream.of(List.of("name"), NUMBERS, UNSUPPORTED.stream().map(Unsupported::field).toList())
+          .flatMap(List::stream)
+          .toList();
+
+  private final Map<String, Input> fields = new LinkedHashMap<>();
+  private final Map<String, Sourced> values = new LinkedHashMap<>();
+  private final List<Deviation> deviations = new ArrayList<>();
+  private final Function<Setting<?>, Optional<String>> override;
+  private final Problems problems;
+
+  /**
+   * Reads a file and reports its invalid values to {@code problems}.
+   *
+   * @param override the key or parameter with which the user set a key, if any; it wins
+   * @param partitions the partitions if the file sets none or is overridden
+   */
+  WorkloadFile(
+      ConfigFile file,
+      Function<Setting<?>, Optional<String>> override,
+      int partitions,
+      Problems problems) {
+    this.override = override;
+    this.problems = problems;
+    List<Input> inputs = Input.of(file);
+    DriverFile.refuse(file, inputs);
+    inputs.forEach(this::add);
+    if (NUMBERS.stream().noneMatch(fields::containsKey)) {
+      throw new ConfigException(
+          "file "
+              + file.path()
+              + ": is not an OpenMessaging Benchmark workload, which has fields such as "
+              + (PARTITIONS + " and " + RATE + "; give a file of rvi's own keys with -c"));
+    }
+    mapLayout(partitions);
+    number(SIZE).ifPresent(bytes -> set(RunKeys.RECORD_BYTES, SIZE, bytes + "B"));
+    number(RATE).ifPresent(this::mapRate);
+    number(DURATION)
+        .ifPresent(
+            minutes -> setAtMost(RunKeys.DURATION, DURATION, minutes, DURATION_MINUTES_MAX, "min"));
+    number(WARMUP)
+        .ifPresent(
+            minutes -> setAtMost(RunKeys.WARMUP, WARMUP, minutes, WARMUP_MINUTES_MAX, "min"));
+    for (Unsupported one : UNSUPPORTED) {
+      if (fields.containsKey(one.field()) && !text(one.field()).matches("(?i)" + one.harmless())) {
+        note(one.field(), Kind.UNSUPPORTED, "not honoured: " + one.reason());
+      }
+    }
+  }
+
+  /** Whether a key of a configuration file shows that the file is a workload instead. */
+  static boolean isField(Input input) {
+    return input.origin().kind() == Origin.Kind.FILE && input.key().equals(PARTITIONS);
+  }
+
+  /** The texts that it sets, by key. */
+  Map<String, Sourced> values() {
+    return values;
+  }
+
+  /** The fields that do not take effect as written. */
+  List<Deviation> deviations() {
+    return deviations;
+  }
+
+  /**
+   * Shortens the file's times until a load at this rate fits into the client's memory. The rate
+   * stays, because it decides the latency. The warm-up gives way only down to half of the load.
+   */
+  void shorten(int rate, Duration warmUp, Duration measured) {
+    Duration room = Duration.ofSeconds(KeyChecks.APPENDS_MAX / rate);
+    if (warmUp.plus(measured).compareTo(room) <= 0) {
+      return;
+    }
+    boolean ownsDuration = values.containsKey(RunKeys.DURATION.key());
+    Duration least =
+        ownsDuration ? Collections.min(List.of(measured, room.dividedBy(2))) : measured;
+    Duration left = room.minus(shorten(RunKeys.WARMUP, WARMUP, warmUp, room.minus(least), rate));
+    var unused = shorten(RunKeys.DURATION, DURATION, measured, left, rate);
+  }
+
+  /** Returns the time in effect. A time that the file did not set is left alone. */
+  private Duration shorten(
+      Setting<Duration> key, String field, Duration time, Duration max, int rate) {
+    long seconds = max.toSeconds();
+    if (!values.containsKey(key.key()) || time.compareTo(max) <= 0 || seconds < 1) {
+      return time;
+    }
+    values.put(key.key(), new Sourced(seconds + "s", input(field).origin()));
+    deviations.removeIf(earlier -> earlier.key().equals(input(field).key()));
+    note(
+        field,
+        Kind.REDUCED,
+        "not honoured: a load has at most %s appends, so at %s/s it is %ss instead of %smin"
+            .formatted(KeyChecks.APPENDS_MAX, rate, seconds, text(field)));
+    return Duration.ofSeconds(seconds);
+  }
+
+  private void add(Input input) {
+    String field = FIELDS.stream().filter(input.key()::equalsIgnoreCase).findAny().orElse("");
+    if (field.isEmpty()) {
+      // Forks of the benchmark add fields of their own.
+      String hint = Settings.suggestion(input.key(), FIELDS).replaceFirst("; known: .*", "");
+      note(input, Kind.UNKNOWN, "not honoured: unknown field" + hint);
+    } else if (!(input.value() instanceof YamlNode.Empty) && fields.put(field, input) != null) {
+      problems.add(input.key(), input.origin(), "is given twice; remove one");
+    }
+  }
+
+  /** Backends replicate each partition by itself, so one topic can stand for several. */
+  private void mapLayout(int otherwise) {
+    long topics = number(TOPICS).orElse(1);
+    if (topics > 1) {
+      note(
+          TOPICS,
+          Kind.UNSUPPORTED,
+          "not honoured: one topic gets the partitions, producers and consumers of all " + topics);
+    }
+    number(PARTITIONS)
+        .ifPresent(
+            each ->
+                setAtMost(
+                    WorkloadKeys.PARTITIONS,
+                    PARTITIONS,
+                    topics * each,
+                    WorkloadKeys.PARTITIONS_MAX,
+                    ""));
+    number(PRODUCERS)
+        .ifPresent(
+            each ->
+                setAtMost(
+                    WorkloadKeys.PRODUCERS,
+                    PRODUCERS,
+                    topics * each,
+                    WorkloadKeys.CLIENTS_MAX,
+                    ""));
+    long groups = number(SUBSCRIPTIONS).orElse(1);
+    if (groups > 1) {
+      note(
+          SUBSCRIPTIONS,
+          Kind.UNSUPPORTED,
+          "not honoured: there is one consumer group, so each record is read once");
+    }
+    OptionalLong each = number(CONSUMERS);
+    if (groups == 0) {
+      set(WorkloadKeys.CONSUMERS, SUBSCRIPTIONS, "0");
+    } else if (each.isPresent()) {
+      Sourced own = values.get(WorkloadKeys.PARTITIONS.key());
+      long partitions = own == null ? otherwise : Long.parseLong(own.text());
+      long wanted = topics * each.getAsLong();
+      if (wanted <= partitions
+          || partitions > WorkloadKeys.CLIENTS_MAX
+          || override.apply(WorkloadKeys.CONSUMERS).isPresent()) {
+        setAtMost(WorkloadKeys.CONSUMERS, CONSUMERS, wanted, WorkloadKeys.CLIENTS_MAX, "");
+      } else {
+        set(WorkloadKeys.CONSUMERS, CONSUMERS, "" + partitions);
+        note(
+            CONSUMERS,
+            Kind.REDUCED,
+            "not honoured: each partition has one consumer, so "
+                + partitions
+                + " of "
+                + wanted
+                + " run");
+      }
+    }
+  }
+
+  /** Most published rates are meant for several machines, so those files must still be usable. */
+  private void mapRate(long rate) {
+    Setting<Integer> key = RunKeys.RATE_PER_SECOND;
+    String complaint = key.check().apply((int) rate);
+    if (complaint.isEmpty() || override.apply(key).isPresent()) {
+      set(key, RATE, "" + rate);
+    } else {
+      String reason =
+          rate == 0
+              ? "0 asks for the highest sustainable rate, which experiment=rate finds"
+              : "ratePerSecond " + complaint + ", not " + rate;
+      note(
+          RATE,
+          Kind.UNSUPPORTED,
+          "not honoured: " + reason + "; the default rate applies unless you set ratePerSecond");
+    }
+  }
+
+  private void setAtMost(Setting<?> key, String field, long wanted, long max, String unit) {
+    set(key, field, Math.min(wanted, max) + unit);
+    if (wanted > max && override.apply(key).isEmpty()) {
+      String limit =
+          "%s is limited to %s%s instead of %s%s".formatted(key.key(), max, unit, wanted, unit);
+      note(field, Kind.REDUCED, "not honoured: " + limit);
+    }
+  }
+
+  private void set(Setting<?> key, String field, String text) {
+    Optional<String> winner = override.apply(key);
+    if (winner.isPresent()) {
+      note(field, Kind.OVERRIDDEN, "overridden by " + winner.get());
+      return;
+    }
+    try {
+      values.put(key.key(), new Sourced(key.normalize(text), input(field).origin()));
+    } catch (SettingException e) {
+      problems.add(
+          field,
+          input(field).origin(),
+          "as " + key.key() + ", " + e.complaint() + "; change it or set " + key.key());
+    }
+  }
+
+  private OptionalLong number(String field) {
+    if (!fields.containsKey(field)) {
+      return OptionalLong.empty();
+    }
+    int min = field.equals(TOPICS) ? 1 : 0;
+    Setting<Integer> setting =
+        new Setting<>(
+            field, SettingType.INT, "1", "", n -> n < min ? "must be at least " + min : "");
+    try {
+      return OptionalLong.of(setting.parse(text(field)));
+    } catch (SettingException e) {
+      problems.add(field, input(field).origin(), e.complaint());
+      return OptionalLong.empty();
+    }
+  }
+
+  private String text(String field) {
+    YamlNode value = input(field).value();
+    return value instanceof YamlNode.Scalar scalar
+        ? scalar.text().strip()
+        : value.toJson().toString();
+  }
+
+  private Input input(String field) {
+    return Objects.requireNonNull(fields.get(field));
+  }
+
+  private void note(String field, Kind kind, String text) {
+    note(input(field), kind, text);
+  }
+
+  private void note(Input input, Kind kind, String text) {
+    deviations.add(new Deviation(input.key(), input.origin(), kind, text));
+  }
+}

@@ -1,0 +1,88 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.internal.analysis.ClaimJudge;
+import io.rvi.bench.internal.figures.RunData;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The verdicts of a run on claims C01 to C40. {@code docs/reference/claims.md} has the rules.
+ *
+ * @param claims ordered by id
+ */
+public record Claims(List<Claim> claims) {
+  public Claims {
+    claims = List.copyOf(claims);
+  }
+
+  /** The verdict on a claim. */
+  public enum Status {
+    /** The data agree with the claim, and the sample is large enough. */
+    CONFIRMED,
+    /** The data contradict it. */
+    REFUTED,
+    /** The data neither confirm nor refute it. */
+    INCONCLUSIVE,
+    /** The run has no data on it. */
+    NOT_RUN;
+
+    /** Such as {@code not run}. */
+    public String words() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
+
+  /**
+   * One claim.
+   *
+   * @param id such as C01
+   * @param seen the observation with its numbers; if the claim was not tested, why not or how to
+   *     test it
+   * @param trials the number of trials behind the observation
+   * @param data the derived files that hold the data
+   * @param direction whether a predicted effect exists; null if the claim has no separate size
+   * @param size whether it is as large as predicted; null in the same case
+   */
+  public record Claim(
+      String id,
+      String claim,
+      Status status,
+      String expected,
+      String seen,
+      int trials,
+      List<String> data,
+      @Nullable Part direction,
+      @Nullable Part size) {
+    public Claim {
+      data = List.copyOf(data);
+    }
+
+    /** A claim with a single verdict. */
+    public Claim(
+        String id,
+        String claim,
+        Status status,
+        String expected,
+        String seen,
+        int trials,
+        List<String> data) {
+      this(id, claim, status, expected, seen, trials, data, null, null);
+    }
+
+    /** Such as {@code confirmed}, or {@code direction confirmed, size refuted}. */
+    public String verdict() {
+      return direction == null || size == null || direction.status == size.status
+          ? status.words()
+          : "direction " + direction.status.words() + ", size " + size.status.words();
+    }
+  }
+
+  /** The verdict on an effect's direction or size, and its criterion. */
+  public record Part(Status status, String expected) {}
+
+  /** Judges the claims of a run. */
+  public static Claims of(Plan plan, Findings findings) {
+    return ClaimJudge.of(new RunData(plan, findings, null));
+  }
+}

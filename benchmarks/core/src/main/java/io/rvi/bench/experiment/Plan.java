@@ -1,0 +1,215 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.analysis.RunConditions;
+import io.rvi.bench.internal.analysis.StepOrder;
+import io.rvi.bench.internal.stored.plan.Predictions;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.load.Calibration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a run will measure, in which order, and what theory predicts. It is stored as JSON before
+ * the first cell starts.
+ *
+ * @param name the preset or experiment
+ * @param seed decides the order of the steps and all random choices in them
+ * @param repetitions fresh clusters per cell, 1 or more
+ * @param shape how each cell is measured
+ * @param outages outages to measure; null for none
+ * @param durability trials of power losses and unsafe settings; null for none
+ * @param slow trials of slow followers and a cut link; null for none
+ * @param rate the rate sweep; null for none
+ * @param load which cells get a load test, and how often; null for all, {@code repetitions} times
+ * @param steps in order, with baselines before and after their cells
+ * @param differences the avoidable differences between the backends' settings that the user
+ *     allowed, with their values
+ * @param rules the version of the rules that derive marks and verdicts, from 1 to {@link #RULES}
+ * @param extras trials that follow the steps and keep their findings in files of their own
+ */
+public record Plan(
+    String name,
+    long seed,
+    int repetitions,
+    Shape shape,
+    List<Cell> cells,
+    @Nullable OutagePlan outages,
+    @Nullable DurabilityPlan durability,
+    @Nullable SlowPlan slow,
+    @Nullable RatePlan rate,
+    @Nullable LoadScope load,
+    List<Step> steps,
+    List<Prediction> predictions,
+    List<String> differences,
+    int rules,
+    List<Extra> extras) {
+  /**
+   * The rules of new runs; docs/reference/compatibility.md lists what each version changed. A
+   * bundle is always derived under the rules it was recorded with.
+   */
+  public static final int RULES = 15;
+
+  /** One trial of an experiment that has no {@link Step} type of its own. */
+  public record Extra(String experiment, Cell cell, int fork) {}
+
+  public Plan {
+    cells = List.copyOf(cells);
+    steps = List.copyOf(steps);
+    predictions = List.copyOf(predictions);
+    differences = List.copyOf(differences);
+    extras = List.copyOf(extras);
+    if (rules < 1 || rules > RULES) {
+      throw new IllegalArgumentException(
+          "rules version "
+              + rules
+              + " is not between 1 and "
+              + RULES
+              + "; use the rvi release that wrote this plan");
+    }
+  }
+
+  /** A plan under the current rules. */
+  public Plan(
+      String name,
+      long seed,
+      int repetitions,
+      Shape shape,
+      List<Cell> cells,
+      @Nullable OutagePlan outages,
+      @Nullable DurabilityPlan durability,
+      @Nullable SlowPlan slow,
+      @Nullable RatePlan rate,
+      @Nullable LoadScope load,
+      List<Step> steps,
+      List<Prediction> predictions,
+      List<String> differences) {
+    this(
+        name,
+        seed,
+        repetitions,
+        shape,
+        cells,
+        outages,
+        durability,
+        slow,
+        rate,
+        load,
+        steps,
+        predictions,
+        differences,
+        RULES,
+        List.of());
+  }
+
+  /**
+   * Plans a run. Cells with the same replica count, flush class and record size form a group, which
+   * is measured together with its baselines. The seed orders the groups and the cells in each.
+   *
+   * @param outages outages to measure after the cells; null for none
+   */
+  public static Plan of(
+      String name,
+      long seed,
+      int repetitions,
+      Shape shape,
+      List<Cell> cells,
+      @Nullable OutagePlan outages) {
+    return Planner.plan(
+        name, seed, repetitions, shape, cells, new Trials(outages, null, null, null));
+  }
+
+  /**
+   * The trials that follow the cells. A kind that is not planned is null.
+   *
+   * @param durability durability trials, which come last
+   * @param load which cells get a load test; null for all
+   */
+  public record Trials(
+      @Nullable OutagePlan outages,
+      @Nullable DurabilityPlan durability,
+      @Nullable SlowPlan slow,
+      @Nullable RatePlan rate,
+      @Nullable LoadScope load) {
+    /** Trials for a plan in which every cell gets a load test. */
+    public Trials(
+        @Nullable OutagePlan outages,
+        @Nullable DurabilityPlan durability,
+        @Nullable SlowPlan slow,
+        @Nullable RatePlan rate) {
+      this(outages, durability, slow, rate, null);
+    }
+  }
+
+  /** Plans a run with any kinds of trial. */
+  public static Plan ofAll(
+      String name, long seed, int repetitions, Shape shape, List<Cell> cells, Trials trials) {
+    return Planner.plan(name, seed, repetitions, shape, cells, trials);
+  }
+
+  /** The conditions that apply to all figures of the run, as phrases. */
+  public List<String> circumstances() {
+    return RunConditions.of(this);
+  }
+
+  /** The same plan, with what theory expects of each cell's latency on this machine. */
+  public Plan withCalibration(Calibration found) {
+    List<Prediction> all = new ArrayList<>(predictions);
+    Repetitions repeated = Repetitions.of(this);
+    cells.stream()
+        .filter(repeated::loads)
+        .forEach(cell -> all.addAll(Predictions.latency(cell, shape, found)));
+    return with(steps, all, differences, rules, extras);
+  }
+
+  /** This plan with its stored predictions, which depend on the machine that ran it. */
+  public Plan withPredictions(List<Prediction> written) {
+    return with(steps, written, differences, rules, extras);
+  }
+
+  /** This plan with the allowed differences between the backends, each with its values. */
+  public Plan withDifferences(List<String> allowed) {
+    return with(steps, predictions, allowed, rules, extras);
+  }
+
+  /** This plan under the rules it was recorded with. */
+  public Plan withRules(int version) {
+    Plan recorded = with(steps, predictions, differences, version, extras);
+    return with(StepOrder.of(recorded), predictions, differences, version, extras);
+  }
+
+  /** Whether its rules attach marks to individual figures. */
+  public boolean marksFigures() {
+    return rules >= 2;
+  }
+
+  /** This plan with the trials that follow its steps. */
+  public Plan withExtras(List<Extra> trials) {
+    return with(steps, predictions, differences, rules, trials);
+  }
+
+  private Plan with(
+      List<Step> order,
+      List<Prediction> expected,
+      List<String> allowed,
+      int version,
+      List<Extra> trials) {
+    return new Plan(
+        name,
+        seed,
+        repetitions,
+        shape,
+        cells,
+        outages,
+        durability,
+        slow,
+        rate,
+        load,
+        order,
+        expected,
+        allowed,
+        version,
+        trials);
+  }
+}

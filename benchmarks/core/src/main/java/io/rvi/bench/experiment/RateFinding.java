@@ -1,0 +1,49 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.experiment.internal.rate.RateClimb;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The results of a rate sweep on one cluster.
+ *
+ * @param fork the index of the cluster, from 0
+ * @param rungs the rates in the order in which they were offered
+ * @param failure why rates are missing; null if the sweep finished
+ */
+public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable String failure) {
+  public RateFinding {
+    rungs = List.copyOf(rungs);
+  }
+
+  /**
+   * One rate.
+   *
+   * @param rate the offered appends per second
+   * @param step whether it lies between two earlier rates instead of being one of the planned rates
+   * @param load the results, which include no throughput test
+   */
+  public record Rung(int rate, boolean step, LoadFinding load) {
+    /** The prefix of a rate's raw files. */
+    public static String raw(int rate) {
+      return "rung-" + rate;
+    }
+  }
+
+  /**
+   * Whether no rate that the plan asks for was left out.
+   *
+   * @deprecated use {@code rvi verify}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  public boolean isClimbOf(RatePlan plan) {
+    return RateClimb.isClimb(this, plan);
+  }
+
+  /** The directory of its raw files, with a slash at the end. */
+  public String raw() {
+    return String.format(Locale.ROOT, "raw/%s/f%02d/", Step.RateStep.name(cell), fork);
+  }
+}

@@ -1,0 +1,104 @@
+package io.rvi.bench.experiment.internal.rate;
+
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RungVerdict;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the rates to offer to one cluster. It first climbs the ladder of planned rates until one
+ * is missed. It then bisects for a limited number of steps, offering the geometric mean of the
+ * highest rate that held and the next higher rate that was tried. The choice depends only on the
+ * verdicts so far.
+ */
+public final class RateClimb {
+  private final List<Integer> ladder;
+  private final int steps;
+  // Entries are never removed. Rates that are not on the ladder are the bisection steps so far.
+  private final NavigableMap<Integer, RungVerdict> tried = new TreeMap<>();
+
+  /** Creates a search that has not offered any rate yet. */
+  public RateClimb(List<Integer> ladder, int steps) {
+    this.ladder = List.copyOf(ladder);
+    this.steps = steps;
+  }
+
+  /** The rate to offer next; empty when the search is over. */
+  public OptionalInt next() {
+    return tried.containsValue(RungVerdict.MISSED) || tried.size() >= ladder.size()
+        ? between()
+        : OptionalInt.of(ladder.get(tried.size()));
+  }
+
+  /** The next bisection step. It uses the geometric mean because the ladder is geometric too. */
+  private OptionalInt between() {
+    Integer held = highestHeld(tried);
+    Integer above = held == null ? null : tried.higherKey(held);
+    if (held == null || above == null || stepsTaken() >= steps) {
+      return OptionalInt.empty();
+    }
+    int middle = (int) Math.round(Math.sqrt((double) held * above));
+    return tried.containsKey(middle) ? OptionalInt.empty() : OptionalInt.of(middle);
+  }
+
+  private long stepsTaken() {
+    return tried.keySet().stream().filter(this::isStep).count();
+  }
+
+  /** Whether a rate is a bisection step rather than a rate of the ladder. */
+  public boolean isStep(int rate) {
+    return !ladder.contains(rate);
+  }
+
+  /** Records the verdict on an offered rate. */
+  public void took(int rate, RungVerdict verdict) {
+    if (tried.put(rate, verdict) != null) {
+      throw new IllegalStateException(rate + "/s was offered twice");
+    }
+  }
+
+  /**
+   * The highest rate that held, regardless of lower ones. A lower rate that did not hold is treated
+   * as noise, because the cluster also sustained a higher one.
+   *
+   * @return null if no rate held
+   */
+  public static @Nullable Integer highestHeld(NavigableMap<Integer, RungVerdict> verdicts) {
+    return verdicts.descendingMap().entrySet().stream()
+        .filter(entry -> entry.getValue() == RungVerdict.HELD)
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Whether each rate was sustained. */
+  public static NavigableMap<Integer, RungVerdict> verdicts(RateFinding found, RatePlan plan) {
+    NavigableMap<Integer, RungVerdict> verdicts = new TreeMap<>();
+    found.rungs().forEach(rung -> verdicts.put(rung.rate(), RungVerdict.of(rung.load(), plan)));
+    return verdicts;
+  }
+
+  /**
+   * Whether the recorded rates are exactly those that this search would have offered, given their
+   * verdicts. Unless the trial failed, the search must also be complete. An omitted rate could make
+   * a higher one look sustained.
+   */
+  public static boolean isClimb(RateFinding found, RatePlan plan) {
+    RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
+    for (RateFinding.Rung rung : found.rungs()) {
+      OptionalInt next = climb.next();
+      if (next.isEmpty()
+          || next.getAsInt() != rung.rate()
+          || climb.isStep(rung.rate()) != rung.step()) {
+        return false;
+      }
+      climb.took(rung.rate(), RungVerdict.of(rung.load(), plan));
+    }
+    return found.failure() != null || climb.next().isEmpty();
+  }
+}

@@ -1,0 +1,70 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+
+/** The registered analyses. Their order decides step seeds, so new ones go last. */
+public final class Analyses {
+  private static final List<ExperimentAnalysis> ALL =
+      ServiceLoader.load(ExperimentAnalysis.class, ExperimentAnalysis.class.getClassLoader())
+          .stream()
+          .map(ServiceLoader.Provider::get)
+          .toList();
+
+  private Analyses() {}
+
+  /** All of them, in registration order. */
+  public static List<ExperimentAnalysis> all() {
+    return ALL;
+  }
+
+  /** What all of them contribute, in registration order. */
+  public static <T> List<T> collect(Function<ExperimentAnalysis, List<T>> part) {
+    return ALL.stream().map(part).flatMap(List::stream).toList();
+  }
+
+  /** The analysis of an experiment, which every experiment must have. */
+  public static ExperimentAnalysis named(String name) {
+    return ALL.stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "experiment "
+                        + name
+                        + " has no analysis; list one in META-INF/services/"
+                        + ExperimentAnalysis.class.getName()));
+  }
+
+  /** The name of the experiment that measures each subject of a design review. */
+  public static Map<Subject, String> bySubject() {
+    Map<Subject, String> names = new EnumMap<>(Subject.class);
+    // The ids of scores start with the name of their command, not with that of an experiment.
+    names.put(Subject.JMH, "jmh");
+    ALL.forEach(one -> one.subject().ifPresent(subject -> names.putIfAbsent(subject, one.name())));
+    return names;
+  }
+
+  /** What theory expects of the backends that declare a protocol. */
+  public static List<Prediction> predictions(Plan plan) {
+    Plan declared = CellFilter.plan(plan, Cell::declaresProtocol);
+    return collect(experiment -> experiment.predictions(declared));
+  }
+
+  /** Judges a run; {@code isFsyncFree} says that it waited for fsync on an in-memory disk. */
+  public static RunVerdict judge(RunData run, String preset, boolean isFsyncFree) {
+    RunVerdict verdict = RunVerdict.of(run, preset, isFsyncFree);
+    all().forEach(experiment -> experiment.judge(run, verdict));
+    return verdict;
+  }
+}

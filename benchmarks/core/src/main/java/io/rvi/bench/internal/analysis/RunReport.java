@@ -1,0 +1,298 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.documents.report.FirstScreen;
+import io.rvi.bench.internal.documents.report.ReportDocument;
+import io.rvi.bench.internal.documents.report.Summary;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.CellWarnings;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.BasisBuilder;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.Interruptions;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Meanings;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.stats.Mark;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Everything that the registered experiments derive from a run. */
+public final class RunReport {
+  private final List<ExperimentReport> reports = reports();
+  private final RunData run;
+  private @Nullable List<DescribedFigure> headline;
+  private @Nullable List<DescribedFigure> others;
+  private @Nullable ReportData rendered;
+
+  /** The report of a finished run. */
+  public RunReport(RunData run) {
+    this.run = run;
+  }
+
+  /** The report of a bundle that has findings. */
+  public static RunReport of(Bundle bundle) throws BundleException {
+    Plan plan = RunFiles.plan(bundle);
+    Findings findings = RunFiles.read(bundle, RunFiles.FINDINGS, Findings.class);
+    return new RunReport(RunData.of(plan, findings, bundle));
+  }
+
+  /** Parses a file of a bundle. Malformed content counts as damage. */
+  public static <T> T parse(Bundle bundle, String path, Function<String, T> parser)
+      throws BundleException {
+    try {
+      return parser.apply(bundle.read(path));
+    } catch (IllegalArgumentException e) {
+      throw BundleException.damaged(
+          "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The part of every registered experiment, in their order. */
+  public static List<ExperimentReport> reports() {
+    return Analyses.all().stream().map(ExperimentAnalysis::report).toList();
+  }
+
+  /** The findings that do not follow from the raw files, each naming its file. */
+  public List<String> check() {
+    RawCheck check = new RawCheck(run);
+    reports.forEach(report -> report.check(run, check));
+    return check.complaints();
+  }
+
+  /** The run that it reports on. */
+  public RunData run() {
+    return run;
+  }
+
+  /** The figures and tables of {@code derived/}. */
+  public Derived derive() throws IOException {
+    return new Derived(run.table(), stored(headline()), stored(others()), files());
+  }
+
+  private List<CitedFigure> stored(List<DescribedFigure> described) {
+    List<CitedFigure> figures = DescribedFigure.figures(described);
+    return Rules.of(run.plan()).limitsClaimsToSamples()
+        ? figures
+        : figures.stream().map(SampleLimits::remove).toList();
+  }
+
+  /** Derived data for display, with the limits of samples that earlier rules did not store. */
+  public Derived shown(Derived stored) throws IOException {
+    return new Derived(
+        stored.table(), shown(stored.figures()), shown(stored.curves()), stored.tables());
+  }
+
+  /** The same for some figures; see {@link SampleLimits}. */
+  List<CitedFigure> shown(List<CitedFigure> stored) throws IOException {
+    if (stored.isEmpty() || Rules.of(run.plan()).limitsClaimsToSamples()) {
+      return stored;
+    }
+    FigureIndex derived = index(Stream.concat(headline().stream(), others().stream()).toList());
+    return stored.stream()
+        .map(one -> derived.find(one.id()).map(again -> SampleLimits.add(one, again)).orElse(one))
+        .toList();
+  }
+
+  /** The same for one figure. */
+  CitedFigure shown(CitedFigure stored) throws IOException {
+    if (stored.value() == null || Rules.of(run.plan()).limitsClaimsToSamples()) {
+      return stored;
+    }
+    return find(stored.id()).map(again -> SampleLimits.add(stored, again.figure())).orElse(stored);
+  }
+
+  /** Derives no more experiments than it takes to find one figure. */
+  Optional<DescribedFigure> find(FigureId id) throws IOException {
+    Predicate<DescribedFigure> isWanted = one -> one.figure().id().equals(id);
+    List<ExperimentAnalysis> likeliestFirst =
+        Analyses.all().stream()
+            .sorted(Comparator.comparing(one -> !one.name().equals(id.experiment())))
+            .toList();
+    for (ExperimentAnalysis analysis : likeliestFirst) {
+      ExperimentReport report = analysis.report();
+      Optional<DescribedFigure> found =
+          report.headlineFigures(run).stream().filter(isWanted).findFirst();
+      if (found.isEmpty()) {
+        found = report.figures(run).stream().filter(isWanted).findFirst();
+      }
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static FigureIndex index(List<DescribedFigure> described) {
+    return new FigureIndex(DescribedFigure.figures(described));
+  }
+
+  /** The basis of every figure. */
+  public Map<FigureId, Basis> bases() throws IOException {
+    BasisBuilder bases = new BasisBuilder(run);
+    Map<FigureId, Basis> all = new LinkedHashMap<>();
+    Stream.concat(headline().stream(), others().stream())
+        .forEach(one -> all.put(one.figure().id(), bases.of(one)));
+    return all;
+  }
+
+  /** The marks and caveats of the table and of these figures, as structured values. */
+  public Qualifiers qualifiers(Predicate<FigureId> figures) throws IOException {
+    Map<String, List<Mark>> marks = new HashMap<>();
+    CellWarnings.of(run.plan(), run.findings())
+        .forEach(
+            (cell, warnings) ->
+                marks.put(cell, warnings.stream().map(Warning::mark).distinct().toList()));
+    marks.values().removeIf(List::isEmpty);
+    return new Qualifiers(
+        Qualifiers.VERSION,
+        DecisionTables.isPreview(run.plan()),
+        new BasisBuilder(run).isCold(),
+        run.read(Interruptions.PATH, Interruptions.class)
+            .map(all -> all.interruptions().size())
+            .orElse(0),
+        marks,
+        DescribedFigure.pooled(
+            Stream.concat(headline().stream(), others().stream())
+                .filter(one -> figures.test(one.figure().id()))
+                .toList()));
+  }
+
+  private List<DescribedFigure> headline() {
+    if (headline == null) {
+      headline = reports.stream().flatMap(report -> report.headlineFigures(run).stream()).toList();
+    }
+    return headline;
+  }
+
+  private List<DescribedFigure> others() throws IOException {
+    if (others == null) {
+      List<DescribedFigure> all = new ArrayList<>();
+      for (ExperimentReport report : reports) {
+        all.addAll(report.figures(run));
+      }
+      others = all;
+    }
+    return others;
+  }
+
+  /** The derived tables and the verdicts on claims, by file name. */
+  public Map<String, String> files() {
+    Map<String, String> files = new TreeMap<>();
+    reports.forEach(report -> files.putAll(report.files(run)));
+    files.put(DerivedTables.CLAIMS, RunFiles.write(ClaimJudge.of(run)));
+    return files;
+  }
+
+  /** The experiments' own sections. */
+  public List<Section> tables() {
+    return reports.stream().flatMap(report -> report.tables(run).stream()).toList();
+  }
+
+  /** The contents of {@code report/}, by path. */
+  public Map<String, String> render(
+      Derived derived, Conditions.Standing standing, Meanings meanings) throws IOException {
+    Conditions conditions =
+        Conditions.of(standing, read(Conditions.CONFIG_PATH), read(Conditions.ENV_PATH));
+    if (run.has("config/" + RunFiles.COMMAND)) {
+      String command = read("config/" + RunFiles.COMMAND).strip();
+      conditions = new Conditions(standing, conditions.facts(), command, conditions.processors());
+    }
+    ReportData data =
+        ReportData.of(
+            shown(derived),
+            meanings,
+            qualifiers(figure -> true),
+            conditions,
+            read(RunFiles.PLAN),
+            read(Conditions.PARITY_PATH),
+            tables());
+    if (run.has(ReportData.BACKENDS_PATH)) {
+      data = data.withBackends(read(ReportData.BACKENDS_PATH));
+    }
+    if (run.has(Deviations.PATH)) {
+      data = data.withDeviations(read(Deviations.PATH));
+    }
+    rendered = data;
+    return new ReportDocument(reports, data).files();
+  }
+
+  private String read(String path) throws IOException {
+    return Files.readString(run.path(path));
+  }
+
+  /** Writes {@code derived/} and {@code report/} into the run's sealed bundle. */
+  public void write(BundleWriter writer, Conditions.Standing standing, List<Problem> problems)
+      throws IOException {
+    Derived derived = derive();
+    derived.write(writer);
+    Map<FigureId, Basis> bases = bases();
+    MeaningFiles.writeBases(writer, bases);
+    MeaningFiles.writeProblems(writer, problems);
+    MeaningFiles.writeQualifiers(writer, qualifiers(figure -> true));
+    for (Map.Entry<String, String> file :
+        render(derived, standing, MeaningFiles.of(bases, problems)).entrySet()) {
+      writer.add(io.rvi.bench.result.Section.REPORT, file.getKey(), file.getValue());
+    }
+  }
+
+  /** The lines that a run prints once its failure trials are over; it needs no bundle yet. */
+  public List<String> early(int width) {
+    Summary summary =
+        Summary.of(CellFilter.cells(run.plan()).toList(), DescribedFigure.figures(headline()));
+    List<Block> blocks = new ArrayList<>(summary.table());
+    blocks.add(new Block.Items(summary.warnings(false)));
+    return TextRenderer.render(blocks, width);
+  }
+
+  /** The lines that a run prints after {@link #write}. */
+  public List<String> summary(int width) {
+    return TextRenderer.render(
+        new FirstScreen(reports, Objects.requireNonNull(rendered)).terminal(), width);
+  }
+
+  /** What {@code run --json} prints after {@link #write}. */
+  public String json() {
+    ObjectNode root = (ObjectNode) Json.parse(RunFiles.write(run.table()));
+    reports.forEach(report -> report.addJson(run, root));
+    return Json.text(root);
+  }
+}

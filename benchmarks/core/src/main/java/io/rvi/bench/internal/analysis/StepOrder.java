@@ -1,0 +1,183 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.SharedClusters;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.load.floor.FloorSpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BiFunction;
+
+/**
+ * Orders the steps of a plan, shuffled by its seed. Baselines run before and after the cells that
+ * share them, or interleaved with them in a paired plan, so that a drift in the machine's speed
+ * affects both.
+ */
+public final class StepOrder {
+
+  private final Rules rules;
+  private final boolean isPaired;
+  private final Random random;
+  private final Repetitions repetitions;
+  private final SharedClusters sharing;
+
+  private StepOrder(Plan plan) {
+    this.rules = Rules.of(plan);
+    this.isPaired = Pairing.applies(plan);
+    this.random = new Random(plan.seed());
+    this.repetitions = Repetitions.of(plan);
+    this.sharing = new SharedClusters(plan);
+  }
+
+  /** The grid's steps, then each experiment's. A seed must keep giving the same order. */
+  public static List<Step> of(Plan plan) {
+    StepOrder order = new StepOrder(plan);
+    List<Step> steps =
+        order.repetitions.sharesClusters()
+            ? order.onSharedClusters(plan.cells())
+            : order.onOwnClusters(plan.cells());
+    if (!Layouts.isSingle(plan.shape())) {
+      // The baseline replicates one log for one sender.
+      steps.removeIf(Step.FloorStep.class::isInstance);
+    }
+    steps.addAll(Analyses.collect(experiment -> experiment.steps(plan, order)));
+    if (order.rules.runsFailuresFirst()) {
+      steps.sort(Comparator.comparing(step -> !isEarly(plan, step)));
+    }
+    return steps;
+  }
+
+  /** Whether a step only counts failures or times their stalls. */
+  private static boolean isEarly(Plan plan, Step step) {
+    return Analyses.all().stream().anyMatch(experiment -> experiment.isEarly(plan, step));
+  }
+
+  /** The steps of each item in each repetition; every repetition shuffles the items again. */
+  public <T> List<Step> repeated(
+      int forks, List<T> items, BiFunction<T, Integer, List<Step>> each) {
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < forks; fork++) {
+      for (T item : shuffled(items)) {
+        steps.addAll(each.apply(item, fork));
+      }
+    }
+    return steps;
+  }
+
+  /** Each repetition: baselines, loads, the baselines again, then crashes. */
+  private List<Step> onSharedClusters(List<Cell> cells) {
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < repetitions.most(); fork++) {
+      Map<Cell, List<Cell>> clusters = new LinkedHashMap<>();
+      List<FloorSpec> floors = new ArrayList<>();
+      List<Step> crashes = new ArrayList<>();
+      for (Cell cell : shuffled(cells)) {
+        if (repetitions.loads(cell, fork)) {
+          clusters.computeIfAbsent(sharing.clusterOf(cell), absent -> new ArrayList<>()).add(cell);
+          Arrays.stream(Replication.values()).map(Group.of(cell)::floor).forEach(floors::add);
+        }
+        if (repetitions.crashes(cell, fork)) {
+          crashes.add(new Step.CellStep(cell, fork));
+        }
+      }
+      if (isPaired) {
+        // One step runs all clusters, with the baselines interleaved.
+        List<Cell> all = clusters.values().stream().flatMap(List::stream).toList();
+        if (!all.isEmpty()) {
+          addFloors(floors, fork, steps);
+          steps.add(loadStep(all, fork));
+        }
+        steps.addAll(crashes);
+        continue;
+      }
+      if (rules.limitsBaselines() && !repetitions.hasBaselines(fork)) {
+        floors.clear();
+      }
+      addFloors(floors, fork, steps);
+      for (List<Cell> together : clusters.values()) {
+        steps.add(loadStep(together, fork));
+      }
+      addFloors(floors, fork, steps);
+      steps.addAll(crashes);
+    }
+    return steps;
+  }
+
+  /** The order of plans without rounds. {@code RunJson.plan} relies on it. */
+  private List<Step> onOwnClusters(List<Cell> cells) {
+    Map<Group, List<Cell>> groups = new LinkedHashMap<>();
+    for (Cell cell : cells) {
+      groups.computeIfAbsent(Group.of(cell), absent -> new ArrayList<>()).add(cell);
+    }
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < repetitions.most(); fork++) {
+      int repetition = fork;
+      for (Group group : shuffled(groups.keySet())) {
+        List<Cell> own =
+            groups.getOrDefault(group, List.of()).stream()
+                .filter(cell -> repetitions.has(cell, repetition))
+                .toList();
+        List<FloorSpec> floors =
+            own.stream().anyMatch(cell -> repetitions.loads(cell, repetition))
+                ? shuffled(Arrays.stream(Replication.values()).map(group::floor).toList())
+                : List.of();
+        addFloors(floors, fork, steps);
+        for (Cell cell : shuffled(own)) {
+          steps.add(new Step.CellStep(cell, fork));
+        }
+        addFloors(floors, fork, steps);
+      }
+    }
+    return steps;
+  }
+
+  /** Adds one step for each distinct baseline. */
+  private static void addFloors(List<FloorSpec> floors, int fork, List<Step> steps) {
+    floors.stream().distinct().forEach(floor -> steps.add(new Step.FloorStep(floor, fork)));
+  }
+
+  /** A shuffled copy. Each call advances the seeded generator. */
+  public <T> List<T> shuffled(Collection<T> items) {
+    List<T> copy = new ArrayList<>(items);
+    Collections.shuffle(copy, random);
+    return copy;
+  }
+
+  /** The properties that determine a baseline. Cells in the same group share their baselines. */
+  private record Group(int replicas, Flush flush, int recordBytes) {
+    static Group of(Cell cell) {
+      return new Group(cell.replicas(), cell.flush(), cell.recordBytes());
+    }
+
+    FloorSpec floor(Replication replication) {
+      return Floors.of(replication, replicas, flush, recordBytes);
+    }
+  }
+
+  /** The step for cells that are loaded together. */
+  public static Step.LoadStep loadStep(List<Cell> cells, int fork) {
+    // ABBA: balanced, and not aligned with the comparison of odd and even repetitions.
+    Comparator<Cell> flush = Comparator.comparing(Cell::flush);
+    Comparator<Cell> order =
+        Comparator.comparingInt(Cell::replicas)
+            .reversed()
+            .thenComparing((fork + 1) / 2 % 2 == 0 ? flush : flush.reversed());
+    List<Cell> sorted = cells.stream().sorted(order).toList();
+    return new Step.LoadStep(sorted.get(0), fork, sorted);
+  }
+}

@@ -1,0 +1,197 @@
+package io.rvi.bench.internal.analysis;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.report.Summary;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads the input of a report from a complete bundle. */
+public final class StoredReport {
+  private static final String CLAIMS_PATH = "derived/" + DerivedTables.CLAIMS;
+
+  private StoredReport() {}
+
+  /** The data of a bundle that has a table of its cells. */
+  public static ReportData data(Bundle bundle) throws BundleException {
+    return data(bundle, report(bundle), RunReport::tables);
+  }
+
+  private static ReportData data(
+      Bundle bundle, Optional<RunReport> report, Derivation<List<Section>> sections)
+      throws BundleException {
+    DecisionTable table = RunFiles.read(bundle, RunFiles.TABLE, DecisionTable.class);
+    Map<String, String> claims =
+        bundle.has(CLAIMS_PATH) ? Map.of(DerivedTables.CLAIMS, bundle.read(CLAIMS_PATH)) : Map.of();
+    Conditions conditions = conditions(bundle);
+    List<CitedFigure> stored = bundle.figures();
+
+    List<CitedFigure> figures = derive(bundle, report, run -> run.shown(stored), stored);
+    ReportData data =
+        ReportData.of(
+            new Derived(table, figures, List.of(), claims),
+            MeaningFiles.of(bundle),
+            MeaningFiles.qualifiers(bundle).orElseGet(() -> inferred(table, figures, conditions)),
+            conditions,
+            bundle.read(RunFiles.PLAN),
+            bundle.read(Conditions.PARITY_PATH),
+            derive(bundle, report, sections, List.of()));
+    if (bundle.has(ReportData.BACKENDS_PATH)) {
+      data = RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends);
+    }
+    return bundle.has(Deviations.PATH)
+        ? RunReport.parse(bundle, Deviations.PATH, data::withDeviations)
+        : data;
+  }
+
+  private static Conditions conditions(Bundle bundle) throws BundleException {
+    Conditions conditions =
+        Conditions.of(
+            standing(bundle),
+            bundle.read(Conditions.CONFIG_PATH),
+            bundle.read(Conditions.ENV_PATH));
+    if (bundle.has("config/" + RunFiles.COMMAND)) {
+      String command = bundle.read("config/" + RunFiles.COMMAND).strip();
+      conditions =
+          new Conditions(standing(bundle), conditions.facts(), command, conditions.processors());
+    }
+    return conditions;
+  }
+
+  /** The data behind a bundle's first screen, which needs few of its sections. */
+  public static ReportData summary(Bundle bundle) throws BundleException {
+    ReportData data = data(bundle, forLimits(bundle), run -> List.of());
+    // Fault schedules, timelines, JMH and experiments without a metric show their sections.
+    return bundle.has(RunFiles.FAULT_TRIALS)
+            || bundle.has(RunFiles.ATTACH)
+            || bundle.has("config/jmh.json")
+            || Summary.of(data).table().isEmpty()
+        ? data(bundle)
+        : data;
+  }
+
+  /**
+   * A bundle's figures for display, with the {@link SampleLimits} that older rules did not store.
+   */
+  public static List<CitedFigure> figures(Bundle bundle) throws BundleException {
+    List<CitedFigure> stored = bundle.figures();
+    return derive(bundle, forLimits(bundle), run -> run.shown(stored), stored);
+  }
+
+  /**
+   * Like {@link #figures(Bundle)}, for commands that must work without the raw files. If a file is
+   * damaged, returns the figures as stored.
+   */
+  public static List<CitedFigure> figuresOrStored(Bundle bundle) throws BundleException {
+    List<CitedFigure> stored = bundle.figures();
+    try {
+      return figures(bundle);
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      return stored;
+    }
+  }
+
+  /** Like {@link #figures(Bundle)} for a single figure, which is faster. */
+  public static CitedFigure figure(Bundle bundle, CitedFigure stored) throws BundleException {
+    return derive(bundle, forLimits(bundle), run -> run.shown(stored), stored);
+  }
+
+  /** Like {@link #figures(Bundle)} for a few figures. */
+  public static List<CitedFigure> figures(Bundle bundle, List<CitedFigure> stored)
+      throws BundleException {
+    Derivation<List<CitedFigure>> each =
+        run -> {
+          List<CitedFigure> shown = new ArrayList<>();
+          for (CitedFigure figure : stored) {
+            shown.add(run.shown(figure));
+          }
+          return shown;
+        };
+    return derive(bundle, forLimits(bundle), each, stored);
+  }
+
+  /** Something that is derived from a run's files. */
+  private interface Derivation<T> {
+    T of(RunReport report) throws IOException;
+  }
+
+  private static <T> T derive(
+      Bundle bundle, Optional<RunReport> report, Derivation<T> derivation, T withoutFindings)
+      throws BundleException {
+    try {
+      return report.isEmpty() ? withoutFindings : derivation.of(report.get());
+    } catch (UncheckedIOException e) {
+      throw RunData.refusal(e);
+    } catch (IOException e) {
+      throw new BundleException("bundle " + bundle.id() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static Optional<RunReport> report(Bundle bundle) throws BundleException {
+    return bundle.has(RunFiles.FINDINGS) ? Optional.of(RunReport.of(bundle)) : Optional.empty();
+  }
+
+  /** Empty if the figures store their {@link SampleLimits}, so that the findings stay unread. */
+  private static Optional<RunReport> forLimits(Bundle bundle) throws BundleException {
+    return bundle.has(RunFiles.FINDINGS) && !Rules.of(RunFiles.plan(bundle)).limitsClaimsToSamples()
+        ? report(bundle)
+        : Optional.empty();
+  }
+
+  /** Infers the qualifiers of results that do not store them. */
+  public static Qualifiers inferred(
+      DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
+    return LegacyQualifiers.of(
+        table, figures, conditions.value("optimizingCompiler").equals(Optional.of("false")));
+  }
+
+  /** The bundle's identity and validity. */
+  public static Conditions.Standing standing(Bundle bundle) throws BundleException {
+    return new Conditions.Standing(
+        bundle.id(), bundle.digest().orElse(""), bundle.validity(), bundle.reasons());
+  }
+
+  /** The experiments' own sections. */
+  public static List<Section> sections(Bundle bundle) throws BundleException {
+    return derive(bundle, report(bundle), RunReport::tables, List.of());
+  }
+
+  /**
+   * What a figure is, in one sentence; empty if that is unknown. For a bundle that stores no
+   * meanings, the experiments describe its figures again.
+   */
+  public static String meaning(Bundle bundle, CitedFigure figure) throws BundleException {
+    String stored = new FigureBasis(bundle).meaning(figure);
+    if (!stored.isEmpty()) {
+      return stored;
+    }
+    return derive(
+        bundle,
+        report(bundle),
+        run -> run.find(figure.id()).map(DescribedFigure::meaning).orElse(""),
+        "");
+  }
+}

@@ -1,0 +1,23 @@
+package io.rvi.bench.internal.analysis;
+
+/** What a review needs to have measured. One experiment declares that it measures each. */
+public enum Subject {
+  /** Append latency on the links of the run. */
+  LATENCY,
+  /** Append latency at several added round trips. */
+  ROUND_TRIPS,
+  /** Latency, stalls and losses in three zones. */
+  ZONES,
+  /** Write stalls after a crash. */
+  STALLS,
+  /** Pauses that are mistaken for crashes. */
+  FALSE_ALARMS,
+  /** How many crashes and disk losses a design survives. */
+  FAILURE_COUNTS,
+  /** Records lost to a power loss. */
+  POWER_LOSSES,
+  /** Latency and failure counts as JMH measured them. */
+  JMH,
+  /** Latency, stalls and losses of clusters that the reader runs. */
+  EXISTING_CLUSTERS
+}

@@ -1,0 +1,168 @@
+package io.rvi.bench.internal.documents;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.internal.documents.render.Block.Style;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.Mark;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What restricts figures besides the marks that they carry themselves. */
+public record Caveats(ReportData data) {
+
+  /** The marks whose names do not explain them. */
+  public static final Map<Mark, String> MARKS =
+      Map.of(
+          Mark.SENDER_LATE,
+          "the load generator sent late, so part of the latency is its own",
+          Mark.CPU_STARVED,
+          "the CPUs were overloaded, so latency includes waiting for one",
+          Mark.SENDER_BUSY,
+          "the load generator used more than 15% of a core",
+          Mark.NOT_STEADY,
+          "the warm-up did not reach a steady state, or latency drifted afterwards",
+          Mark.FEW_SLICES,
+          "one or two slices of the load decide this percentile",
+          Mark.JVM_PAUSES,
+          "a JVM was paused for more than 1% of the time",
+          Mark.SHORT_STEPS,
+          "each rate was offered for less than 30 s, so a sustained rate is not a capacity",
+          Mark.SATURATED,
+          "the offered rate was not reached, so no latency is reported",
+          Mark.ONE_JVM,
+          "all nodes shared one JVM with the client, so do not cite the times",
+          Mark.QUOTA,
+          "the cluster throttled the client, so the figure describes a quota");
+
+  /** A mark's meaning, followed by its name. */
+  public static String explained(Mark mark) {
+    return MARKS.containsKey(mark) ? MARKS.get(mark) + " (" + mark.label() + ")" : mark.label();
+  }
+
+  boolean isInvalid() {
+    return data.conditions().standing().validity() == Validity.INVALID;
+  }
+
+  /** Rules version 1 did not check that a warm-up had reached a steady state. */
+  private Optional<String> cold() {
+    if (data.qualifiers().coldJvms()) {
+      return Optional.of("cold JVMs");
+    }
+    return data.rules().marksFigures() ? Optional.empty() : Optional.of("unverified warm-up");
+  }
+
+  private boolean isTimed(CitedFigure figure) {
+    return figure.value() != null && data.meanings().basis(figure).has(Basis.Trait.SPEED);
+  }
+
+  /** Short phrases for a sentence that states these figures. */
+  public List<String> of(List<CitedFigure> figures) {
+    Set<String> words = new LinkedHashSet<>(isInvalid() ? List.of("invalid run") : List.of());
+    cold().filter(text -> figures.stream().anyMatch(this::isTimed)).ifPresent(words::add);
+    data.rows(figures).stream().flatMap(row -> marks(row).stream()).forEach(words::add);
+    // The status and the marks of the rows cover the other problems.
+    figures.forEach(figure -> words.addAll(data.meanings().caveats(figure, Problem::marksLoad)));
+    return List.copyOf(words);
+  }
+
+  /** The marks of a cell as a whole, including a violation in any of its trials. */
+  List<String> marks(Row row) {
+    Stream<String> broken = Stream.of(Mark.PROMISE_BROKEN.label()).filter(label -> isUnsafe(row));
+    return Stream.concat(
+            data.marks(row).stream().filter(Problem::isOfCell).map(Mark::label), broken)
+        .distinct()
+        .toList();
+  }
+
+  /** A violation leaves a run DEGRADED, not INVALID. */
+  private Stream<Problem> violations() {
+    return data.meanings().problems().stream()
+        .filter(problem -> problem.severity() == Severity.UNSAFE);
+  }
+
+  boolean isUnsafe(Row row) {
+    return violations().anyMatch(problem -> problem.scope().cell().equals(row.cell()));
+  }
+
+  /** Whether the status must be read before the findings. */
+  public boolean isGrave() {
+    return isInvalid() || violations().findAny().isPresent();
+  }
+
+  /** The warning in a chart's footer; empty if there is none. */
+  String warning(List<CitedFigure> figures) {
+    Set<String> words = new LinkedHashSet<>(of(figures));
+
+    String pair = data.differences();
+    if (!pair.isEmpty()) {
+      words.remove(DecisionTable.DEGRADED_PAIR);
+      words.add(pair);
+    }
+    return words.isEmpty() ? "" : "Caution: " + String.join(", ", words) + ".";
+  }
+
+  /** The run's validity, and what a reader must know before using any figure. */
+  public Paragraph status() {
+    Conditions.Standing standing = data.conditions().standing();
+    Sentence text = new Sentence();
+    List<Problem> problems = data.meanings().problems();
+    boolean isPreview = !isInvalid() && Problem.onlyPreview(problems);
+    if (isInvalid()) {
+      text.say(" Do not use these figures.");
+    } else if (isGrave()) {
+      text.say(" A backend violated a safety guarantee.");
+    }
+    if (data.qualifiers().preview()) {
+      text.say(
+          (isPreview ? " Too" : " PREVIEW: too")
+              + " few repetitions for latency intervals, so do not cite the times.");
+    }
+    cold()
+        .filter(words -> data.book().all().stream().anyMatch(this::isTimed))
+        .ifPresent(
+            words ->
+                text.say(
+                    " Measured with "
+                        + words
+                        + ": do not cite loopback latencies, rates or their ratios."));
+    int interruptions = data.qualifiers().interruptions();
+    if (interruptions > 0) {
+      text.say(
+          " The run was resumed after "
+              + Figures.count(interruptions, "interruption", "interruptions")
+              + ", so its trials did not all run in one sitting.");
+    }
+    Style style =
+        isGrave()
+            ? Style.WARNING
+            : text.isEmpty() && problems.isEmpty() ? Style.SOFT : Style.CAUTION;
+    return new Paragraph(
+        style,
+        Sentence.of(
+                "Status: " + (isPreview ? DecisionTable.PREVIEW : standing.validity().name()) + ".")
+            .append(text)
+            .link("Details", "limits"));
+  }
+
+  /** Every problem that the status does not state. */
+  public List<String> problems() {
+    List<Problem> all =
+        data.meanings().problems().stream()
+            .filter(one -> !(data.qualifiers().preview() && Problem.onlyPreview(List.of(one))))
+            .toList();
+    return Problem.lines(all, Caveats::explained);
+  }
+}

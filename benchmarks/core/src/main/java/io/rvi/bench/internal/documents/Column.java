@@ -1,0 +1,136 @@
+package io.rvi.bench.internal.documents;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.csv.Csv;
+import io.rvi.bench.result.CitedFigure;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One value of a row, and where it appears: in a displayed table, in a CSV file, as a citable
+ * figure. A {@link Figure} is displayed with its unit and marks, and stored in CSV as a bare
+ * number.
+ */
+public final class Column<R> {
+  final String title;
+  final Csv.Field<R> value;
+  Function<R, String> text;
+  Function<R, Optional<Figure>> figure = row -> Optional.empty();
+  Function<R, List<CitedFigure>> links = row -> List.of();
+  Predicate<R> isLikeControl = row -> false;
+  String csvName = "";
+  @Nullable String metric;
+
+  String meaning = "";
+  BiFunction<R, Measurement, Measurement> refine = (row, measurement) -> measurement;
+  boolean isTotal;
+  boolean isTheory;
+  boolean isShown = true;
+  boolean isNumber;
+  boolean showsInterval;
+  boolean isWide;
+
+  Column(String title, Csv.Field<R> value) {
+    this.title = title;
+    this.value = value;
+    this.text =
+        row ->
+            value.of(row) instanceof Figure one
+                ? one.briefText()
+                : Objects.toString(value.of(row), "-");
+  }
+
+  /** Also writes it to the CSV file under this name. */
+  public Column<R> csv(String name) {
+    csvName = name;
+    return this;
+  }
+
+  /** Displays this text instead of the plain value. */
+  public Column<R> text(Function<R, String> shown) {
+    text = shown;
+    return this;
+  }
+
+  /** Makes a {@link Figure} citable under the row's id prefix followed by this name. */
+  public Column<R> cite(String name) {
+    return citeAs(name, row -> Optional.ofNullable((Figure) value.of(row)));
+  }
+
+  /** Makes a total over the row's trials citable. A row without the number has no such figure. */
+  public Column<R> cite(String name, String unit) {
+    isTotal = true;
+    return citeAs(
+        name,
+        row ->
+            Optional.ofNullable((Number) value.of(row))
+                .map(number -> Figure.of(number.doubleValue(), unit, 1)));
+  }
+
+  /** Makes it citable as the given figure, in the rows that have one. */
+  public Column<R> citeAs(String name, Function<R, Optional<Figure>> cited) {
+    metric = name;
+    figure = cited;
+    return number();
+  }
+
+  /** Says in one sentence what its figures are. Every citable column needs one. */
+  public Column<R> means(String sentence) {
+    meaning = sentence;
+    return this;
+  }
+
+  /** Its figures were measured otherwise than the rest of their row. */
+  public Column<R> measured(BiFunction<R, Measurement, Measurement> change) {
+    refine = change;
+    return this;
+  }
+
+  /** Its figures are stalls, which in some rows equal the gap in writes without a fault. */
+  public Column<R> likeControlIf(Predicate<R> isLike) {
+    isLikeControl = isLike;
+    return this;
+  }
+
+  /** Displays its citable figure together with the interval. */
+  public Column<R> withInterval() {
+    showsInterval = true;
+    return this;
+  }
+
+  /** Its figures are totals over all of the row's trials. */
+  public Column<R> total() {
+    isTotal = true;
+    return this;
+  }
+
+  /** Its figures follow from theory or from a setting. */
+  public Column<R> theory() {
+    isTheory = true;
+    return this;
+  }
+
+  /** Links it to figures that are stored elsewhere. */
+  public Column<R> links(Function<R, List<CitedFigure>> figures) {
+    links = figures;
+    return number();
+  }
+
+  /** Aligns it to the right. */
+  public Column<R> number() {
+    isNumber = true;
+    return this;
+  }
+
+  /** Leaves it out in a terminal. */
+  public Column<R> wide() {
+    isWide = true;
+    return this;
+  }
+}

@@ -1,0 +1,168 @@
+package io.rvi.bench.internal.documents;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.documents.render.Block.Items;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.render.Table;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.csv.Csv;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Declares the columns of a table once, and derives its display, CSV file and figures from them.
+ */
+public final class Columns<R> {
+  private final List<Column<R>> columns = new ArrayList<>();
+  private final Function<R, String> idPrefix;
+  private Function<R, String> subject = row -> "";
+
+  /** Columns that define no figures. */
+  public Columns() {
+    this(row -> "");
+  }
+
+  /** Columns whose figures' ids start with a prefix such as {@code experiment/cell/event.}. */
+  public Columns(Function<R, String> idPrefix) {
+    this.idPrefix = idPrefix;
+  }
+
+  /** Names each row's event or level, so that its figures' meanings can be read without an id. */
+  public void about(Function<R, String> words) {
+    subject = row -> " (" + words.apply(row) + ")";
+  }
+
+  /** Appends a displayed column. */
+  public Column<R> show(String title, Csv.Field<R> value) {
+    Column<R> column = new Column<>(title, value);
+    columns.add(column);
+    return column;
+  }
+
+  /** Appends a CSV column that is not displayed. */
+  public Column<R> csv(String name, Csv.Field<R> value) {
+    Column<R> column = show(name, value).csv(name);
+    column.isShown = false;
+    return column;
+  }
+
+  /** The CSV file. */
+  public String csvText(List<R> rows) {
+    Csv<R> csv = new Csv<>();
+    for (Column<R> column : columns) {
+      if (!column.csvName.isEmpty()) {
+        csv.column(column.csvName, row -> bare(column.value.of(row)));
+      }
+    }
+    return csv.text(rows);
+  }
+
+  private static @Nullable Object bare(@Nullable Object value) {
+    return value instanceof Figure figure ? figure.value() : value;
+  }
+
+  /** The citable figures, row by row. */
+  public List<CitedFigure> figures(List<R> rows) {
+    return rows.stream()
+        .flatMap(row -> columns.stream().flatMap(column -> figure(column, row).stream()))
+        .toList();
+  }
+
+  /** The same with their meanings; {@code how} makes a new measurement at each call. */
+  public List<DescribedFigure> described(List<R> rows, Function<R, Measurement> how) {
+    List<DescribedFigure> described = new ArrayList<>();
+    for (R row : rows) {
+      for (Column<R> column : columns) {
+        figure(column, row)
+            .map(figure -> describe(column, row, figure, column.refine.apply(row, how.apply(row))))
+            .ifPresent(described::add);
+      }
+    }
+    return described;
+  }
+
+  private DescribedFigure describe(Column<R> column, R row, CitedFigure figure, Measurement how) {
+    String meaning =
+        column.meaning.replaceFirst("(?=\\.$)", Matcher.quoteReplacement(subject.apply(row)));
+    if (column.isTheory) {
+      return how.theory(figure, meaning);
+    }
+    return column.isTotal ? how.total(figure, meaning) : how.statistic(figure, meaning);
+  }
+
+  private Optional<CitedFigure> figure(Column<R> column, R row) {
+    return column
+        .figure
+        .apply(row)
+        .map(
+            figure ->
+                Figures.cite(idPrefix.apply(row) + column.metric, figure)
+                    .withLikeControl(column.isLikeControl.test(row)));
+  }
+
+  /**
+   * A section with the table under its finding, then the notes and a legend of its intervals and
+   * marks.
+   */
+  public Section section(String title, String finding, List<R> rows, List<String> notes) {
+    List<String> all = new ArrayList<>(notes);
+    all.addAll(
+        Figures.intervalLegend(
+            shown()
+                .filter(column -> column.showsInterval)
+                .flatMap(column -> rows.stream().flatMap(row -> figure(column, row).stream()))
+                .toList()));
+    markLegend(rows).ifPresent(all::add);
+    return Section.of(title, table(finding, rows), Items.of(all));
+  }
+
+  /** The displayed table. */
+  public Table table(String caption, List<R> rows) {
+
+    return new Table(
+        caption,
+        shown().map(one -> new Table.Heading(one.title, one.isNumber, one.isWide)).toList(),
+        rows.stream().map(row -> new Table.Row("", cells(row))).toList());
+  }
+
+  private List<Table.Cell> cells(R row) {
+    return shown().map(column -> cell(column, row)).toList();
+  }
+
+  private Table.Cell cell(Column<R> column, R row) {
+    List<CitedFigure> links = column.links.apply(row);
+
+    return new Table.Cell(
+        column.showsInterval
+            ? figure(column, row).map(Figures::withInterval).orElse("-")
+            : column.text.apply(row),
+        column.metric == null
+            ? links.stream().map(CitedFigure::id).toList()
+            : List.of(FigureId.parse(idPrefix.apply(row) + column.metric)),
+        "");
+  }
+
+  private Stream<Column<R>> shown() {
+    return columns.stream().filter(column -> column.isShown);
+  }
+
+  /** Explains the letters that follow marked figures. */
+  Optional<String> markLegend(List<R> rows) {
+    return Mark.legend(
+        shown().flatMap(column -> rows.stream().flatMap(row -> marks(column, row).stream())));
+  }
+
+  private List<Mark> marks(Column<R> column, R row) {
+    return column.value.of(row) instanceof Figure figure ? figure.marks() : List.of();
+  }
+}

@@ -1,0 +1,180 @@
+package io.rvi.bench.internal.documents;
+
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.documents.render.Chart;
+import io.rvi.bench.internal.documents.render.Plot;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.CellName;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.SettingType;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Puts the conditions of a run into words, for its first screen and the footers of its charts. */
+public record ConditionsText(ReportData data) {
+
+  /** Says so if the latency experiment's nodes shared the client's JVM; otherwise empty. */
+  public String oneJvm() {
+    return data.conditions().value("latencyInOneJvm").equals(Optional.of("true"))
+        ? "all nodes in one JVM"
+        : "";
+  }
+
+  /** Such as {@code 12 partitions, 2 producers}; empty for one of each and no consumer. */
+  public String workload() {
+    return Layouts.inWords(
+        new Workload.Layout(
+            number("partitions", 1), number("producers", 1), number("consumers", 0)));
+  }
+
+  private int number(String key, int absent) {
+    return data.conditions().value(key).map(Integer::parseInt).orElse(absent);
+  }
+
+  /** The delay of links during the latency experiment; empty if there was none. */
+  public String linkDelay() {
+    return data.conditions()
+        .value("linkDelay")
+        .filter(delay -> !delay.matches("0[a-z]*"))
+        .map(delay -> "links delayed by " + delay + " each way")
+        .orElse("");
+  }
+
+  /** The run's simulated disk; empty if it measured the real one. */
+  public String simulatedDisk() {
+    return Figures.simulatedDisk(data.conditions().value(FsyncDelay.KEY.key()).orElse(""));
+  }
+
+  /** Such as {@code failure detection 600ms}, as in effect on each backend; may be empty. */
+  public String detection() {
+    return data.parity().stream()
+        .filter(row -> row.key().equals("failureDetection"))
+        .map(
+            row ->
+                row.isProductsLimit()
+                    ? row.withExceptions()
+                    : row.isEqual()
+                        ? row.byBackend().get(row.byBackend().firstKey())
+                        : row.values())
+        .findFirst()
+        .or(() -> data.conditions().value("failureDetection"))
+        .map(time -> "failure detection " + time)
+        .orElse("");
+  }
+
+  /** The parts that are not empty, separated by commas. */
+  public static String join(String... parts) {
+    return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+  }
+
+  /** The conditions that apply to every figure of the run. */
+  public String ofRun() {
+    boolean syncs = data.table().rows().stream().anyMatch(row -> !row.flush().equals("none"));
+    String fsync =
+        data.conditions()
+            .value(Conditions.FSYNC)
+            .filter(time -> syncs)
+            .map(time -> "median fsync " + time)
+            .orElse("");
+    return join(host(), fsync, records(data.table().rows()));
+  }
+
+  /** The length of pauses that a configuration key sets; may be empty. */
+  public String pauses(String key) {
+    return data.conditions()
+        .value(key)
+        .filter(length -> !SettingType.DURATION.parse(length).isZero())
+        .map(length -> "pauses of " + length)
+        .orElse("");
+  }
+
+  /** The setting of these cells; where it varies, the one that labels and cell names may omit. */
+  private String minInSync(List<Row> rows) {
+    List<Integer> values =
+        rows.stream()
+            .filter(row -> !data.minIsr(row).isEmpty())
+            .map(row -> CellName.of(row).minInSync())
+            .distinct()
+            .toList();
+    return values.isEmpty()
+        ? ""
+        : "min.insync.replicas=" + (values.size() == 1 ? values.get(0) : "1 unless stated");
+  }
+
+  private String host() {
+    return data.conditions().value("placement").orElseGet(this::oneHost);
+  }
+
+  private String oneHost() {
+    int processors = data.conditions().processors();
+    String cpus = processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs");
+    String disk = data.conditions().value("disk").orElse("");
+    return join("one host" + cpus, "loopback", simulatedDisk().isEmpty() ? disk : simulatedDisk());
+  }
+
+  private static String records(List<Row> rows) {
+    return rows.isEmpty()
+        ? ""
+        : Sentence.names(rows.stream().map(row -> row.recordBytes() + " B"))
+            + " records, "
+            + rows.stream()
+                .map(row -> Figures.flush(CommonSettings.FLUSH.parse(row.flush())))
+                .distinct()
+                .collect(Collectors.joining(" or "));
+  }
+
+  /**
+   * A chart of a plot that is not empty, with its warning and footer.
+   *
+   * @param sample what the figures' sample size counts, such as {@code cluster}; empty to omit it
+   * @param conditions those of the experiment, such as its rate; may be empty
+   */
+  public Chart chart(
+      String id, Sentence finding, String title, Plot plot, String sample, String conditions) {
+    if (!data.backends().isEmpty()) {
+      plot.colourAs(Palette.of(data));
+    }
+    List<CitedFigure> figures = plot.figures();
+    List<CitedFigure> drawn = plot.drawn().filter(one -> one.forks() > 0).toList();
+    List<Row> rows = data.rows(figures);
+    String intervals = Figures.whiskers(drawn);
+    String size =
+        sample.isEmpty() || drawn.isEmpty()
+            ? Character.toUpperCase(intervals.charAt(0)) + intervals.substring(1) + ". "
+            : Figures.sample(drawn, sample) + " per value; " + intervals + ". ";
+    String replicas =
+        rows.stream().map(Row::replicas).distinct().count() != 1
+            ? ""
+            : Figures.count(rows.get(0).replicas(), "replica", "replicas");
+    String more = figures.size() > 1 ? " and " + (figures.size() - 1) + " more" : "";
+    List<String> footer =
+        List.of(
+            size
+                + pooling(figures)
+                + "Conditions: "
+                + join(replicas, conditions, records(rows), minInSync(rows), host())
+                + ".",
+            data.conditions().standing().citation() + "#" + figures.get(0).id() + more);
+    return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
+  }
+
+  /** Such as {@code "p98 and p99: pooled over 6600 operations. "}; may be empty. */
+  private String pooling(List<CitedFigure> figures) {
+    Stream<String> names =
+        figures.stream()
+            .filter(one -> data.book().pooling(List.of(one)).isPresent())
+            .map(one -> one.id().metric().replace("append.response.", ""));
+    return data.book()
+        .pooling(figures)
+        .map(words -> Sentence.names(names) + ": " + words + ". ")
+        .orElse("");
+  }
+}

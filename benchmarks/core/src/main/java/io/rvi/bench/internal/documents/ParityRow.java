@@ -1,0 +1,115 @@
+package io.rvi.bench.internal.documents;
+
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
+import io.rvi.bench.lab.internal.backend.SyncLimit;
+import io.rvi.bench.report.Conditions;
+import io.rvi.spi.ParityItem;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * One setting of the parity check.
+ *
+ * @param byBackend each backend's value, in words
+ * @param isInherent whether a run accepts a difference in it
+ */
+public record ParityRow(
+    String key, SortedMap<String, String> byBackend, boolean isEqual, boolean isInherent) {
+  static ParityRow of(Map.Entry<String, JsonNode> stored) {
+    JsonNode row = stored.getValue();
+    SortedMap<String, String> values = new TreeMap<>();
+    row.propertyNames().stream()
+        .filter(name -> !name.equals("equal") && !name.equals("inherent"))
+        .forEach(backend -> values.put(backend, row.path(backend).asString("")));
+    return new ParityRow(
+        stored.getKey(),
+        values,
+        row.path("equal").asBoolean(false),
+        row.path("inherent").asBoolean(false));
+  }
+
+  /** Such as {@code isr 1, raft 8}. */
+  public String values() {
+    return byBackend.entrySet().stream()
+        .map(one -> one.getKey() + " " + one.getValue())
+        .collect(Collectors.joining(", "));
+  }
+
+  /** The most common value, then the others, such as {@code 5 (etcd: 1)}. */
+  String withExceptions() {
+    String usual =
+        Collections.max(
+            byBackend.values(),
+            Comparator.comparingInt(value -> Collections.frequency(byBackend.values(), value)));
+    return byBackend.entrySet().stream()
+        .filter(one -> !one.getValue().equals(usual))
+        .map(one -> one.getKey() + ": " + one.getValue())
+        .collect(Collectors.joining("; ", usual + " (", ")"));
+  }
+
+  /** What each backend that states it says that it is; empty for any other row. */
+  public SortedMap<String, String> implementations() {
+    SortedMap<String, String> stated = new TreeMap<>();
+    if (key.equals(ParityItem.IMPLEMENTATION.key())) {
+      stated.putAll(byBackend);
+      stated.values().removeIf("not stated"::equals);
+      // Avoids "etcd is etcd, ...".
+      stated.replaceAll((name, text) -> text.replaceFirst("^" + Pattern.quote(name + ", "), ""));
+    }
+    return stated;
+  }
+
+  /** The cell of the values in the parity table. */
+  public String text() {
+    return implementations().isEmpty()
+        ? values()
+        : implementations().entrySet().stream()
+            .map(one -> one.getKey() + " is " + one.getValue() + ".")
+            .collect(Collectors.joining(" "));
+  }
+
+  /** Whether it differs only because a product cannot follow the shared settings. */
+  public boolean isProductsLimit() {
+    return !isEqual
+        && isInherent
+        && !key.equals(SyncLimit.KEY)
+        && Stream.of(ParityItem.values())
+            .noneMatch(item -> item.isInherent() && item.key().equals(key));
+  }
+
+  /** Whether the values are equal, in words. */
+  public String verdict(boolean hasProducts) {
+    if (isEqual) {
+      return "yes";
+    }
+    if (key.equals(ParityItem.REPLICATION_WINDOW.key())) {
+      return "no; set " + key + " to match " + (hasProducts ? "rvi's own backends" : "them");
+    }
+    if (isProductsLimit()) {
+      return "no; a product cannot match it";
+    }
+    return isInherent ? "no, by design" : "NO";
+  }
+
+  /**
+   * Whether a run's backends differ in an item that they could share. Released entry points have no
+   * bundle, only the plan's words.
+   */
+  public static boolean isAllowedToDiffer(RunData run, String key) {
+    return run.read(Conditions.PARITY_PATH, JsonNode.class)
+        .map(
+            sheet ->
+                sheet.properties().stream()
+                    .map(ParityRow::of)
+                    .anyMatch(row -> row.key.equals(key) && !row.isEqual && !row.isInherent))
+        .orElseGet(() -> LegacyQualifiers.differsIn(run.plan().differences(), key));
+  }
+}

@@ -1,0 +1,79 @@
+package io.rvi.bench.internal.documents;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.PairedRatio;
+import io.rvi.bench.internal.figures.PairedRatio.Series;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+
+/** Paired ratios as figures and as a table. */
+public final class RatioTable {
+  /** Ends the id of a ratio whose interval does not cover the differences between clusters. */
+  public static final String WITHIN_RUN = ".within-run";
+
+  private static final String ACROSS =
+      "Each ratio is formed between loads that took turns, and averaged geometrically over repetitions. Its interval is across repetitions, and needs "
+          + PairedRatio.REPETITIONS_MIN
+          + ".";
+  private static final String WITHIN =
+      "These intervals are within one run. Fresh clusters differ by more, so do not cite them.";
+
+  private final List<Row> rows = new ArrayList<>();
+
+  /**
+   * What a ratio compares.
+   *
+   * @param id of its figure
+   * @param what the quantity and the numerator, in words
+   * @param against the denominator, in words
+   * @param marks those of both terms
+   */
+  public record Terms(String id, String what, String against, String meaning, List<Mark> marks) {}
+
+  private record Row(Terms terms, PairedRatio ratio, IntFunction<Measurement> how) {
+    Figure figure() {
+      return ratio.figure().withMarks(terms.marks());
+    }
+
+    CitedFigure cited() {
+      return Figures.cite(terms.id() + (ratio.isWithinRun() ? WITHIN_RUN : ""), figure());
+    }
+  }
+
+  /** Adds a ratio if some repetition paired its terms; {@code how} takes the number that did. */
+  public void add(
+      Terms terms, List<Series> over, List<Series> under, IntFunction<Measurement> how) {
+    PairedRatio.of(over, under).ifPresent(ratio -> rows.add(new Row(terms, ratio, how)));
+  }
+
+  /** The ratios with their meanings. */
+  public List<DescribedFigure> figures() {
+    return rows.stream()
+        .map(
+            row ->
+                row.how().apply(row.figure().forks()).statistic(row.cited(), row.terms().meaning()))
+        .toList();
+  }
+
+  /** One section; none without a ratio. */
+  public List<Section> sections(String title, String finding) {
+    boolean isWithinRun = rows.stream().anyMatch(row -> row.ratio().isWithinRun());
+    Columns<Row> c = new Columns<>();
+    c.show("of", row -> row.terms().what());
+    c.show("against", row -> row.terms().against());
+    c.show("ratio", Row::figure).links(row -> List.of(row.cited()));
+    c.show(
+        isWithinRun ? "95 % interval within one run" : "95 % interval",
+        row -> row.cited().shortInterval());
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(c.section(title, finding, rows, List.of(isWithinRun ? WITHIN : ACROSS)));
+  }
+}

@@ -1,0 +1,193 @@
+package io.rvi.bench.internal.documents;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Claims;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.description.CellName;
+import io.rvi.bench.internal.figures.description.Deployments;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.Meanings;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The stored results that a report is made of.
+ *
+ * @param differences how the backends differ, in words; empty if they do not
+ * @param claims empty for a bundle that predates claims
+ * @param tables the experiments' own sections
+ * @param rules those under which the run was measured
+ * @param declarations what each backend declared of itself
+ * @param cells those of all experiments, each name once
+ * @param notes what the run did not honour or left out, and why
+ */
+public record ReportData(
+    DecisionTable table,
+    FigureIndex book,
+    Meanings meanings,
+    Qualifiers qualifiers,
+    String differences,
+    Conditions conditions,
+    List<ParityRow> parity,
+    List<Claims.Claim> claims,
+    List<Section> tables,
+    Rules rules,
+    Map<String, Cell.Declaration> declarations,
+    List<Cell> cells,
+    List<String> notes) {
+  /** Where a bundle describes its backends. */
+  public static final String BACKENDS_PATH = "config/backends.json";
+
+  /** From a bundle's derived data and the texts of its plan and parity files. */
+  public static ReportData of(
+      Derived derived,
+      Meanings meanings,
+      Qualifiers qualifiers,
+      Conditions conditions,
+      String plan,
+      String parity,
+      List<Section> tables) {
+    Plan planned = RunFiles.plan(plan);
+    String claims = derived.tables().get(DerivedTables.CLAIMS);
+    return new ReportData(
+        derived.table(),
+        new FigureIndex(
+            Stream.concat(derived.figures().stream(), derived.curves().stream()).toList(),
+            qualifiers.pooled()),
+        meanings,
+        qualifiers,
+        DecisionTables.differences(planned),
+        conditions,
+        Json.parse(parity).properties().stream().map(ParityRow::of).toList(),
+        claims == null ? List.of() : RunFiles.read(claims, Claims.class).claims(),
+        tables,
+        Rules.of(planned),
+        Stream.concat(planned.cells().stream(), DecisionTables.tabled(planned).stream())
+            .collect(Collectors.toMap(Cell::backend, Cell::declaration, (first, other) -> first)),
+        Groups.by(CellFilter.cells(planned).toList(), Cell::name).stream()
+            .map(same -> same.get(0))
+            .toList(),
+        List.of());
+  }
+
+  /** With the plan's notes and the products' versions, from the text of {@link #BACKENDS_PATH}. */
+  public ReportData withBackends(String text) {
+    JsonNode root = Json.parse(text);
+    List<Conditions.Fact> facts = new ArrayList<>(conditions.facts());
+    root.path("backends").properties().stream()
+        .filter(backend -> backend.getValue().has("product"))
+        .forEach(
+            backend ->
+                facts.add(
+                    new Conditions.Fact(
+                        "product: " + backend.getKey(),
+                        backend.getValue().path("product").asString())));
+    return with(
+        new Conditions(conditions.standing(), facts, conditions.command(), conditions.processors()),
+        root.path("notes").valueStream().map(JsonNode::asString).toList());
+  }
+
+  /** With the settings that were not honoured, from the text of {@link Deviations#PATH}. */
+  public ReportData withDeviations(String text) {
+    List<String> lines = new ArrayList<>(RunFiles.read(text, Deviations.class).lines());
+    lines.addAll(notes);
+    return with(conditions, lines);
+  }
+
+  private ReportData with(Conditions stated, List<String> lines) {
+    return new ReportData(
+        table,
+        book,
+        meanings,
+        qualifiers,
+        differences,
+        stated,
+        parity,
+        claims,
+        tables,
+        rules,
+        declarations,
+        cells,
+        lines);
+  }
+
+  /** The content of the experiments' sections with this title. */
+  public Stream<Block> blocks(String title) {
+    return tables.stream()
+        .filter(section -> section.title().equals(title))
+        .flatMap(section -> section.blocks().stream());
+  }
+
+  /** The marks of a row. */
+  public List<Mark> marks(Row row) {
+    return qualifiers.marksOf(row.cell());
+  }
+
+  /** The backends by name. */
+  public List<String> backends() {
+    return Stream.concat(table.rows().stream().map(Row::backend), declarations.keySet().stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Whether a backend declared a trait. */
+  public boolean has(String backend, Cell.Trait trait) {
+    Cell.Declaration declared = declarations.get(backend);
+    return declared != null && declared.traits().contains(trait);
+  }
+
+  /** The name of a backend's servers that hold no records; empty if it has none. */
+  public String service(String backend) {
+    Cell.Declaration declared = declarations.get(backend);
+    return declared == null ? "" : Deployments.service(declared);
+  }
+
+  /** Such as {@code ZooKeeper and controllers}; empty if no backend has such servers. */
+  public String services() {
+    return Sentence.names(
+        backends().stream().map(this::service).filter(name -> !name.isEmpty()).sorted());
+  }
+
+  /** Whether a backend waits for an in-sync set. */
+  public boolean usesInSyncSet(String backend) {
+    Cell.Declaration declared = declarations.get(backend);
+    return declared != null && declared.protocol() == ReplicationProtocol.IN_SYNC_SET;
+  }
+
+  /** Such as {@code min ISR 2}; empty for a backend without that setting. */
+  public String minIsr(Row row) {
+    int least = CellName.of(row).minInSync();
+    return least > 1 || usesInSyncSet(row.backend()) ? "min ISR " + least : "";
+  }
+
+  /** The rows that these figures belong to, in the order of the table. */
+  public List<Row> rows(List<CitedFigure> figures) {
+    Set<String> cells = figures.stream().map(one -> one.id().cell()).collect(Collectors.toSet());
+    return table.rows().stream().filter(row -> cells.contains(row.cell())).toList();
+  }
+}

@@ -1,0 +1,84 @@
+package io.rvi.bench.internal.documents.render;
+
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.jsoup.parser.Parser;
+
+/**
+ * A plot with everything needed to read it on its own.
+ *
+ * @param id the target of links to it, and the name of its files
+ * @param finding what it shows; heads the SVG file, while a page prints it beside the chart
+ * @param title what is plotted; empty if the labels say so
+ * @param warning what restricts its use; may be empty
+ * @param footer paragraphs with its sample size, conditions and id
+ */
+public record Chart(
+    String id, Sentence finding, String title, String warning, List<String> footer, Plot plot)
+    implements Block {
+  static final int PAGE_WIDTH = 660;
+  static final int PHONE_WIDTH = 360;
+  private static final int FILE_WIDTH = 800;
+
+  /** Where its files lie beside a document, without their extension. */
+  public String path() {
+    return "figures/" + id;
+  }
+
+  /** The chart as a standalone SVG file, on white. */
+  public String svg() {
+    return file(standalone());
+  }
+
+  /** The same for a Markdown document, whose readers may see it on a dark page. */
+  public String adaptiveSvg() {
+    Element svg = standalone();
+    svg.prependElement("style").text(Assets.darkChartStyle());
+    return file(svg);
+  }
+
+  private Element standalone() {
+    Canvas canvas = new Canvas(FILE_WIDTH, true, plot);
+    canvas.paragraph("ink", Font.HEADLINE, finding.text());
+    canvas.grow(4);
+    canvas.paragraph("soft", Font.PLAIN, title);
+    return draw(canvas);
+  }
+
+  private static String file(Element svg) {
+    return Jsoup.parse("<?xml version='1.0' encoding='UTF-8'?>\n", Parser.xmlParser())
+            .appendChild(svg)
+            .outerHtml()
+        + "\n";
+  }
+
+  /** The plotted figures as CSV. */
+  public String csv() {
+    return FigureFiles.csv(plot.figures());
+  }
+
+  Element element(int width) {
+    Canvas canvas = new Canvas(width, false, plot);
+    canvas.paragraph("ink", Font.TITLE, title);
+    return draw(canvas);
+  }
+
+  private Element draw(Canvas canvas) {
+    plot.draw(canvas);
+
+    StringJoiner hollow = new StringJoiner(", ", " Hollow: ", ".").setEmptyValue("");
+    Mark.legend(plot.drawn().flatMap(one -> one.marks().stream())).ifPresent(hollow::add);
+    if (plot.drawn().anyMatch(CitedFigure::atLeast)) {
+      hollow.add("≥ lower bound");
+    }
+    canvas.paragraph("caution", Font.SMALL, warning + hollow);
+    footer.forEach(text -> canvas.paragraph("soft", Font.SMALL, text));
+    return canvas.finish(
+        ((title.isEmpty() ? "" : title + ". ") + finding.text() + " " + warning).strip());
+  }
+}

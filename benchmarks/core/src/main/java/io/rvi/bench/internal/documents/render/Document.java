@@ -1,0 +1,24 @@
+package io.rvi.bench.internal.documents.render;
+
+import io.rvi.bench.result.FigureId;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A whole document.
+ *
+ * @param header what precedes the first section
+ * @param series the names that a reader can hide in tables and charts, in the order of their
+ *     colours
+ * @param figures the ids that can be cited; a table cell with any other id is shown without it
+ */
+public record Document(
+    String title,
+    List<Block> header,
+    List<Block> sections,
+    List<String> series,
+    Set<FigureId> figures) {
+  List<FigureId> citable(Table.Cell cell) {
+    return cell.ids().stream().filter(figures::contains).toList();
+  }
+}

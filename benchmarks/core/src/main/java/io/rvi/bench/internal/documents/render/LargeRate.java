@@ -1,0 +1,22 @@
+package io.rvi.bench.internal.documents.render;
+
+import io.rvi.bench.result.CitedFigure;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Optional;
+
+/** Rounds rates of five or more digits to three, so that text and charts claim no more. */
+final class LargeRate {
+  private static final double LEAST = 10_000;
+
+  private LargeRate() {}
+
+  /** The rounded value; empty for any other figure. A lower bound is rounded down. */
+  static Optional<Long> of(CitedFigure figure) {
+    RoundingMode mode = figure.atLeast() ? RoundingMode.FLOOR : RoundingMode.HALF_UP;
+    return Optional.ofNullable(figure.value())
+        .filter(value -> value >= LEAST && figure.unit().endsWith("/s"))
+        .map(value -> BigDecimal.valueOf(value).round(new MathContext(3, mode)).longValue());
+  }
+}

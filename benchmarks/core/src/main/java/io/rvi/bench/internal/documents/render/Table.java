@@ -1,0 +1,61 @@
+package io.rvi.bench.internal.documents.render;
+
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.List;
+
+/** A table whose cells know the ids of their figures. The caption may be empty. */
+public record Table(String caption, List<Heading> headings, List<Row> rows) implements Block {
+
+  /** The head of a column. A terminal leaves out the wide ones. */
+  public record Heading(String title, boolean isNumber, boolean isWide) {}
+
+  /**
+   * One row.
+   *
+   * @param anchor the id of the figure that it describes, which links lead to; may be empty
+   */
+  public record Row(String anchor, List<Cell> cells) {}
+
+  /**
+   * One cell.
+   *
+   * @param ids of the numbers in the text, in their order
+   * @param detail a second line, which narrow terminals omit, such as an interval; may be empty
+   */
+  public record Cell(String text, List<FigureId> ids, String detail) {
+    /** Both lines as one. */
+    String whole() {
+      return detail.isEmpty() ? text : text + " (" + detail + ")";
+    }
+
+    /** A cell without a second line. */
+    public static Cell of(String text, FigureId... ids) {
+      return new Cell(text, List.of(ids), "");
+    }
+  }
+
+  /** Lists figures in full precision, one per row. */
+  public static Table ofFigures(String caption, List<CitedFigure> figures) {
+    List<Heading> headings =
+        List.of(
+            new Heading("id", false, false),
+            new Heading("value", true, false),
+            new Heading("interval", false, false),
+            new Heading("n", true, false),
+            new Heading("note", false, false));
+    return new Table(caption, headings, figures.stream().map(Table::row).toList());
+  }
+
+  private static Row row(CitedFigure figure) {
+    String id = figure.id().toString();
+    List<Cell> cells =
+        List.of(
+            Cell.of(id),
+            Cell.of(figure.text(), figure.id()),
+            Cell.of(figure.intervalText()),
+            Cell.of(Integer.toString(figure.forks())),
+            Cell.of(figure.note()));
+    return new Row(id, cells);
+  }
+}

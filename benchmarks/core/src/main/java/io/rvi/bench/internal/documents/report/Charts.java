@@ -1,0 +1,121 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.BarPlot;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.LinePlot;
+import io.rvi.bench.internal.documents.render.Plot;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.Groups;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a chart of each {@link Topic} for which a run has figures. */
+record Charts(ReportData data, Readings run) {
+  static List<Block.Answer> of(ReportData data) {
+    Charts charts = new Charts(data, Readings.of(data));
+    return Stream.of(Topic.values()).flatMap(topic -> charts.answer(topic).stream()).toList();
+  }
+
+  private Optional<Block.Answer> answer(Topic topic) {
+    Topic.Across across = topic.across;
+    int sizesMax = across == Topic.Across.REPLICAS ? Integer.MAX_VALUE : 1;
+    List<Reading> readings =
+        Metrics.ALL.stream()
+            .filter(metric -> metric.topics.contains(topic))
+            .flatMap(metric -> Readings.ofUsualSizes(run.shown(metric), sizesMax).stream())
+            .filter(one -> across == null || !isLogarithmic(one) || one.value() > 0)
+            .toList();
+    if (readings.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean hasCurves =
+        across != null
+            && readings.stream().map(one -> across.point(one).x()).distinct().count() > 1;
+    Plot plot = across != null && hasCurves ? lines(readings, across) : bars(readings, across);
+    ConditionsText setup = new ConditionsText(data);
+    List<String> loads = readings.stream().map(one -> run.load(one.figure())).distinct().toList();
+    String conditions =
+        ConditionsText.join(
+            run.samples(readings),
+            loads.size() == 1 ? loads.get(0) : "",
+            topic.setup.inWords(setup));
+    return Optional.of(
+        new Block.Answer(
+            Summary.caveats(readings),
+            setup.chart(topic.file(), Sentence.of(topic.question), "", plot, "", conditions)));
+  }
+
+  private static boolean isLogarithmic(Reading one) {
+    return !one.metric().unit.equals("%");
+  }
+
+  private List<String> series() {
+    return run.designs().stream().map(Design::backend).distinct().toList();
+  }
+
+  private Plot bars(List<Reading> readings, Topic.@Nullable Across across) {
+    BarPlot plot = new BarPlot(series(), readings.get(0).metric().unit);
+    List<Design> designs = readings.stream().map(Reading::design).toList();
+    for (Reading one : readings) {
+      boolean hidesLevel = !one.level().isEmpty() && !one.metric().name.contains("#");
+      String group =
+          ConditionsText.join(
+              one.name(),
+              across != null && hidesLevel ? across.position.replace("%s", one.level()) : "",
+              Design.varies(designs, Design::replicas) ? one.design().size() : "");
+      String text =
+          (one.figure().likeControl() ? "none: " : "")
+              + one.figures().stream()
+                  .map(Plot::label)
+                  .collect(Collectors.joining(one.metric().conjunction));
+      plot.add(
+          new BarPlot.Bar(
+              group,
+              one.design().backend(),
+              one.design().name(designs),
+              one.value(),
+              text,
+              one.figures()));
+    }
+    return plot;
+  }
+
+  private Plot lines(List<Reading> readings, Topic.Across across) {
+    Reading first = readings.get(0);
+    LinePlot plot =
+        new LinePlot(
+            series(), across.axis(), new LinePlot.Axis(first.metric().unit, isLogarithmic(first)));
+    List<Design> designs = readings.stream().map(Reading::design).toList();
+    // Designs share a panel, unless that would give one backend several curves in it.
+    boolean splitsPanels =
+        Groups.by(designs, Design::backend).stream()
+            .anyMatch(own -> !own.get(0).storage(own).isEmpty());
+    Function<Reading, String> panel =
+        one ->
+            ConditionsText.join(
+                across == Topic.Across.REPLICAS ? one.name() : one.name("x"),
+                splitsPanels ? one.design().storage(designs) : "");
+    for (List<Reading> curve :
+        Groups.by(readings, one -> List.of(panel.apply(one), one.design().name(designs)))) {
+      Design design = curve.get(0).design();
+      plot.curve(
+          panel.apply(curve.get(0)),
+          design.backend(),
+          splitsPanels
+              ? ConditionsText.join(design.backend(), design.minIsr(designs))
+              : design.name(designs),
+          curve.stream()
+              .map(across::point)
+              .sorted(Comparator.comparingDouble(Plot.Point::x))
+              .toList());
+    }
+    return plot;
+  }
+}

@@ -1,0 +1,452 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.internal.figures.CrashCounts;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.plan.Scenarios;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Every figure that a summary, warning or chart shows, in their order. To show another one, add a
+ * row. A caveat must hold whatever was measured, so no row names a cause.
+ */
+public final class Metrics {
+  /** The definition of a stall in the experiment {@code deployment}. */
+  public static final String ZONE_STALLS =
+      "When a zone or a node in it fails, a partition's stall is the longest wait of any of its appends. If the first append after the failure stalls, its wait counts from the failure.";
+
+  private static final String MEDIAN = "latency/append.response.p50";
+  private static final String HIGH_RATE = "latency/high-rate.append.response.p";
+  private static final String JMH_FAILURES = "jmh/FailuresTolerated.";
+  private static final String JMH_LATENCY = "jmh/LatencyByReplicas.";
+  private static final String LOST = "Acknowledged records were lost";
+  private static final String STOPPED = "In at least one trial, writes did not resume";
+  private static final String OFFLINE = "In at least one trial, the log stayed unavailable";
+  private static final String STALLS =
+      "A stall is the longest gap between acknowledgements. Most stalls depend on the failure detection time, which is a setting.";
+  private static final String BASELINES =
+      "A baseline runs only a backend's acknowledgement rule, on bare sockets and files.";
+  private static final String WINDOWS =
+      "Matched windows allow each backend equally many requests in flight.";
+  private static final Set<String> PERCENTILES =
+      Set.of("50", "75", "90", "95", "98", "99", "99.9", "99.99");
+
+  static final List<Metric> ALL = new Metrics().table();
+
+  private final List<Metric> rows = new ArrayList<>();
+
+  private Metrics() {}
+
+  /** A figure's position in a summary, for ranking. Those that no summary shows come last. */
+  public static int rank(FigureId id) {
+    String key = Readings.key(id);
+    return (int)
+        ALL.stream()
+            .takeWhile(
+                one ->
+                    !one.isInSummary
+                        || one.ids.stream().noneMatch(form -> form.matcher(key).matches()))
+            .count();
+  }
+
+  /** What a summary calls a figure; empty if it does not show it. */
+  public static String name(FigureId id) {
+    int rank = rank(id);
+    return rank < ALL.size() ? ALL.get(rank).name : "";
+  }
+
+  private Metric row(String name, String... ids) {
+    Metric metric = new Metric(name, ids);
+    rows.add(metric);
+    return metric;
+  }
+
+  private List<Metric> table() {
+    failuresSurvived();
+    recordsAfterFailures();
+    Stream.of(DurabilityEvent.values()).forEach(this::powerLoss);
+    Stream.of(OutageEvent.values()).forEach(this::stall);
+    zoneFailure("zone-loss", "a zone loss", Topic.DEPLOYMENT_ZONE_LOSS);
+    zoneFailure("node-kill", "a node crash", Topic.DEPLOYMENT_NODE_KILL);
+    latency();
+    deployment();
+    distance("", "");
+    distance("-matched", ", matched windows");
+    throughput();
+    detection();
+    existingClusters();
+    otherBenchmarks();
+    return List.copyOf(rows);
+  }
+
+  private void failuresSurvived() {
+    survived("Crashes survived", "writes-resume", JMH_FAILURES + "writesResumeAfter")
+        .everySize()
+        .chart(Topic.TOLERANCE)
+        .absentIf(row -> row.faults().writesResume().undecided(), CrashCounts.UNDECIDED)
+        .caveat("Crashes are survived if writes resume without the crashed replicas.");
+    survived("Crashes survived with ZooKeeper on the same machines", "colocated.writes-resume")
+        .chart(Topic.TOLERANCE);
+    survived("Disk losses survived, worst case", "permanent-loss", JMH_FAILURES + "permanentLoss")
+        .everySize()
+        .absentIf(row -> row.faults().permanentLoss().undecided(), CrashCounts.UNDECIDED)
+        .definition("Disk losses are survived if no record is lost, even if writes stop.")
+        .caveat("In the worst case of a disk loss, the fewest replicas allowed hold a record.");
+    survived(
+        "Disk losses survived, all in sync",
+        "permanent-loss-full",
+        JMH_FAILURES + "permanentLossFull");
+  }
+
+  private Metric survived(String name, String metric, String... underJmh) {
+    String[] ids =
+        Stream.concat(Stream.of("tolerance/" + metric + ".measured"), Stream.of(underJmh))
+            .toArray(String[]::new);
+    row(name + " (contrary to theory)", ids)
+        .count()
+        .beside(" instead of ", "tolerance/" + metric + ".theory")
+        .warnIf(Reading::differsFromCompanion);
+    return row(name, ids).count().summary();
+  }
+
+  private void recordsAfterFailures() {
+    row(LOST + " in crashes", "tolerance/acked.lost")
+        .beside(" of ", "tolerance/acked.checked")
+        .lostRecords();
+    row(LOST + " in machine failures", "tolerance/colocated.lost.measured")
+        .beside(" of ", "tolerance/colocated.at-risk.measured")
+        .lostRecords();
+    row("Records were duplicated", "tolerance/acked.duplicated", "jmh/*.duplicated")
+        .count()
+        .warnIf(one -> one.value() > 0);
+    diskLoss("tolerance/permanent-loss", " after the worst case's disk losses");
+    diskLoss("tolerance/permanent-loss-full", " after all disks but one were replaced");
+  }
+
+  private void diskLoss(String id, String after) {
+    row(LOST + after, id + ".lost").lostRecords();
+    row(OFFLINE + after, id + ".served")
+        .beside(" of ", id + ".restarts")
+        // A log that lacks records does not count as served, although it is available.
+        .warnIf(
+            one ->
+                one.differsFromCompanion()
+                    && one.sibling(id + ".lost").map(Figures::value).orElse(0.0) == 0)
+        .withoutValues();
+  }
+
+  private void powerLoss(DurabilityEvent event) {
+    String id = "durability/" + event.label();
+    String caveat =
+        "The records lost depend on the rate and on timing. Trials without a loss do not prove that a design is safe.";
+    row("Records lost", id + ".lost")
+        .when(event)
+        .count()
+        .beside(" of ", id + ".acked")
+        .summary()
+        .everySize()
+        .caveat(caveat);
+    row("Trials that lost records", id + ".losing")
+        .when(event)
+        .count()
+        .beside(" of ", id + ".trials")
+        .chart(Topic.DATA_LOSS)
+        .everySize()
+        .caveat(caveat);
+    row(LOST, id + ".lost").when(event).beside(" of ", id + ".acked").lostRecords();
+    row(OFFLINE, id + ".served")
+        .unreadRecords()
+        .when(event)
+        .beside(" of ", id + ".trials")
+        .warnIf(Reading::differsFromCompanion)
+        .withoutValues();
+    row("Writes had to wait for a crashed replica", id + ".resumed.with-intact")
+        .when(event)
+        .warnIf(one -> one.value() > 0)
+        .withoutValues();
+    row("Nothing was erased, so the trials do not show what happens", id + ".erasing")
+        .when(event)
+        .warnIf(one -> event.takesPower() && one.value() == 0 && one.design().flush() == Flush.NONE)
+        .withoutValues();
+  }
+
+  private void stall(OutageEvent event) {
+    String id = "outage/" + event.label();
+    String name = ": " + Scenarios.describe(event);
+    // Without outage trials, the kills of the crash trials take their place.
+    String[] medians =
+        switch (event) {
+          case LEADER_KILL -> new String[] {id + ".p50", id, JMH_FAILURES + "outage"};
+          case FOLLOWER_KILL -> new String[] {id + ".p50", id, JMH_FAILURES + "followerOutage"};
+          default -> new String[] {id + ".p50"};
+        };
+    boolean isOfZooKeeper =
+        List.of(
+                OutageEvent.ZOOKEEPER_SERVER_LOST,
+                OutageEvent.ZOOKEEPER_QUORUM_LOST,
+                OutageEvent.QUORUM_AND_FOLLOWER_LOST)
+            .contains(event);
+    String median = event == OutageEvent.NONE ? "Longest gap without a failure" : "Stall" + name;
+    row(median, medians)
+        .summary()
+        .essentialIf(event == OutageEvent.LEADER_KILL || event == OutageEvent.FOLLOWER_KILL)
+        .caveat(STALLS)
+        .absentIf(row -> Objects.equals(row.faults().writesResume().measured(), 0), "writes stop");
+    row(median, medians)
+        .beside(", max ", id + ".max")
+        .chart(isOfZooKeeper ? Topic.DEPENDENCY : Topic.OUTAGE)
+        .caveat(STALLS);
+    row("Mean stall" + name, id + ".mean")
+        .beside(", timer ", id + ".timer")
+        .chart(Topic.OUTAGE_OVERHEAD)
+        .onlyIf(one -> one.companion().isPresent());
+    row(STOPPED + " (" + Scenarios.describe(event) + ")", id + ".max")
+        .warnIf(one -> one.figure().atLeast())
+        .withoutValues();
+  }
+
+  private void zoneFailure(String event, String words, Topic topic) {
+    String id = "deployment/" + event;
+    row("Stall of partitions that lose their leader in " + words, id + ".led")
+        .summary()
+        .chart(topic)
+        .caveat(ZONE_STALLS);
+    row("Stall of partitions that lose a follower in " + words, id + ".followed")
+        .summary()
+        .chart(topic)
+        .caveat(ZONE_STALLS);
+    row("Longest stall of any trial", id + ".worst").chart(topic).caveat(ZONE_STALLS);
+    row(STOPPED + " during " + words, id + ".worst")
+        .warnIf(one -> one.figure().atLeast())
+        .withoutValues();
+  }
+
+  private void latency() {
+    Predicate<Reading> isUsual = one -> PERCENTILES.contains(one.level());
+    Predicate<Reading> variesFsync = one -> Design.varies(one.run().designs(), Design::flush);
+    row("Median latency", MEDIAN, JMH_LATENCY + "p50")
+        .underLoad()
+        .summary()
+        .everySize()
+        .chart(Topic.LATENCY_BY_REPLICAS)
+        .absentIf(row -> row.load().achievedPerSecond().value() != null, "rate missed")
+        .caveat(
+            "Each backend is one implementation, so a difference in latency reflects its code as well as its protocol.");
+    row("Median latency relative to #", "ratio/p50.against-*", JMH_LATENCY + "p50.against-*")
+        .unit("x")
+        .summary()
+        .everySize()
+        .onlyIf(one -> one.level().equals(one.run().designs().get(0).backend()))
+        .caveat("Relative latencies compare loads that took turns, with the same fsync setting.");
+    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().summary();
+    row("Baseline's p99", "floor/floor.response.p99").underLoad().summary().caveat(BASELINES);
+    row("Median latency", HIGH_RATE + "50").underLoad().summary();
+    row("p99 latency", HIGH_RATE + "99").underLoad().summary();
+    // The ratio exists only where the baseline ran over the same links.
+    row("Baseline's median", "floor/floor.response.p50")
+        .chart(Topic.LATENCY_BY_REPLICAS)
+        .caveat(BASELINES)
+        .onlyIf(one -> one.sibling("floor/append.response.p50.ratio").isPresent());
+    row("Baseline's median", JMH_LATENCY + "floor.p50")
+        .chart(Topic.LATENCY_BY_REPLICAS)
+        .caveat(BASELINES);
+    row("Median latency", MEDIAN, JMH_LATENCY + "p50")
+        .underLoad()
+        .chart(Topic.LATENCY_OF_DESIGNS)
+        .onlyIf(variesFsync);
+    row("Median latency", HIGH_RATE + "50")
+        .underLoad()
+        .chart(Topic.LATENCY_OF_DESIGNS)
+        .onlyIf(variesFsync);
+    row("Latency", "latency/append.response.p#").chart(Topic.PERCENTILES).onlyIf(isUsual);
+    row("Latency", HIGH_RATE + "#").chart(Topic.PERCENTILES_HIGH_RATE).onlyIf(isUsual);
+    row("p# time to a consumer", "latency/end-to-end.p#")
+        .underLoad()
+        .summary()
+        .chart(Topic.END_TO_END);
+  }
+
+  private void deployment() {
+    String traffic = "Traffic excludes TCP/IP headers and ZooKeeper's own.";
+    row(LOST + " in zone losses and node crashes", "deployment/records.lost")
+        .beside(" of ", "deployment/records.at-risk")
+        .lostRecords();
+    row("Median latency across zones", "deployment/append.p50")
+        .underLoad()
+        .summary()
+        .chart(Topic.DEPLOYMENT_LATENCY);
+    row("p99 latency across zones", "deployment/append.p99")
+        .underLoad()
+        .summary()
+        .chart(Topic.DEPLOYMENT_LATENCY)
+        .chart(Topic.DEPLOYMENT_PAUSES);
+    row("p99 time to a consumer", "deployment/end-to-end.p99").chart(Topic.DEPLOYMENT_LATENCY);
+    row("p99 latency of all partitions of a pausing node", "deployment/pauses.all.p99")
+        .summary()
+        .chart(Topic.DEPLOYMENT_PAUSES);
+    row("p99 latency of the partitions that it follows", "deployment/pauses.followed.p99")
+        .summary()
+        .chart(Topic.DEPLOYMENT_PAUSES);
+    row("Between servers", "deployment/cross-zone.servers")
+        .unit("bytes per payload byte")
+        .chart(Topic.DEPLOYMENT_TRAFFIC)
+        .caveat(traffic);
+    row("To and from clients", "deployment/cross-zone.clients")
+        .unit("bytes per payload byte")
+        .chart(Topic.DEPLOYMENT_TRAFFIC);
+  }
+
+  private void distance(String windows, String words) {
+    String caveat = windows.isEmpty() ? "" : WINDOWS;
+    String all = " with # ms added to each round trip" + words;
+    String one = " with # ms added to one follower's round trip" + words;
+    String delayed = " with one follower delayed by # ms each way" + words;
+    row("Median latency" + all, "distance/#ms" + windows + ".p50")
+        .underLoad()
+        .summary()
+        .chart(Topic.DISTANCE)
+        .caveat(caveat);
+    row("Baseline's median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
+        .chart(Topic.DISTANCE)
+        .caveat(BASELINES);
+    row("Median latency" + one, "distance/follower-#ms" + windows + ".p50")
+        .underLoad()
+        .summary()
+        .chart(Topic.DISTANCE_FOLLOWER)
+        .caveat(caveat);
+    row("p99 latency" + one, "distance/follower-#ms" + windows + ".p99")
+        .chart(Topic.DISTANCE_FOLLOWER);
+    row("Median latency" + delayed, "slow/delay-#ms" + windows + ".p50.settled")
+        .underLoad()
+        .summary()
+        .chart(Topic.SLOW_FOLLOWER)
+        .caveat(caveat);
+    row("p99 latency" + delayed, "slow/delay-#ms" + windows + ".p99.during")
+        .chart(Topic.SLOW_FOLLOWER);
+  }
+
+  private void throughput() {
+    row("Leader changes while one link is cut", "slow/link-cut.leader-changes.max")
+        .count()
+        .summary();
+    row(
+            "Some records reached no consumer",
+            "latency/end-to-end.unreceived",
+            "deployment/end-to-end.unreceived")
+        .count()
+        .warnIf(one -> one.value() > 0);
+    row("p99 latency while a follower pauses for # ms each second", "slow/pauses-#ms.p99.during")
+        .underLoad()
+        .summary();
+    row("Burst throughput (not a capacity)", "throughput/append.saturation")
+        .unit("records/s")
+        .summary()
+        .chart(Topic.THROUGHPUT_BY_REPLICAS);
+    row("Highest rate sustained", "rate/sustained", "attach/sweep.sustained")
+        .unit("records/s")
+        .underLoad()
+        .summary();
+    row("Median latency", "rate/#.p50")
+        .chart(Topic.OFFERED_RATE)
+        .onlyIf(Metrics::isBelowMissedRates)
+        .caveat("A curve ends before the first rate that a cluster missed.");
+    row("p99 latency", "rate/#.p99").chart(Topic.OFFERED_RATE).onlyIf(Metrics::isBelowMissedRates);
+  }
+
+  /** Higher rates would show only the better clusters. */
+  private static boolean isBelowMissedRates(Reading at) {
+    return at.run().all(new Metric("", "rate/#.missed")).stream()
+        .noneMatch(
+            missed ->
+                missed.design().equals(at.design())
+                    && missed.value() > 0
+                    && Double.parseDouble(missed.level()) <= Double.parseDouble(at.level()));
+  }
+
+  private void detection() {
+    for (String role : List.of("leader", "follower")) {
+      String id = "detection/#ms." + role;
+      row("Paused " + role + "s taken for dead, detection time # ms", id + ".false-alarms")
+          .unit("%")
+          .summary()
+          .chart(Topic.DETECTION);
+      row("Mean stall: " + role + " crash, detection time # ms", id + ".outage")
+          .summary()
+          .chart(Topic.DETECTION_OUTAGE);
+    }
+  }
+
+  private void existingClusters() {
+    row(LOST, "attach/records.lost").lostRecords();
+    row("Acknowledged records could not be read back", "attach/records.unread")
+        .unreadRecords()
+        .count()
+        .warnIf(one -> one.value() > 0);
+    disturbance("fault", Topic.ATTACH_FAULT);
+    disturbance("watch", Topic.ATTACH_WATCH);
+    row("Writes did not resume until the heal", "attach/fault.stopped")
+        .warnIf(one -> one.value() > 0)
+        .withoutValues();
+    row("Writes had not resumed when the watch ended", "attach/watch.stall.max")
+        .warnIf(one -> one.figure().atLeast())
+        .withoutValues();
+    row("p99 latency during the watch", "attach/watch.p99").summary();
+    row("Median latency", "attach/append.p50").underLoad().summary().chart(Topic.ATTACH_LATENCY);
+    row("p99 latency", "attach/append.p99").underLoad().summary().chart(Topic.ATTACH_LATENCY);
+    row("Median end-to-end latency", "attach/end-to-end.p50").underLoad().summary();
+    row(
+            "Median latency relative to the first cluster",
+            "attach/append.p50.ratio",
+            "attach/append.p50.ratio.within-run")
+        .unit("x")
+        .summary()
+        .caveat("A ratio compares two deployments, not their protocols.");
+    row("Acknowledged records read back intact", "attach/records.intact").count().summary();
+  }
+
+  private void disturbance(String kind, Topic topic) {
+    String id = "attach/" + kind;
+    row("Longest stall during the " + kind, id + ".stall.max").summary().chart(topic);
+    row("Longest stall before the " + kind, id + ".control").summary().chart(topic);
+    row("Failed appends during the " + kind, id + ".failed").count().summary();
+    row("Appends that rvi itself could not send", id + ".unsent").count().summary();
+  }
+
+  private void otherBenchmarks() {
+    Predicate<Reading> isOther =
+        one -> !Set.of("LatencyByReplicas", "FailuresTolerated").contains(one.level());
+    row(LOST + " in #", "jmh/*.lost").lostRecords();
+    row("Operations failed in #", "jmh/*.failed").count().warnIf(one -> one.value() > 0);
+    row("#: stall", "jmh/*.outage").summary().everySize().onlyIf(isOther).caveat(STALLS);
+    row("#: median latency", "jmh/*.p50").underLoad().summary().everySize().onlyIf(isOther);
+    row("#: p99 latency", "jmh/*.p99").underLoad().summary().everySize().onlyIf(isOther);
+    row("#: mean latency", "jmh/*.mean").underLoad().summary().everySize();
+    row("OpenLoopLatency: p# time to a consumer", "jmh/OpenLoopLatency.end-to-end.p#")
+        .summary()
+        .everySize();
+    row("#: baseline's median", "jmh/*.floor.p50")
+        .summary()
+        .everySize()
+        .onlyIf(isOther)
+        .caveat(BASELINES);
+    row("#: baseline's throughput", "jmh/*.floor.rate").unit("records/s").summary().everySize();
+    row("#: median relative to the baseline", "jmh/*.p50.ratio").unit("x").summary().everySize();
+    row("#: throughput relative to the baseline", "jmh/*.rate.ratio")
+        .unit("x")
+        .summary()
+        .everySize();
+    row("#: rate achieved", "jmh/*.achieved").unit("records/s").summary().everySize();
+    row("#: throughput", "jmh/*.records", "jmh/*.rate", "jmh/*.throughput")
+        .unit("records/s")
+        .summary()
+        .everySize();
+  }
+}

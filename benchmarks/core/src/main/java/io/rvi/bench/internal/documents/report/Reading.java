@@ -1,0 +1,71 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A metric's value for one design.
+ *
+ * @param level what the wildcard of the metric's id stood for; may be empty
+ * @param variant the end of the id that names varied JMH parameters; may be empty
+ */
+record Reading(
+    Readings run, Metric metric, Design design, CitedFigure figure, String level, String variant) {
+  double value() {
+    return Figures.value(figure);
+  }
+
+  /** Another figure of its design, by {@code experiment/metric}. */
+  Optional<CitedFigure> sibling(String id) {
+    String[] parts = id.replace("#", level).split("/", 2);
+    return parts.length < 2
+        ? Optional.empty()
+        : run.book().measured(parts[0], design.cell(), parts[1]);
+  }
+
+  Optional<CitedFigure> companion() {
+    return sibling(metric.companion);
+  }
+
+  boolean differsFromCompanion() {
+    return companion().filter(other -> Figures.value(other) != value()).isPresent();
+  }
+
+  /** The figures whose values appear in its text. */
+  List<CitedFigure> figures() {
+    return Stream.concat(Stream.of(figure), companion().stream()).toList();
+  }
+
+  /** What was measured, in words that need no legend. */
+  String name() {
+    return name(level);
+  }
+
+  String name(String shownLevel) {
+    String details =
+        ConditionsText.join(
+            metric.namesLoad ? run.load(figure) : "", variant.replace('.', ' ').strip());
+    return metric.name.replace("#", shownLevel)
+        + metric.scenario.apply(design, run.rules())
+        + (details.isEmpty() ? "" : " (" + details + ")");
+  }
+
+  /** Such as {@code at least 700 ms} or {@code 3 of 5}, without marks. */
+  Sentence text() {
+    Sentence text = new Sentence().show(figure, words(figure));
+    companion().ifPresent(other -> text.say(metric.conjunction).show(other, words(other)));
+    return text;
+  }
+
+  private String words(CitedFigure one) {
+    String number = one.bareText().replace(Mark.suffix(one.marks()), "").replace(">=", "at least");
+    String words = metric.unit.isEmpty() ? number : number + " " + one.unit();
+    return one.likeControl() ? "none (" + words + ")" : words;
+  }
+}

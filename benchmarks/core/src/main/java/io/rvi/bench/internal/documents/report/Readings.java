@@ -1,0 +1,162 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.documents.Caveats;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Matches a run's figures with the rows of {@link Metrics}. */
+final class Readings {
+  /** Three replicas are the fewest with which a majority survives a crash. Five come next. */
+  private static final Comparator<Integer> USUAL_FIRST =
+      Comparator.comparingInt(replicas -> replicas == 5 ? 1 : 2 * Math.abs(replicas - 3));
+
+  private final List<Design> designs;
+  private final FigureIndex book;
+  private final @Nullable ReportData data;
+
+  /** By {@code experiment/metric}. */
+  private final Map<String, Map<Design, CitedFigure>> measured = new LinkedHashMap<>();
+
+  /** Without designs, the figures are of existing clusters. Without a bundle, there is no data. */
+  Readings(List<Design> designs, FigureIndex book, @Nullable ReportData data) {
+    this.book = book;
+    this.data = data;
+    this.designs =
+        designs.isEmpty()
+            ? book.ids().stream()
+                .filter(id -> id.experiment().equals("attach"))
+                .map(FigureId::cell)
+                .distinct()
+                .map(Design::existing)
+                .toList()
+            : designs.stream().distinct().sorted(Design.ORDER).toList();
+    Map<String, List<CitedFigure>> byCell =
+        book.ofSeveralTrials().stream()
+            .filter(one -> one.value() != null)
+            .collect(Collectors.groupingBy(one -> one.id().cell()));
+    for (Design design : this.designs) {
+      add("", design, byCell.getOrDefault(design.cell(), List.of()));
+      if (design.replicas() > 1) {
+        add(Metric.BASELINE, design, byCell.getOrDefault(design.baseline(), List.of()));
+      }
+    }
+  }
+
+  static Readings of(ReportData data) {
+    return new Readings(
+        data.table().rows().stream()
+            .map(row -> Design.of(row, data.usesInSyncSet(row.backend())))
+            .toList(),
+        data.book(),
+        data);
+  }
+
+  private void add(String prefix, Design design, List<CitedFigure> figures) {
+    for (CitedFigure figure : figures) {
+      measured
+          .computeIfAbsent(prefix + key(figure.id()), absent -> new LinkedHashMap<>())
+          .put(design, figure);
+    }
+  }
+
+  static String key(FigureId id) {
+    return id.experiment() + "/" + id.metric();
+  }
+
+  List<Design> designs() {
+    return designs;
+  }
+
+  Rules rules() {
+    return data == null ? new Rules(Plan.RULES) : data.rules();
+  }
+
+  FigureIndex book() {
+    return book;
+  }
+
+  /** The readings of a metric that pass its filter. */
+  List<Reading> shown(Metric metric) {
+    return all(metric).stream().filter(metric.filter).toList();
+  }
+
+  List<Reading> all(Metric metric) {
+    Map<List<String>, Reading> found = new LinkedHashMap<>();
+    for (Pattern id : metric.ids) {
+      measured.forEach(
+          (key, figures) -> {
+            Matcher match = id.matcher(key);
+            if (match.matches()) {
+              String level = match.group("level");
+              String variant = Objects.requireNonNullElse(match.group("variant"), "");
+              figures.forEach(
+                  (design, figure) ->
+                      found.putIfAbsent(
+                          List.of(design.cell(), level, variant),
+                          new Reading(this, metric, design, figure, level, variant)));
+            }
+          });
+    }
+    return found.values().stream()
+        .sorted(
+            Comparator.comparingInt((Reading one) -> one.design().replicas())
+                .thenComparingInt(one -> designs.indexOf(one.design())))
+        .toList();
+  }
+
+  /** Those of the most usual replica counts, unless their metric shows every count. */
+  static List<Reading> ofUsualSizes(List<Reading> all, int sizesMax) {
+    List<Integer> sizes =
+        all.stream()
+            .map(one -> one.design().replicas())
+            .distinct()
+            .sorted(USUAL_FIRST)
+            .limit(sizesMax)
+            .toList();
+    return all.stream()
+        .filter(one -> one.metric().showsEverySize || sizes.contains(one.design().replicas()))
+        .toList();
+  }
+
+  /** Such as {@code 100 appends/s}; may be empty. */
+  String load(CitedFigure figure) {
+    return data == null ? "" : data.meanings().basis(figure).load();
+  }
+
+  /** The distinct samples of some figures, such as {@code 5 trials}; may be empty. */
+  String samples(List<Reading> readings) {
+    return Stream.ofNullable(data)
+        .flatMap(known -> readings.stream().map(one -> known.meanings().basis(one.figure())))
+        .flatMap(basis -> Stream.ofNullable(basis.sample()))
+
+        // Released entry points pass no findings, so their count of trials run can be too low.
+        .filter(sample -> sample.size() <= sample.outOf())
+        .map(Sample::words)
+        .distinct()
+        .collect(Collectors.joining(" or "));
+  }
+
+  /** What makes a figure unreliable. Early bundles mark the cell instead of the figure. */
+  List<String> doubts(CitedFigure figure) {
+    return Stream.concat(
+            figure.marks().stream().map(Caveats::explained),
+            Stream.ofNullable(data)
+                .flatMap(known -> new Caveats(known).of(List.of(figure)).stream()))
+        .toList();
+  }
+}

@@ -1,0 +1,146 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Group;
+import io.rvi.bench.internal.documents.render.Block.Items;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.internal.documents.render.Block.Style;
+import io.rvi.bench.internal.documents.render.Chart;
+import io.rvi.bench.internal.documents.render.Document;
+import io.rvi.bench.internal.documents.render.HtmlRenderer;
+import io.rvi.bench.internal.documents.render.MarkdownRenderer;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Deployments;
+import io.rvi.bench.report.Conditions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Assembles the report from its first screen, charts and reference sections. */
+public final class ReportDocument {
+  public static final String HTML = "report.html";
+  public static final String MARKDOWN = "report.md";
+  public static final String DECISION_RECORD = "decision-record.md";
+
+  private final ReportData data;
+  private final FirstScreen first;
+  private final List<Block.Answer> charts;
+
+  /** The report on some data. Parts appear in the order of their experiments. */
+  public ReportDocument(List<ExperimentReport> reports, ReportData data) {
+    this.data = data;
+    this.first = new FirstScreen(reports, data);
+    this.charts = Charts.of(data);
+  }
+
+  /** The texts of all its files, by their paths under {@code report/}. */
+  public Map<String, String> files() {
+    List<Block> head = firstScreen();
+    Appendix appendix = new Appendix(data, first.summary());
+
+    List<Block> page = new ArrayList<>(List.of(contents()));
+    page.addAll(answers());
+    page.add(appendix.section());
+
+    List<Block> text = new ArrayList<>(answers());
+    text.add(appendix.withLinks());
+
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put(HTML, HtmlRenderer.render(document(head, page)));
+    files.put(MARKDOWN, MarkdownRenderer.render(document(head, text)));
+    files.put(
+        DECISION_RECORD,
+        DecisionRecord.markdown(
+            data, new FirstScreen(first.reports(), data, first.summary().forSizing()).quoted("")));
+    for (Chart chart : charts.stream().map(Block.Answer::chart).toList()) {
+      files.put(chart.path() + ".svg", chart.svg());
+      files.put(chart.path() + ".csv", chart.csv());
+    }
+    return files;
+  }
+
+  /** The run's preset, or its experiments if it chose others; may be empty. */
+  private String name() {
+    Conditions conditions = data.conditions();
+    boolean isOwnChoice =
+        conditions.facts().stream()
+            .anyMatch(fact -> fact.name().equals("experiment") && !fact.fromPreset());
+    return conditions.value(isOwnChoice ? "experiment" : "preset").orElse("");
+  }
+
+  private Document document(List<Block> head, List<Block> body) {
+    String backends = String.join(" vs ", data.backends());
+    String title =
+        "Log replication"
+            + (backends.isEmpty() ? "" : ": " + backends)
+            + (name().isEmpty() ? "" : " (" + name() + ")");
+    return new Document(title, head, body, data.backends(), data.book().ids());
+  }
+
+  private Block contents() {
+    Sentence links = new Sentence();
+    charts.forEach(answer -> links.link(answer.question(), answer.chart().id()));
+    return new Group(
+        "contents", List.of(new Paragraph(Style.SOFT, links.link("Reference", "reference"))));
+  }
+
+  private List<Block> answers() {
+    List<Block> blocks = new ArrayList<>(List.of(new Group("answers", List.copyOf(charts))));
+    if (!data.notes().isEmpty()) {
+      blocks.add(
+          new Section(
+              "skipped",
+              "Settings not honoured, skipped work and other limits",
+              Items.of(data.notes())));
+    }
+
+    return blocks;
+  }
+
+  private List<Block> firstScreen() {
+    Conditions.Standing standing = data.conditions().standing();
+
+    List<Block> blocks = new ArrayList<>();
+    Sentence opening =
+        Sentence.of(
+            protocols()
+                + first.implementations()
+                + "Run "
+                + standing.id()
+                + ", "
+                + standing.citation()
+                + ".");
+    blocks.add(
+        new Paragraph(
+            Style.SOFT,
+            first.implementations().isEmpty() ? opening : opening.link("Differences", "parity")));
+    blocks.addAll(first.page());
+    return blocks;
+  }
+
+  private String protocols() {
+    Map<String, List<String>> backends = new LinkedHashMap<>();
+    for (Map.Entry<String, Cell.Declaration> entry :
+        new TreeMap<>(data.declarations()).entrySet()) {
+      String rule =
+          switch (entry.getValue().protocol()) {
+            case IN_SYNC_SET -> "all in-sync replicas (ISR) acknowledge";
+            case MAJORITY -> "a majority acknowledges";
+            case UNDECLARED -> "protocol not declared";
+          };
+      String service = Deployments.service(entry.getValue());
+      String text = rule + (service.isEmpty() ? "" : "; needs " + service);
+      backends.computeIfAbsent(text, key -> new ArrayList<>()).add(entry.getKey());
+    }
+    return backends.entrySet().stream()
+        .map(one -> String.join(", ", one.getValue()) + ": " + one.getKey() + ". ")
+        .collect(Collectors.joining());
+  }
+}

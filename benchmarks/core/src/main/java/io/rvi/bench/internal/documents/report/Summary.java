@@ -1,0 +1,198 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.documents.render.Table;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.result.CitedFigure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The main table of a run, its caveats and its warnings. A terminal, {@code show}, {@code cite} and
+ * the report all print these.
+ */
+public final class Summary {
+  /** Most metrics are shown for three and five replicas only. */
+  private static final int SIZES_MAX = 2;
+
+  private final Readings run;
+  private final List<Reading> shown;
+
+  private Summary(Readings run, int sizesMax) {
+    this(
+        run,
+        Metrics.ALL.stream()
+            .filter(metric -> metric.isInSummary)
+            .flatMap(metric -> Readings.ofUsualSizes(run.shown(metric), sizesMax).stream())
+            .toList());
+  }
+
+  private Summary(Readings run, List<Reading> shown) {
+    this.run = run;
+    this.shown = shown;
+  }
+
+  /** The summary of a bundle. */
+  public static Summary of(ReportData data) {
+    return new Summary(Readings.of(data), SIZES_MAX);
+  }
+
+  /** The summary of figures that are in no bundle yet. It names no loads or samples. */
+  public static Summary of(List<Cell> cells, List<CitedFigure> figures) {
+    List<Design> designs = cells.stream().map(Design::of).toList();
+    return new Summary(new Readings(designs, new FigureIndex(figures), null), SIZES_MAX);
+  }
+
+  /** The same for the rows of a stored table. */
+  public static Summary of(DecisionTable table, List<CitedFigure> figures) {
+    List<Design> designs = table.rows().stream().map(row -> Design.of(row, false)).toList();
+    return new Summary(new Readings(designs, new FigureIndex(figures), null), Integer.MAX_VALUE);
+  }
+
+  /** The same with every replica count. */
+  public Summary ofEverySize() {
+    return new Summary(run, Integer.MAX_VALUE);
+  }
+
+  /** If the run compares replica counts, only the metrics that help to choose one. */
+  Summary forSizing() {
+    Predicate<List<Reading>> comparesSizes =
+        some -> Design.varies(some.stream().map(Reading::design).toList(), Design::replicas);
+    return !comparesSizes.test(shown)
+        ? this
+        : new Summary(
+            run,
+            Groups.by(shown, Reading::metric).stream()
+                .filter(own -> own.get(0).metric().isEssential || comparesSizes.test(own))
+                .flatMap(List::stream)
+                .toList());
+  }
+
+  List<Reading> readings() {
+    return shown;
+  }
+
+  /** The table and its footnote; nothing if no metric was measured. */
+  public List<Block> table() {
+    if (shown.isEmpty()) {
+      return List.of();
+    }
+    List<List<Design>> columns = Groups.by(run.designs(), one -> one.name(run.designs()));
+    boolean showsSizes = Design.varies(run.designs(), Design::replicas);
+    List<Table.Heading> headings = new ArrayList<>();
+    headings.add(new Table.Heading(showsSizes ? "" : run.designs().get(0).size(), false, false));
+    if (showsSizes) {
+      headings.add(new Table.Heading("Replicas", true, false));
+    }
+    columns.forEach(
+        column -> headings.add(new Table.Heading(column.get(0).name(run.designs()), true, false)));
+    headings.add(new Table.Heading("Sample", false, true));
+    List<Table.Row> rows = new ArrayList<>();
+    for (List<Reading> metric : Groups.by(shown, one -> List.of(one.metric(), one.name()))) {
+      String name = metric.get(0).name();
+      for (List<Reading> row : Groups.by(metric, one -> one.design().replicas())) {
+        List<Table.Cell> cells = new ArrayList<>(List.of(Table.Cell.of(name)));
+        if (showsSizes) {
+          cells.add(Table.Cell.of(Integer.toString(row.get(0).design().replicas())));
+        }
+        columns.forEach(column -> cells.add(cell(row, column)));
+        cells.add(Table.Cell.of(sample(row)));
+        rows.add(new Table.Row("", cells));
+        name = "";
+      }
+    }
+    Block table = new Block.Group("summary", List.of(new Table("", headings, rows)));
+    String doubts =
+        shown.stream()
+            .flatMap(one -> run.doubts(one.figure()).stream())
+            .distinct()
+            .collect(Collectors.joining("; "));
+    return doubts.isEmpty()
+        ? List.of(table)
+        : List.of(table, new Paragraph("* Use with caution: " + doubts + "."));
+  }
+
+  private String sample(List<Reading> row) {
+    return ConditionsText.join(
+        run.samples(row),
+        run.book().pooling(row.stream().map(Reading::figure).toList()).orElse(""));
+  }
+
+  private Table.Cell cell(List<Reading> row, List<Design> column) {
+    for (Reading one : row) {
+      if (column.contains(one.design())) {
+        return new Table.Cell(
+            one.text().text() + (run.doubts(one.figure()).isEmpty() ? "" : "*"),
+            one.figures().stream().map(CitedFigure::id).toList(),
+            Figures.hasInterval(one.figure()) ? one.figure().shortInterval() : "");
+      }
+    }
+    Reading other = row.get(0);
+    return Table.Cell.of(
+        column.stream()
+            .filter(design -> design.replicas() == other.design().replicas())
+            .flatMap(design -> Stream.ofNullable(design.row()))
+            .map(other.metric().absence)
+            .filter(reason -> !reason.isEmpty())
+            .findFirst()
+            .orElse("-"));
+  }
+
+  /** The fixed caveats of the metrics in the table. */
+  public String caveats() {
+    return caveats(shown);
+  }
+
+  static String caveats(List<Reading> readings) {
+    return readings.stream()
+        .map(one -> one.metric().caveat)
+        .filter(text -> !text.isEmpty())
+        .distinct()
+        .collect(Collectors.joining(" "));
+  }
+
+  /**
+   * Every loss of records, and then every other failure. None is ever left out.
+   *
+   * @param isSound whether the run has no problem that could hide a loss from its figures
+   */
+  public List<Sentence> warnings(boolean isSound) {
+    List<Sentence> warnings = new ArrayList<>(sentences(metric -> metric.countsLostRecords));
+    boolean wasChecked =
+        Metrics.ALL.stream()
+            .anyMatch(metric -> metric.countsLostRecords && !run.all(metric).isEmpty());
+    boolean wasAllRead = sentences(metric -> metric.countsUnreadRecords).isEmpty();
+    if (warnings.isEmpty() && wasAllRead && wasChecked && isSound) {
+      warnings.add(Sentence.of("No acknowledged record was found missing."));
+    }
+    warnings.addAll(sentences(metric -> metric.isWarning && !metric.countsLostRecords));
+    return warnings;
+  }
+
+  private List<Sentence> sentences(Predicate<Metric> wanted) {
+    List<Reading> all =
+        Metrics.ALL.stream().filter(wanted).flatMap(metric -> run.shown(metric).stream()).toList();
+    return Groups.by(all, Reading::name).stream()
+        .map(
+            alike ->
+                Sentence.list(alike.stream().map(this::mention).toList())
+                    .between(alike.get(0).name() + ": ", "."))
+        .toList();
+  }
+
+  private Sentence mention(Reading one) {
+    Sentence value = one.metric().showsValues ? one.text().say(" on ") : new Sentence();
+    return value.say(one.design().fullName(run.designs()));
+  }
+}

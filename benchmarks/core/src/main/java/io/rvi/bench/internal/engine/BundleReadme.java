@@ -1,0 +1,44 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.result.Citation;
+import io.rvi.bench.result.ResultId;
+import java.util.List;
+
+/** The files at the top of a bundle that people read first. */
+final class BundleReadme {
+  private BundleReadme() {}
+
+  static String text(String id, String digest) {
+    String key = "rvi:" + digest.substring(0, ResultId.HEX_DIGITS);
+    return String.join(
+        "\n",
+        "# Result bundle " + id,
+        "",
+        "- `report/report.md`: the decision table, its conditions and its limits",
+        "- `derived/`: every figure as JSON and CSV, computed from `plan.json` and `raw/`",
+        "- `raw/`: histogram logs (`.hlog`, HdrHistogram log format 1.3, nanoseconds),"
+            + " append and read histories (`.history`), and one line per operation"
+            + " (`.csv.gz`: intended start relative to the previous line, send delay, and"
+            + " response time from the intended start, in nanoseconds)",
+        "- `config/`, `plan.json`, `env/`: the settings, the planned steps and the machine",
+        "- `manifest.json`: length and SHA-256 of every file, validity, bundle digest",
+        "",
+        "A figure is cited as `" + key + "#experiment/cell/metric`.",
+        "`rvi verify " + id + "` checks every byte; `rvi cite " + key + "` prints a citation.",
+        "");
+  }
+
+  static String citation(
+      String started,
+      String digest,
+      RunVerdict verdict,
+      List<String> circumstances,
+      boolean isAttached) {
+    return Citation.cff(
+        started,
+        "rvi:" + digest.substring(0, ResultId.HEX_DIGITS),
+        verdict.sentence() + "; " + String.join("; ", circumstances),
+        isAttached);
+  }
+}

@@ -1,0 +1,65 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.internal.analysis.Analyses;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The registered experiments, in the order of their {@link Analyses}. */
+public final class Experiments {
+  private static final List<Experiment> ALL =
+      ServiceLoader.load(Experiment.class, Experiment.class.getClassLoader()).stream()
+          .map(ServiceLoader.Provider::get)
+          .sorted(Comparator.comparing(one -> Analyses.all().indexOf(Analyses.named(one.name()))))
+          .toList();
+
+  /** The key that selects experiments; the first two are the default. */
+  public static final Setting<List<String>> KEY = key();
+
+  private Experiments() {}
+
+  /** All of them, in registration order. */
+  public static List<Experiment> all() {
+    return ALL;
+  }
+
+  /** What all of them contribute, in registration order. */
+  public static <T> List<T> collect(Function<Experiment, List<T>> part) {
+    return ALL.stream().map(part).flatMap(List::stream).toList();
+  }
+
+  private static Setting<List<String>> key() {
+    List<Experiment> offered = ALL.stream().filter(Experiment::isSelectable).toList();
+    List<String> names = offered.stream().map(Experiment::name).toList();
+    SettingType<String> name =
+        new SettingType<>(
+            "one of " + String.join(", ", names),
+            text ->
+                names.stream()
+                    .filter(text::equalsIgnoreCase)
+                    .findAny()
+                    .orElseThrow(IllegalArgumentException::new),
+            text -> text);
+    return new Setting<>(
+        "experiment",
+        KeyChecks.listOf(name),
+        String.join(", ", names.subList(0, 2)),
+        offered.stream()
+            .map(one -> one.name() + " (" + one.summary() + ")")
+            .collect(Collectors.joining(", ", "Experiments to run: ", ".")),
+        KeyChecks::validateList);
+  }
+
+  /** The experiment that planned a trial. */
+  public static Experiment of(Trial trial) {
+    return all().stream()
+        .filter(one -> one.name().equals(trial.experiment()))
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,70 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.CellFilter;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the remote topologies cannot run. */
+public final class HostLimits {
+  private HostLimits() {}
+
+  /** Whether each host of a run represents a zone. */
+  public static boolean spansZones(RunConfig config) {
+    return Experiments.all().stream()
+        .anyMatch(one -> one.spansZones() && config.value(Experiments.KEY).contains(one.name()));
+  }
+
+  /** Rejects a run that these hosts cannot execute, naming the experiment or cell. */
+  public static void check(RunConfig config, int hosts) {
+    Plan plan = PlanDraft.plan(config).plan();
+    List<String> possible =
+        Experiments.all().stream().filter(Experiment::runsOnHosts).map(Experiment::name).toList();
+    List<String> refused =
+        Stream.concat(
+                config.value(Experiments.KEY).stream(),
+                plan.extras().stream().map(Plan.Extra::experiment))
+            .filter(name -> !possible.contains(name))
+            .distinct()
+            .toList();
+    if (!refused.isEmpty()) {
+      throw config.refusal(
+          Experiments.KEY,
+          String.join(", ", refused)
+              + " cannot run on remote hosts; use topology processes, or choose among "
+              + String.join(", ", possible));
+    }
+    // With more hosts than nodes, a cluster's coordinators would leave the zones of its nodes.
+    int widest = CellFilter.cells(plan).mapToInt(Cell::replicas).max().orElse(0);
+    for (Plan.Extra trial : plan.extras()) {
+      if (trial.cell().replicas() < widest
+          && Experiments.all().stream()
+              .anyMatch(one -> one.spansZones() && one.name().equals(trial.experiment()))) {
+        throw config.refusal(
+            Experiments.KEY,
+            "on remote hosts, "
+                + trial.experiment()
+                + " must have the run's highest replica count, "
+                + widest
+                + "; run it separately for each count");
+      }
+    }
+    for (Cell cell :
+        Stream.concat(CellFilter.cells(plan), plan.extras().stream().map(Plan.Extra::cell))
+            .toList()) {
+      if (cell.replicas() > hosts) {
+        throw new ConfigException(
+            "hosts: "
+                + cell.name()
+                + " needs "
+                + cell.replicas()
+                + " hosts, one per replica, but there are "
+                + hosts
+                + "; add hosts, or lower replicas and the experiments' own counts, such as outageReplicas");
+      }
+    }
+  }
+}

@@ -1,0 +1,329 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.LoadShape;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
+import io.rvi.bench.internal.analysis.Analyses;
+import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.lab.Lab;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A plan under construction. Each selected experiment adds to it in turn. */
+public final class PlanDraft {
+  private final RunConfig config;
+  private final Map<Grid.Point, List<Cell>> grid = new HashMap<>();
+  private final Map<List<Plan.Extra>, Task> extras = new LinkedHashMap<>();
+  private final Map<String, String> files = new TreeMap<>();
+  private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<String> needVolumes = new LinkedHashSet<>();
+  private Plan.Trials trials = new Plan.Trials(null, null, null, null);
+  private @Nullable Function<List<Cell>, Optional<LoadScope>> scope;
+  private String experiment = "";
+
+  /** At least one for each third of a measurement, whose medians are compared to detect drift. */
+  private int rounds = 3;
+
+  private PlanDraft(RunConfig config) {
+    this.config = config;
+  }
+
+  /** Plans a run, or throws a {@code ConfigException}. */
+  public static PlannedRun plan(RunConfig config) {
+    PlanDraft draft = new PlanDraft(config);
+    List<String> single = new ArrayList<>();
+    for (Experiment one : Experiments.all()) {
+      if (!one.isSelectable() || config.value(Experiments.KEY).contains(one.name())) {
+        draft.experiment = one.name();
+        int before = draft.extras.size();
+        one.plan(draft);
+        if (!Analyses.named(one.name()).usesWorkloadKeys()
+            && (one.isSelectable() || draft.extras.size() > before)) {
+          single.add(one.name());
+        }
+      }
+    }
+    if (!single.isEmpty() && !WorkloadKeys.layout(config).equals(Workload.Layout.SINGLE)) {
+      draft.note(
+          "partitions, producers and consumers do not apply to "
+              + String.join(", ", single)
+              + ": one producer writes to one partition there");
+    }
+    return draft.finish();
+  }
+
+  /** The run's configuration. */
+  public RunConfig config() {
+    return config;
+  }
+
+  /** Whether a backend can run the experiment being planned; if not, the user is told why. */
+  public boolean supports(String backend) {
+    String topology = "topology=" + config.topology().name().toLowerCase(Locale.ROOT);
+    return !skips(backend, topology, support -> support.lacks(config.topology()))
+        && !skips(backend, experiment, support -> support.lacksExperiment(experiment));
+  }
+
+  private boolean supports(Grid.Point point) {
+    String flush = "flush=" + CommonSettings.FLUSH.type().writer().apply(point.flush());
+    return supports(point.backend())
+        && !skips(point.backend(), flush, support -> support.lacks(point.flush()));
+  }
+
+  /** Whether a backend has a reason to skip some work; if so, the user is told. */
+  public boolean skips(
+      String backend, String work, Function<BackendSupport, Optional<String>> reason) {
+    Optional<String> why = reason.apply(BackendSupport.of(backend));
+    why.ifPresent(text -> note(backend + " skips " + work + ": " + text));
+    return why.isPresent();
+  }
+
+  /** The same for work that needs a feature. */
+  public boolean skips(String backend, String work, Feature needed) {
+    return skips(backend, work, support -> support.lacks(needed));
+  }
+
+  /** Tells the user what the plan leaves out. */
+  public void note(String text) {
+    notes.add(text);
+  }
+
+  /** The grid's points, for the backends that support the experiment. */
+  public List<Grid.Point> points() {
+    return config.grid().points().stream().filter(this::supports).toList();
+  }
+
+  /** Those of the {@link #points} that key {@code deployments} leaves. */
+  public List<Grid.Point> deployedPoints() {
+    return FlushChoices.among(config, config.grid().points()).stream()
+        .filter(this::supports)
+        .toList();
+  }
+
+  /** A cell for each replica count and each backend that supports the experiment. */
+  public List<Cell> cells(List<Integer> counts, Flush flush) {
+    List<Cell> cells = new ArrayList<>();
+    for (int count : counts) {
+      config.grid().backends().stream()
+          .map(name -> new Grid.Point(name, count, flush))
+          .filter(this::supports)
+          .forEach(point -> cells.add(cell(point, Map.of())));
+    }
+    return cells;
+  }
+
+  /** {@link #cells}, each followed by its other {@link #designs(Cell)}. */
+  public List<Cell> designs(List<Integer> counts, Flush flush) {
+    return cells(counts, flush).stream().flatMap(cell -> designs(cell).stream()).toList();
+  }
+
+  /** A cell as configured, then with each other value that key {@code minInSync} gives it. */
+  public List<Cell> designs(Cell configured) {
+    Map<String, Cell> byName = new LinkedHashMap<>(Map.of(configured.name(), configured));
+    variants(new Grid.Point(configured.backend(), configured.replicas(), configured.flush()))
+        .forEach(cell -> byName.putIfAbsent(cell.name(), cell));
+    return List.copyOf(byName.values());
+  }
+
+  /** A cell for each value of key {@code minInSync}; just the configured one where none applies. */
+  public List<Cell> variants(Grid.Point point) {
+    List<Integer> values = config.experiments().minInSyncAt(point.replicas());
+    boolean hasKey =
+        Lab.backend(point.backend()).settings().stream()
+            .anyMatch(setting -> setting.key().equals(Cell.MIN_IN_SYNC));
+    // The user's value for this backend wins over a preset's list.
+    boolean isOverridden =
+        isUsers(point.backend() + "." + Cell.MIN_IN_SYNC) && !isUsers("minInSync");
+    return hasKey && !isOverridden && !values.isEmpty()
+        ? values.stream().map(one -> cell(point, Map.of(Cell.MIN_IN_SYNC, one.toString()))).toList()
+        : List.of(cell(point, Map.of()));
+  }
+
+  private boolean isUsers(String key) {
+    return config.assignments().stream()
+        .anyMatch(one -> one.key().equals(key) && one.origin().isUsers());
+  }
+
+  /** The cell of a point, with some of its backend's settings overridden. */
+  public Cell cell(Grid.Point point, Map<String, String> overrides) {
+    Map<String, String> settings = new TreeMap<>(config.settingsOf(point.backend()).given());
+    settings.putAll(overrides);
+    int bytes = config.load().recordBytes();
+    Cell cell =
+        new Cell(
+            point.backend(),
+            point.replicas(),
+            point.flush(),
+            bytes,
+            config.topology(),
+            settings,
+            false);
+    if (!cell.declaresProtocol()) {
+      note(cell.backend() + " declares no protocol: it gets no prediction, baseline or claim");
+    }
+    if (cell.has(Cell.Trait.FIXED_DETECTION)) {
+      String key = CommonSettings.FAILURE_DETECTION.key();
+      note(cell.backend() + " cannot follow " + key + ": it takes " + cell.settings().get(key));
+    }
+    int partitions = config.value(WorkloadKeys.PARTITIONS);
+    Lab.backend(cell.backend())
+        .partitionsWarning(partitions)
+        .ifPresent(text -> note(cell.backend() + " with " + partitions + " partitions: " + text));
+    if (partitions > 1 && cell.has(Cell.Trait.NO_PLACEMENT)) {
+      note(cell.backend() + " has one leader for all partitions");
+    }
+    if (cell.declaration().zooKeeper()
+        && !config.ownsZooKeeper()
+        && !settings.containsKey(LabZooKeeper.TICK)) {
+      note(
+          cell.backend()
+              + ".zookeeper.tick is not set: failure detection will differ from the recorded value"
+              + " unless the external ZooKeeper's tickTime is 100 ms");
+    }
+    return cell;
+  }
+
+  /** Adds a trial that stores its own finding. */
+  public void trial(Cell cell, int fork, Function<Plan.Extra, Task> task) {
+    trial(List.of(cell), fork, places -> task.apply(places.get(0)));
+  }
+
+  /** Adds a trial that measures several cells together, and stores a finding for each. */
+  public void trial(List<Cell> cells, int fork, Function<List<Plan.Extra>, Task> task) {
+    List<Plan.Extra> places =
+        cells.stream().map(cell -> new Plan.Extra(experiment, cell, fork)).toList();
+    if (cells.isEmpty() || !Collections.disjoint(places, places())) {
+      throw new IllegalArgumentException("planned twice, or without a cell: " + places);
+    }
+    extras.put(places, task.apply(places));
+  }
+
+  private List<Plan.Extra> places() {
+    return extras.keySet().stream().flatMap(List::stream).toList();
+  }
+
+  /** Stores the experiment's own parameters as {@code config/<experiment>.json}. */
+  public void parameters(String json) {
+    files.put(experiment + ".json", json);
+  }
+
+  /** Makes the run check for loop devices before it starts. */
+  public void needsVolumes() {
+    needVolumes.add(experiment);
+  }
+
+  /** Sets the decision table's cells at a point. */
+  public void grid(Grid.Point point, List<Cell> cells) {
+    grid.put(point, cells);
+  }
+
+  /** The decision table's cells so far. */
+  public List<Cell> grid() {
+    return config.grid().points().stream()
+        .flatMap(point -> grid.getOrDefault(point, List.of()).stream())
+        .toList();
+  }
+
+  /** Puts the grid under load; {@code which} picks from its final cells, or is empty for all. */
+  public void load(int inRounds, Function<List<Cell>, Optional<LoadScope>> which) {
+    rounds = inRounds;
+    scope = which;
+  }
+
+  /** Sets the experiment's own field of {@link Plan}. */
+  public void trials(UnaryOperator<Plan.Trials> change) {
+    trials = change.apply(trials);
+  }
+
+  private PlannedRun finish() {
+    LoadScope loaded = scope == null ? null : scope.apply(grid()).orElse(null);
+    Plan plan =
+        Planner.plan(
+                config.preset().label(),
+                config.seed(),
+                config.repetitions(),
+                shape(),
+                grid(),
+                new Plan.Trials(
+                    trials.outages(), trials.durability(), trials.slow(), trials.rate(), loaded))
+            .withExtras(places());
+    if (plan.steps().isEmpty() && extras.isEmpty() && !notes.isEmpty()) {
+      throw config.refusal(Experiments.KEY, "nothing to run; " + String.join("; ", notes));
+    }
+    return new PlannedRun(
+        config,
+        plan.withPredictions(Analyses.predictions(plan)),
+        inOrder(plan),
+        files,
+        notes,
+        needVolumes);
+  }
+
+  /**
+   * Early trials without a step, then the steps, which start with the early ones, then the rest.
+   */
+  private List<Trial> inOrder(Plan plan) {
+    List<Trial> early = new ArrayList<>();
+    List<Trial> others = new ArrayList<>(Trial.of(plan));
+    int position = plan.steps().size();
+    for (Map.Entry<List<Plan.Extra>, Task> entry : extras.entrySet()) {
+      Plan.Extra first = entry.getKey().get(0);
+      List<Cell> cells = entry.getKey().stream().map(Plan.Extra::cell).toList();
+      Task task = entry.getValue();
+      position++;
+      (task.isEarly() ? early : others)
+          .add(new Trial(first.experiment(), cells, first.fork(), task, position, null));
+    }
+    return Stream.concat(early.stream(), others.stream()).toList();
+  }
+
+  /** How cells are warmed up and loaded. */
+  public Shape shape() {
+    return shape(scope == null ? Duration.ZERO : config.load().duration());
+  }
+
+  /** The same for an experiment that measures its own load for the given time. */
+  public Shape shape(Duration measured) {
+    LoadShape load = config.load();
+    Workload.Rhythm rhythm = SettingType.oneOf(Workload.Rhythm.class).parse(load.arrivals());
+    Workload workload = new Workload(Workload.Kind.APPEND, rhythm, WorkloadKeys.layout(config));
+    return new Shape(
+        load.ratePerSecond(),
+        load.warmup(),
+        measured,
+        load.saturation(),
+        load.resumeMax(),
+        config.experiments().lossRecords(),
+        load.linkDelay().orElse(null),
+        load.warmupMax().isZero() ? null : load.warmupMax(),
+        workload.equals(Workload.APPENDS) ? null : workload,
+        rounds);
+  }
+}

@@ -1,0 +1,186 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.ServiceSpec;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.lab.internal.secret.Secrets;
+import io.rvi.bench.result.Json;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Settings;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Installation;
+import io.rvi.spi.server.ServerBackend;
+import java.io.File;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A plan with everything else that running it takes.
+ *
+ * @param trials in the order in which they run
+ * @param files texts for the bundle's {@code config/}, by name
+ * @param notes what the plan leaves out, and why
+ * @param needVolumes the experiments that need loop devices
+ */
+public record PlannedRun(
+    RunConfig config,
+    Plan plan,
+    List<Trial> trials,
+    Map<String, String> files,
+    Set<String> notes,
+    Set<String> needVolumes) {
+  private static final int JMH_REPLICAS = 3;
+
+  /** The seconds that it takes to archive the servers' classes. */
+  public static final double REHEARSAL_S = 15;
+
+  /** A well-formed address that never resolves (RFC 6761). */
+  private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";
+
+  /**
+   * The cells that JMH also benchmarks: one per backend, in the first flush class, with three
+   * replicas or the nearest count, preferably a lower one. There are none if links are delayed.
+   */
+  public List<Cell> jmhCells() {
+    // JMH starts its own clusters without link delays, so its figures would not be comparable.
+    if (!config.jmh() || plan.shape().linkDelay() != null) {
+      return List.of();
+    }
+    Comparator<Cell> nearest =
+        Comparator.comparing((Cell cell) -> cell.replicas() > JMH_REPLICAS)
+            .thenComparingInt(cell -> Math.abs(cell.replicas() - JMH_REPLICAS));
+    return config.grid().backends().stream()
+        .flatMap(
+            backend ->
+                plan.cells().stream()
+                    .filter(cell -> cell.backend().equals(backend))
+                    .filter(cell -> cell.flush() == config.grid().mainFlush())
+                    .min(nearest)
+                    .stream())
+        .toList();
+  }
+
+  /** Finds the programs of the backends that run, by name. It may run a build to fetch them. */
+  public Map<String, Installation> install() throws StartException {
+    Map<String, Installation> found = new TreeMap<>();
+    for (String name : CellFilter.cells(plan).map(Cell::backend).distinct().toList()) {
+      if (Lab.backend(name) instanceof ServerBackend backend) {
+        found.put(name, backend.install(config.settingsOf(name)));
+      }
+    }
+    return found;
+  }
+
+  /** The conditions of all figures that the plan does not hold, in a list that may be extended. */
+  public List<String> circumstances() {
+    List<String> all = new ArrayList<>(deviations().labels(cell -> true));
+    config.assignments().stream()
+        .filter(one -> one.key().equals(FsyncDelay.KEY.key()) && FsyncDelay.delays(one.text()))
+        .forEach(one -> all.add(Figures.simulatedDisk(one.text())));
+    return all;
+  }
+
+  /** What the run does not honour, and the guarantees that its cells' names do not show. */
+  public Deviations deviations() {
+    Set<Deviations.ChangedGuarantee> changes = new LinkedHashSet<>();
+    for (Cell cell : CellFilter.cells(plan).toList()) {
+      Settings settings =
+          config.settingsOf(cell.backend()).with(CommonSettings.FLUSH, cell.flush());
+      new TreeMap<>(Lab.backend(cell.backend()).durabilityChanges(settings))
+          .forEach(
+              (key, phrase) ->
+                  changes.add(
+                      new Deviations.ChangedGuarantee(
+                          cell.name(),
+                          cell.backend() + "." + key,
+                          cell.backend() + " with " + phrase)));
+    }
+    return new Deviations(
+        config.deviations().stream().map(Deviation::stored).toList(), List.copyOf(changes));
+  }
+
+  /**
+   * JSON for the bundle: a backend setting that names a file keeps only the file's own name, and an
+   * external ZooKeeper loses its address. Secrets are hidden.
+   */
+  public String withoutDirectories(String json) {
+    String text =
+        config.ownsZooKeeper()
+            ? json
+            : json.replace(quoted(config.zookeeper()), quoted(EXTERNAL_ZOOKEEPER));
+    for (Settings settings : config.settings().values()) {
+      for (String value : settings.given().values()) {
+        File file = new File(value);
+        if (file.getParent() != null && file.isFile()) {
+          text = text.replace(quoted(value), quoted(file.getName()));
+        }
+      }
+    }
+    return Secrets.inJson(text);
+  }
+
+  private static String quoted(String value) {
+    return Json.text(Json.object().stringNode(value)).strip();
+  }
+
+  /** How node JVMs are started. */
+  static JvmSpec jvm(RunConfig config) {
+    JvmSpec jvm = new JvmSpec((int) (config.heapBytes() >> 20), JvmSpec.DEFAULT.flags());
+    return config.optimizingCompiler()
+        ? jvm.withThresholdScaling(config.thresholdScaling())
+        : jvm.withoutOptimizingCompiler();
+  }
+
+  /**
+   * Applies the run's JVM and ZooKeeper configuration to a cluster, keeping its backend settings.
+   */
+  public static ClusterSpec tune(RunConfig config, ClusterSpec spec) {
+    ServiceSpec own = spec.services();
+    return spec.withJvm(jvm(config))
+        .withServices(
+            config.ownsZooKeeper()
+                ? own
+                : new ServiceSpec(
+                    own.zooKeeperServers(), own.tickMs(), Optional.of(config.zookeeper())));
+  }
+
+  /** The likely time of each kind of trial, in order of appearance. */
+  public static Map<String, Duration> times(List<Trial> trials) {
+    return times(trials, 1);
+  }
+
+  /** The same with this run's JIT thresholds. */
+  public Map<String, Duration> times() {
+    return times(trials, config.thresholdScaling());
+  }
+
+  private static Map<String, Duration> times(List<Trial> trials, double thresholdScaling) {
+    Map<String, Duration> times = new LinkedHashMap<>();
+    trials.forEach(
+        trial -> times.merge(trial.kind(), trial.task().likely(thresholdScaling), Duration::plus));
+    return times;
+  }
+
+  /** The sum of {@link #times}, plus the time to archive the servers' classes. */
+  public static Duration total(Map<String, Duration> times) {
+    long millis = times.values().stream().mapToLong(Duration::toMillis).sum();
+    return Duration.ofSeconds(Math.round(millis / 1e3 + REHEARSAL_S));
+  }
+}

@@ -1,0 +1,140 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.config.ConfigFile;
+import io.rvi.bench.config.ParitySheet;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.EffectiveSettings;
+import io.rvi.bench.internal.engine.survey.FleetRecord;
+import io.rvi.bench.internal.engine.survey.LinkOverhead;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.load.Calibration;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Environment;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Section;
+import io.rvi.bench.result.Sha256;
+import io.rvi.spi.Capability;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.StartException;
+import io.rvi.spi.server.Installation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes a run's configuration and environment to its bundle. */
+public final class RunInputs {
+
+  private RunInputs() {}
+
+  /** {@code file} is the configuration file, if there was one. */
+  public static void write(
+      BundleWriter writer,
+      PlannedRun run,
+      @Nullable ConfigFile file,
+      ParitySheet parity,
+      Calibration calibration,
+      @Nullable FleetRecord hosts,
+      String version)
+      throws IOException, StartException {
+    RunConfig config = run.config();
+    if (file != null) {
+      writer.add(Section.CONFIG, "input.yaml", file.withoutSecrets().bytes());
+    }
+    writer.add(
+        Section.CONFIG,
+        "resolved.json",
+        run.withoutDirectories(ConfigJson.writePublic(EffectiveSettings.of(config))));
+    for (Map.Entry<String, String> own : run.files().entrySet()) {
+      writer.add(Section.CONFIG, own.getKey(), run.withoutDirectories(own.getValue()));
+    }
+    writer.add(Section.CONFIG, "backends.json", Json.text(backends(run)));
+    Deviations deviations = run.deviations();
+    if (!deviations.equals(Deviations.NONE)) {
+      writer.add(Section.CONFIG, Deviations.NAME, RunFiles.write(deviations));
+    }
+    ObjectNode sheet = Json.object();
+    for (ParitySheet.Row row : parity.rows()) {
+      ObjectNode node = sheet.putObject(row.key());
+      row.values().forEach(node::put);
+      node.put("equal", row.isEqual());
+      node.put("inherent", row.isInherent());
+    }
+    writer.add(Section.CONFIG, "parity.json", Json.text(sheet));
+    ObjectNode environment = Environment.capture(config.work());
+    environment.put("rvi", version);
+    ObjectNode jvm = environment.putObject("nodeJvm");
+    jvm.put("heapMiB", PlannedRun.jvm(config).heapMiB());
+    jvm.put("flags", String.join(" ", PlannedRun.jvm(config).flags()));
+    environment.set("calibration", Json.parse(RunFiles.write(calibration)));
+    if (hosts != null) {
+      environment.set("hosts", Json.parse(RunFiles.write(hosts)));
+    } else if (Experiments.all().stream()
+        .anyMatch(
+            one ->
+                config.value(Experiments.KEY).contains(one.name()) && one.addsDistance(config))) {
+      environment.set("linkOverhead", Json.parse(RunFiles.write(LinkOverhead.measure())));
+    }
+    writer.add(Section.ENV, "environment.json", Json.text(environment));
+  }
+
+  /** What each backend declares, and the hashes of its files. */
+  public static ObjectNode backends(PlannedRun run) throws IOException, StartException {
+    Map<String, Installation> installations = run.install();
+    ObjectNode root = Json.object().put("version", 1);
+    ObjectNode backends = root.putObject("backends");
+    for (String name : run.config().grid().backends()) {
+      LogBackend backend = Lab.backend(name);
+      ObjectNode node = backends.putObject(name);
+      node.put("protocol", backend.protocol(run.config().settingsOf(name)).name());
+      backend.capabilities().stream()
+          .map(Capability::name)
+          .sorted()
+          .forEach(node.putArray("capabilities")::add);
+      new TreeMap<>(backend.unsupportedExperiments()).forEach(node.putObject("unsupported")::put);
+      ObjectNode missing = node.putObject("missingFeatures");
+      new TreeMap<>(backend.missingFeatures())
+          .forEach((feature, why) -> missing.put(feature.name(), why));
+      Installation installation = installations.get(name);
+      if (installation != null) {
+        node.put("product", installation.product());
+        addHashes(installation.files(), node.putArray("files"));
+      }
+    }
+    run.notes().forEach(root.putArray("notes")::add);
+    addHashes(BackendPath.entries(), root.putArray("backendPath"));
+    return root;
+  }
+
+  private static void addHashes(List<Path> entries, ArrayNode to) throws IOException {
+    for (Path entry : entries) {
+      // Only the last name: bundles are shared, and paths name people's directories.
+      to.addObject().put("name", String.valueOf(entry.getFileName())).put("sha256", hash(entry));
+    }
+  }
+
+  /** A directory's hash is that of its sorted {@code sha256sum} listing. */
+  private static String hash(Path entry) throws IOException {
+    if (!Files.isDirectory(entry)) {
+      return Sha256.of(entry);
+    }
+    StringBuilder listing = new StringBuilder();
+    try (Stream<Path> files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        listing.append(Sha256.of(file)).append("  ").append(entry.relativize(file)).append('\n');
+      }
+    }
+    return Sha256.of(listing.toString().getBytes(StandardCharsets.UTF_8));
+  }
+}

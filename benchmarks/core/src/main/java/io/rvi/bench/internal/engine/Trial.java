@@ -1,0 +1,83 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Analyses;
+import io.rvi.bench.internal.figures.CellFilter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The unit that a run executes, reports and resumes from.
+ *
+ * @param cells the cells that it measures, or that it is the baseline of; at least one
+ * @param fork the repetition, from 0
+ * @param position decides its seed, and does not change when trials are reordered
+ * @param step its entry in {@code Plan.steps}; null if it has none
+ */
+public record Trial(
+    String experiment, List<Cell> cells, int fork, Task task, int position, @Nullable Step step) {
+  public Trial {
+    cells = List.copyOf(cells);
+    if (cells.isEmpty()) {
+      throw new IllegalArgumentException("a trial of " + experiment + " needs a cell");
+    }
+  }
+
+  /** The trials of a plan's steps, in order. */
+  public static List<Trial> of(Plan plan) {
+    return IntStream.range(0, plan.steps().size())
+        .mapToObj(i -> of(plan, plan.steps().get(i), i + 1))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** A step's trials: one, except in a plan without rounds, whose steps both load and crash. */
+  public static List<Trial> of(Plan plan, Step step, int position) {
+    List<Trial> trials = new ArrayList<>();
+    for (Experiment one : Experiments.all()) {
+      one.task(plan, step)
+          .map(task -> Analyses.named(one.name()).isEarly(plan, step) ? task.early() : task)
+          .ifPresent(
+              task ->
+                  trials.add(
+                      new Trial(
+                          one.name(),
+                          CellFilter.cells(plan, step),
+                          step.fork(),
+                          task,
+                          position,
+                          step)));
+    }
+    return trials;
+  }
+
+  /** What progress lines call it. */
+  public String name() {
+    if (step instanceof Step.CellStep && cells.size() > 1) {
+      return "crashes";
+    }
+    return step != null
+        ? step.name()
+        : cells.stream().map(Cell::name).collect(Collectors.joining(" and "))
+            + " under "
+            + experiment;
+  }
+
+  /** Its name, repetition and size, as {@code rvi plan} lists them. */
+  public String description() {
+    return name()
+        + ", repetition "
+        + (fork + 1)
+        + (task.size().isEmpty() ? "" : ", " + task.size());
+  }
+
+  /** The heading under which its time is estimated. */
+  String kind() {
+    return step == null ? experiment : step.kind();
+  }
+}

@@ -1,0 +1,79 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RawFiles;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** Runs trials one at a time. A failed trial is recorded as a finding, and the others still run. */
+public final class TrialRunner {
+  private final FindingsLog found = new FindingsLog();
+  private final BiFunction<Long, Consumer<String>, TrialContext> contexts;
+  private volatile boolean complete;
+
+  /** The arguments are those of {@link TrialContext}. */
+  public TrialRunner(Lab lab, Path work, UnaryOperator<ClusterSpec> tuning, RawFiles raw) {
+    this.contexts = (seed, phases) -> new TrialContext(lab, work, tuning, raw, seed, found, phases);
+  }
+
+  /** Runs a trial of a plan with this seed, and returns its progress line. */
+  public String run(long planSeed, Trial trial) throws InterruptedException {
+    return run(planSeed, trial, phase -> {});
+  }
+
+  /** The same, and reports the trial's phases. */
+  public String run(long planSeed, Trial trial, Consumer<String> phases)
+      throws InterruptedException {
+    long seed = Objects.hash(planSeed, trial.position());
+    return trial.task().work().run(contexts.apply(seed, phases));
+  }
+
+  /** Runs one repetition of one cell, without baselines. */
+  public CellFinding run(Shape shape, Step.CellStep step, long seed) throws InterruptedException {
+    Plan plan =
+        Planner.plan(
+            step.name(),
+            seed,
+            step.fork() + 1,
+            shape,
+            List.of(step.cell()),
+            new Plan.Trials(null, null, null, null));
+    for (Trial trial : Trial.of(plan, step, 1)) {
+      run(seed, trial);
+    }
+    return found.cells.get(0);
+  }
+
+  /** Restores the findings of a trial that finished before the run was resumed. */
+  public void restore(Findings added) {
+    found.restore(added);
+  }
+
+  /** What trials have added since a snapshot of {@link #findings}. */
+  public Findings since(Findings before) {
+    return found.since(before);
+  }
+
+  /** Records that no trial of the plan is left. */
+  public void finish() {
+    complete = true;
+  }
+
+  /** What was found so far; safe to call from any thread. */
+  public Findings findings() {
+    return found.snapshot(complete);
+  }
+}

@@ -1,0 +1,266 @@
+package io.rvi.bench.internal.engine.resume;
+
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.stored.Interruptions;
+import io.rvi.bench.internal.stored.Interruptions.Interruption;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.result.Section;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress of a run, kept beside its bundle until every trial has run and the bundle is closed.
+ * A trial counts as finished once its entry is durable, and its files are made durable BEFORE that.
+ */
+public final class Journal implements AutoCloseable {
+  /** Version 2 adds the places that paths lead to. */
+  private static final int VERSION = 2;
+
+  private final JournalFile file;
+  private final Start start;
+  private final KeptFiles kept = new KeptFiles();
+  private final List<Findings> finished = new ArrayList<>();
+  private final List<Interruption> interruptions = new ArrayList<>();
+  private Path bundle;
+  private String lastProgress = "";
+
+  /** The first line. */
+  record Start(int version, String started, RunIdentity identity) {}
+
+  /**
+   * A further line: a trial's findings, an interruption, or only the files written before any
+   * trial.
+   */
+  record Entry(
+      String time,
+      Map<String, String> files,
+      @Nullable Findings trial,
+      @Nullable Interruption interruption) {}
+
+  private Journal(Path bundle, JournalFile file, Start start) {
+    this.bundle = bundle;
+    this.file = file;
+    this.start = start;
+  }
+
+  /** Where the journal of a bundle is, if it has one. */
+  public static Path path(Path bundle) {
+    return bundle.resolveSibling("resume-" + bundle.getFileName() + ".jsonl");
+  }
+
+  private static JournalFile lock(Path bundle) throws IOException {
+    return JournalFile.lock(path(bundle))
+        .orElseThrow(
+            () ->
+                new BundleException(
+                    "cannot resume "
+                        + bundle
+                        + ": its run is still going; wait for it, or stop it first",
+                    null));
+  }
+
+  /** Starts the journal of a new bundle that holds its plan, configuration and environment. */
+  public static Journal create(BundleWriter writer, RunIdentity identity) throws IOException {
+    Path bundle = writer.directory();
+    Journal journal =
+        new Journal(bundle, lock(bundle), new Start(VERSION, writer.started(), identity));
+    try {
+      journal.file.append(journal.start);
+      journal.append(journal.kept.keepNew(bundle), null, null);
+      return journal;
+    } catch (IOException | RuntimeException e) {
+      journal.delete();
+      throw e;
+    }
+  }
+
+  /** Opens the journal of an interrupted run. It changes nothing in the bundle. */
+  public static Journal open(Path directory) throws IOException, NoSuchBundleException {
+    Path bundle = directory.toRealPath();
+    Bundle opened = Bundle.open(bundle);
+    if (!Files.isRegularFile(path(bundle))) {
+      throw new NoSuchBundleException("cannot resume " + directory + ": " + whyNoJournal(opened));
+    }
+    JournalFile file = lock(bundle);
+    try {
+      return read(bundle, file);
+    } catch (IOException | RuntimeException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  private static String whyNoJournal(Bundle bundle) {
+    if (bundle.has("config/jmh.json")) {
+      return "JMH commands cannot be resumed; run the rvi jmh command again";
+    }
+    return bundle.isComplete()
+        ? "its run has ended; see it with rvi show"
+        : "it has no "
+            + path(bundle.directory()).getFileName()
+            + " beside it; put that back, or start a new run";
+  }
+
+  private static Journal read(Path bundle, JournalFile file) throws IOException {
+    List<String> lines = file.read();
+    try {
+      if (lines.size() < 2) {
+        throw new IllegalArgumentException("it ends before the first trial");
+      }
+      int version = Json.parse(lines.get(0)).path("version").asInt(0);
+      if (version < 1 || version > VERSION) {
+        throw new IllegalArgumentException("another version of rvi wrote it");
+      }
+      Journal journal = new Journal(bundle, file, RunFiles.read(lines.get(0), Start.class));
+      lines.stream().skip(1).forEach(line -> journal.apply(RunFiles.read(line, Entry.class)));
+      return journal;
+    } catch (IllegalArgumentException e) {
+      throw BundleException.damaged(
+          "cannot resume from " + path(bundle) + " (" + e.getMessage() + "); start a new run", e);
+    }
+  }
+
+  private void apply(Entry entry) {
+    if (entry.files() == null || entry.time() == null) {
+      throw new IllegalArgumentException("an entry has no time or files");
+    }
+    lastProgress = entry.time();
+    kept.addAll(entry.files());
+    Optional.ofNullable(entry.trial()).ifPresent(finished::add);
+    Optional.ofNullable(entry.interruption()).ifPresent(interruptions::add);
+  }
+
+  private void append(
+      Map<String, String> files, @Nullable Findings trial, @Nullable Interruption interruption)
+      throws IOException {
+    Entry entry = new Entry(Instant.now().toString(), files, trial, interruption);
+    file.append(entry);
+    apply(entry);
+  }
+
+  /** The directory of the bundle. */
+  public Path bundle() {
+    return bundle;
+  }
+
+  /** The keys that the run was given, except paths and hosts, as {@code key=value}. */
+  public List<String> options() {
+    return start.identity().options();
+  }
+
+  /** What each finished trial added to the findings, in order. */
+  public List<Findings> finished() {
+    return List.copyOf(finished);
+  }
+
+  /** How often the run was resumed. */
+  public int interruptions() {
+    return interruptions.size();
+  }
+
+  /** Records the next trial as finished, with the files that it wrote. */
+  public void finish(Findings added) throws IOException {
+    append(kept.keepNew(bundle), added, null);
+  }
+
+  /**
+   * Takes the files of the trial that was running out of the bundle. Some findings are files, and
+   * would count.
+   *
+   * @param notes told of the files that leave the bundle
+   */
+  public void discardUnfinished(Consumer<String> notes) throws IOException {
+    kept.clearOthers(bundle, notes);
+  }
+
+  /**
+   * The plan that the run continues with. Its predictions depend on the first calibration, so they
+   * are the stored ones.
+   *
+   * @param home what {@code ~} stands for
+   * @throws StartException if the build, configuration or machine differs
+   */
+  public Plan requireSame(PlannedRun run, Plan planned, String home)
+      throws IOException, StartException {
+    RunIdentity.of(run, home).requireSameAs(start.identity());
+    kept.check(bundle);
+    String stored = Files.readString(bundle.resolve(RunFiles.PLAN));
+    Plan plan = planned.withPredictions(RunFiles.plan(stored).predictions());
+    if (!Json.parse(run.withoutDirectories(RunFiles.write(plan))).equals(Json.parse(stored))) {
+      throw RunIdentity.refusal(RunIdentity.Kind.CONFIGURATION, "the options give another plan");
+    }
+    return plan;
+  }
+
+  /**
+   * Records the interruption, and returns a writer for a bundle with only the finished trials'
+   * files. A bundle that was closed after the loss of a host may have been cited, so it is copied
+   * and not changed.
+   *
+   * @param notes told of the files that leave the bundle
+   */
+  public BundleWriter resume(List<Trial> trials, Consumer<String> notes)
+      throws IOException, NoSuchBundleException {
+    Bundle before = Bundle.open(bundle);
+    boolean isDone = finished.size() == trials.size();
+    if (before.isComplete() && isDone) {
+      delete();
+      throw new NoSuchBundleException(
+          "cannot resume " + bundle + ": its run has ended; see it with rvi show");
+    }
+    String cause =
+        before.isComplete()
+            ? "The run ended early, as bundle " + before.id() + "."
+            : before.incompleteness();
+    String repeated = isDone ? null : trials.get(finished.size()).description();
+    append(
+        Map.of(),
+        null,
+        new Interruption(lastProgress, Instant.now().toString(), cause, finished.size(), repeated));
+    if (before.isComplete()) {
+      Path copy =
+          BundleWriter.create(
+                  bundle.resolve("..").normalize(),
+                  Instant.parse(start.started()),
+                  Files.readAllBytes(bundle.resolve(RunFiles.PLAN)))
+              .directory();
+      kept.copy(bundle, copy);
+      Files.move(path(bundle), path(copy));
+      bundle = copy;
+    }
+    BundleWriter writer = BundleWriter.resume(bundle, Instant.parse(start.started()));
+    discardUnfinished(notes);
+    writer.add(
+        Section.ENV, Interruptions.NAME, RunFiles.write(new Interruptions(1, interruptions)));
+    return writer;
+  }
+
+  /** Ends the journal for good: the run can no longer be resumed. */
+  public void delete() throws IOException {
+    try (file) {
+      Files.deleteIfExists(path(bundle));
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    file.close();
+  }
+}

@@ -1,0 +1,72 @@
+package io.rvi.bench.internal.engine.resume;
+
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.result.Json;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A file of JSON lines that one process at a time appends to. A line is durable when {@link
+ * #append} returns; a last line without its line feed was cut off by a crash, and does not count.
+ */
+final class JournalFile implements AutoCloseable {
+  private final FileChannel channel;
+
+  private JournalFile(FileChannel channel) {
+    this.channel = channel;
+  }
+
+  /** Opens or creates the file; empty if a live process has it open. */
+  static Optional<JournalFile> lock(Path path) throws IOException {
+    FileChannel channel =
+        FileChannel.open(
+            path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    boolean isOurs = false;
+    try {
+      isOurs = channel.tryLock() != null;
+      return isOurs ? Optional.of(new JournalFile(channel)) : Optional.empty();
+    } catch (OverlappingFileLockException e) {
+      return Optional.empty();
+    } finally {
+      if (!isOurs) {
+        channel.close();
+      }
+    }
+  }
+
+  /** The whole lines. The next one is appended after them. */
+  List<String> read() throws IOException {
+    // Through the same descriptor: closing a second one would release the lock.
+    byte[] bytes = Channels.newInputStream(channel.position(0)).readAllBytes();
+    int end = bytes.length;
+    while (end > 0 && bytes[end - 1] != '\n') {
+      end--;
+    }
+    channel.truncate(end);
+    return new String(bytes, 0, end, StandardCharsets.UTF_8)
+        .lines()
+        .filter(line -> !line.isBlank())
+        .toList();
+  }
+
+  void append(Record entry) throws IOException {
+    ByteBuffer line = StandardCharsets.UTF_8.encode(Json.parse(RunFiles.write(entry)) + "\n");
+    while (line.hasRemaining()) {
+      channel.write(line);
+    }
+    channel.force(true);
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+  }
+}

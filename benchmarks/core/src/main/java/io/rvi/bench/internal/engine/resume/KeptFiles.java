@@ -1,0 +1,147 @@
+package io.rvi.bench.internal.engine.resume;
+
+import io.rvi.bench.internal.stored.Interruptions;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Section;
+import io.rvi.bench.result.Sha256;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The files of a bundle that finished work has written, with their hashes. */
+final class KeptFiles {
+  /** These files are rewritten by each process, so they belong to no trial. */
+  private static final Set<String> REWRITTEN = Set.of(RunFiles.FINDINGS, Interruptions.PATH);
+
+  /** The directory of one repetition of a step, in which trials write their raw files. */
+  private static final Pattern REPETITION = Pattern.compile("raw/[^/]+/f\\d+/");
+
+  /** The configurations of a trial's servers. */
+  private static final Pattern SERVERS = Pattern.compile("config/servers-\\d+\\.json(\\.part)?");
+
+  private final Map<String, String> hashes = new TreeMap<>();
+
+  void addAll(Map<String, String> recorded) {
+    hashes.putAll(recorded);
+  }
+
+  /** Makes the files that are new since the last call durable, and returns their hashes. */
+  Map<String, String> keepNew(Path bundle) throws IOException {
+    Map<String, String> added = new TreeMap<>();
+    for (String path : list(bundle)) {
+      if (!hashes.containsKey(path) && !REWRITTEN.contains(path)) {
+        try (FileChannel file = FileChannel.open(bundle.resolve(path), StandardOpenOption.WRITE)) {
+          file.force(true);
+        }
+        added.put(path, Sha256.of(bundle.resolve(path)));
+      }
+    }
+    hashes.putAll(added);
+    return added;
+  }
+
+  /** Throws if a kept file is missing or has changed. */
+  void check(Path bundle) throws IOException {
+    Set<String> present = list(bundle);
+    for (Map.Entry<String, String> kept : hashes.entrySet()) {
+      if (!present.contains(kept.getKey())
+          || !Sha256.of(bundle.resolve(kept.getKey())).equals(kept.getValue())) {
+        throw BundleException.damaged(
+            "cannot resume "
+                + bundle
+                + ": "
+                + kept.getKey()
+                + " is missing or has changed; restore it, or start a new run",
+            null);
+      }
+    }
+  }
+
+  /** Leaves only the files of finished work in the bundle, and names those that leave it. */
+  void clearOthers(Path bundle, Consumer<String> notes) throws IOException {
+    removeUnfinished(bundle, notes);
+    setAsideOthers(bundle, notes);
+  }
+
+  private void removeUnfinished(Path bundle, Consumer<String> notes) throws IOException {
+    List<String> paths = others(bundle).filter(this::isOfUnfinishedTrial).toList();
+    for (String path : paths) {
+      Files.delete(bundle.resolve(path));
+    }
+    Files.deleteIfExists(bundle.resolve(RunFiles.FINDINGS));
+    if (!paths.isEmpty()) {
+      notes.accept("removed the files of the unfinished step: " + String.join(", ", paths));
+    }
+  }
+
+  /**
+   * A file in the directory of a finished trial may be the user's. Trials share directories, so it
+   * may also be the unfinished trial's, but setting that aside loses nothing.
+   */
+  private boolean isOfUnfinishedTrial(String path) {
+    Matcher repetition = REPETITION.matcher(path);
+    if (!repetition.lookingAt()) {
+      return SERVERS.matcher(path).matches();
+    }
+    String directory = repetition.group();
+    return hashes.keySet().stream().noneMatch(kept -> kept.startsWith(directory));
+  }
+
+  /**
+   * Moves all remaining files that are not kept into a new directory beside the bundle. They may be
+   * the user's, or part of an unfinished report, and must not be sealed as results.
+   */
+  private void setAsideOthers(Path bundle, Consumer<String> notes) throws IOException {
+    List<String> paths = others(bundle).toList();
+    if (paths.isEmpty()) {
+      return;
+    }
+    Path aside =
+        Files.createTempDirectory(
+            bundle.resolve("..").normalize(), "set-aside-" + bundle.getFileName() + "-");
+    for (String path : paths) {
+      Path target = aside.resolve(path);
+      Files.createDirectories(target.getParent());
+      Files.move(bundle.resolve(path), target);
+    }
+    notes.accept("moved files of no finished step to " + aside + ": " + String.join(", ", paths));
+  }
+
+  private Stream<String> others(Path bundle) throws IOException {
+    return list(bundle).stream()
+        .filter(path -> !hashes.containsKey(path) && !REWRITTEN.contains(path));
+  }
+
+  void copy(Path from, Path to) throws IOException {
+    for (String path : hashes.keySet()) {
+      Path target = to.resolve(path);
+      Files.createDirectories(target.getParent());
+      Files.copy(from.resolve(path), target, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  private static Set<String> list(Path bundle) throws IOException {
+    Bundle opened = Bundle.open(bundle);
+    Set<String> paths = new TreeSet<>(opened.files(RunFiles.PLAN));
+    for (Section section : Section.values()) {
+      paths.addAll(opened.files(section.directory() + "/"));
+    }
+    paths.removeAll(opened.desktopFiles());
+    paths.removeIf(path -> !opened.has(path));
+    return paths;
+  }
+}

@@ -1,0 +1,205 @@
+package io.rvi.bench.internal.engine.survey;
+
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.lab.internal.fleet.RemoteHost;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.internal.kubernetes.Pod;
+import io.rvi.bench.lab.internal.kubernetes.Pods;
+import io.rvi.bench.load.Calibration;
+import io.rvi.spi.Endpoint;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What a bundle records of its hosts, under neutral names.
+ *
+ * @param sharedKernels groups of hosts, possibly with the client, that are really one machine
+ * @param client where the harness and its clients ran; null in version 1
+ */
+public record FleetRecord(
+    int version,
+    List<Machine> machines,
+    List<Trip> roundTrips,
+    List<List<String>> sharedKernels,
+    @Nullable Client client) {
+  /** The machine of the harness. */
+  public static final String CLIENT = "client";
+
+  private static final int VERSION = 2;
+
+  /** The number of pairs grows with the square of the number of hosts. */
+  private static final Duration TRIPS_MAX = Duration.ofMillis(600);
+
+  /** The echo has no flow control of its own, so a record must fit the socket buffers. */
+  private static final int TRIP_BYTES_MAX = 64 << 10;
+
+  /**
+   * One host.
+   *
+   * @param cuts {@code nftables} or {@code proxy}
+   * @param calibration measured on that host
+   * @param zone empty if it is unknown; null in version 1
+   */
+  public record Machine(
+      String name,
+      String cuts,
+      JsonNode environment,
+      Calibration calibration,
+      @Nullable String zone) {}
+
+  /**
+   * The machine of the harness.
+   *
+   * @param inPod whether it is a pod of the hosts' namespace
+   * @param zone empty if it is unknown
+   */
+  public record Client(boolean inPod, String zone) {}
+
+  /** Round trips of a record over TCP, at the data address of {@code to}. */
+  public record Trip(String from, String to, int bytes, Calibration.Sample times) {
+    /** The median in microseconds. */
+    public double medianUs() {
+      return times.quantileUs(0.5);
+    }
+  }
+
+  /** Measures one thing at a time, because hosts may share a disk or a link. */
+  public static FleetRecord measure(List<RemoteHost> hosts, int recordBytes, Duration each)
+      throws IOException {
+    List<Machine> machines = new ArrayList<>();
+    List<Trip> trips = new ArrayList<>();
+    for (RemoteHost host : hosts) {
+      Survey survey = host.root(Survey.class);
+      machines.add(
+          new Machine(
+              host.name(),
+              host.cuts(),
+              survey.describe(),
+              survey.calibrate(recordBytes, each),
+              host.spec().zone()));
+      trips.addAll(
+          tripsTo(
+              host,
+              hosts,
+              Math.min(recordBytes, TRIP_BYTES_MAX),
+              each.compareTo(TRIPS_MAX) < 0 ? each : TRIPS_MAX));
+    }
+    return new FleetRecord(
+        VERSION, machines, trips, sharedKernels(hosts), client(hosts.get(0).spec().pod()));
+  }
+
+  private static Client client(@Nullable Pod host) throws IOException {
+    Optional<Pods.Found> own = host == null ? Optional.empty() : Pods.own(host.kubectl());
+    return new Client(own.isPresent(), own.map(Pods.Found::zone).orElse(""));
+  }
+
+  /**
+   * Round trips to a host, from the client and then from each other host.
+   *
+   * @throws IOException saying who cannot reach it, and the remedy
+   */
+  public static List<Trip> tripsTo(
+      RemoteHost target, List<RemoteHost> hosts, int bytes, Duration length) throws IOException {
+    Map<String, Survey> sources = new LinkedHashMap<>();
+    sources.put(CLIENT, new LocalSurvey(new LocalHost().place(Path.of(""))));
+    hosts.stream()
+        .filter(host -> !host.equals(target))
+        .forEach(host -> sources.put(host.name(), host.root(Survey.class)));
+    List<Trip> trips = new ArrayList<>();
+    for (Map.Entry<String, Survey> source : sources.entrySet()) {
+      Endpoint echo = target.root(Survey.class).echo();
+      try {
+        trips.add(
+            new Trip(
+                source.getKey(),
+                target.name(),
+                bytes,
+                source.getValue().roundTrips(echo, bytes, length)));
+      } catch (IOException e) {
+        throw new IOException(
+            source.getKey()
+                + " cannot reach it at "
+                + echo
+                + " ("
+                + e.getMessage()
+                + (target.spec().pod() == null
+                    ? "); allow TCP ports from 10000 up, or give its data address as in hosts=name=10.0.0.5"
+                    : "); run rvi in a pod of the cluster, and let network policies admit TCP between these pods"),
+            e);
+      }
+    }
+    return trips;
+  }
+
+  /** The groups of two or more machines that report the same boot id, or are pods of one node. */
+  public static List<List<String>> sharedKernels(List<RemoteHost> hosts) {
+    Map<String, List<String>> byKernel = new LinkedHashMap<>();
+    byKernel.put(new LocalHost().kernel().id(), new ArrayList<>(List.of(CLIENT)));
+    // A sandboxed pod has a boot id of its own, but still competes for its node's CPUs and disks.
+    Map<String, String> byNode = new HashMap<>();
+    for (RemoteHost host : hosts) {
+      String own = host.place().host().kernel().id();
+      Pod pod = host.spec().pod();
+      String kernel = pod == null ? own : byNode.computeIfAbsent(pod.node(), node -> own);
+      byKernel.computeIfAbsent(kernel, id -> new ArrayList<>()).add(host.name());
+    }
+    return byKernel.values().stream().filter(group -> group.size() > 1).toList();
+  }
+
+  /**
+   * The client's calibration, with the fsync of the median host and the median pair's round trip.
+   */
+  public Calibration calibration(Calibration client) {
+    return new Calibration(
+        median(machines.stream().map(machine -> machine.calibration().fsync())),
+        median(
+            roundTrips.stream()
+                .filter(trip -> machines.size() == 1 || !trip.from().equals(CLIENT))
+                .map(Trip::times)),
+        client.hiccup(),
+        client.timerGrainNs(),
+        client.noise());
+  }
+
+  private static Calibration.Sample median(Stream<Calibration.Sample> samples) {
+    List<Calibration.Sample> sorted =
+        samples.sorted(Comparator.comparingDouble(sample -> sample.quantileUs(0.5))).toList();
+    return sorted.get(sorted.size() / 2);
+  }
+
+  /** Whether two hosts that stand for different zones are known to be in the same one. */
+  public boolean sharesZone() {
+    return sharesZone(machines.stream().map(one -> Objects.toString(one.zone(), "")).toList());
+  }
+
+  /** The same for the zones of some hosts, of which the unknown ones are empty. */
+  public static boolean sharesZone(List<String> zones) {
+    return IntStream.range(0, zones.size())
+        .filter(i -> !zones.get(i).isEmpty())
+        .anyMatch(i -> Layouts.zone(i + 1) != Layouts.zone(zones.indexOf(zones.get(i)) + 1));
+  }
+
+  /** Whether some host can be throttled, which loads detect only on the client. */
+  public boolean hasCpuQuota() {
+    return machines.stream().anyMatch(one -> one.environment().path("machine").has("cpuQuota"));
+  }
+
+  /** Whether fsync costs nothing on some host. */
+  public boolean hasDiskInMemory() {
+    return machines.stream()
+        .anyMatch(machine -> machine.environment().at("/disk/inMemory").asBoolean(false));
+  }
+}

@@ -1,0 +1,132 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowTable;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Each latency as baseline plus overhead: the cost of the acknowledgement rule, and what the
+ * implementation adds. Bundles whose baseline had only one append in flight have no rows.
+ *
+ * @param failures one line per baseline run that failed
+ */
+public record BaselineTable(List<Row> rows, List<String> failures) {
+  public BaselineTable {
+    rows = List.copyOf(rows);
+    failures = List.copyOf(failures);
+  }
+
+  /**
+   * One latency, in milliseconds.
+   *
+   * @param level the slow followers; null for the latency experiment
+   * @param condition the level or the link delay, in words
+   * @param statistic such as {@code p50} or {@code p99.during}
+   */
+  public record Row(
+      String cell,
+      @Nullable SlowLevel level,
+      String condition,
+      String statistic,
+      Figure latency,
+      Figure baseline,
+      Figure overhead) {}
+
+  /** The table of a run, which may be incomplete. */
+  public static BaselineTable of(Plan plan, Findings findings) {
+    List<Row> rows = new ArrayList<>();
+    for (DecisionTable.Row row : DecisionTables.of(plan, findings).rows()) {
+      plan.cells().stream()
+          .filter(cell -> cell.name().equals(row.cell()) && Repetitions.of(plan).loads(cell))
+          .filter(Cell::declaresProtocol)
+          .findFirst()
+          .ifPresent(cell -> addLatency(plan.shape(), findings, cell, row.load(), rows));
+    }
+    for (SlowTable.Row row : SlowTables.of(plan, findings).rows()) {
+      Objects.requireNonNull(plan.slow()).cells().stream()
+          .filter(cell -> cell.name().equals(row.cell()) && row.trials() > 0)
+          .filter(Cell::declaresProtocol)
+          .findFirst()
+          .ifPresent(cell -> addSlow(plan.seed(), findings, cell, row, rows));
+    }
+    return new BaselineTable(
+        rows,
+        findings.floors().stream()
+            .filter(found -> found.failure() != null)
+            .map(found -> found.floor() + " FAILED: " + found.failure())
+            .toList());
+  }
+
+  private static void addLatency(
+      Shape shape, Findings findings, Cell cell, DecisionTable.Load load, List<Row> rows) {
+    if (!runs(findings, Floors.name(Floors.under(cell), shape)).isEmpty()) {
+      String links =
+          Loads.delay(shape, cell).isPresent() ? "delay " + shape.linkDelay() : "no delay";
+      Figure overhead = overhead(load.p50(), load.floorP50());
+      rows.add(new Row(cell.name(), null, links, "p50", load.p50(), load.floorP50(), overhead));
+    }
+  }
+
+  private static void addSlow(
+      long seed, Findings findings, Cell cell, SlowTable.Row row, List<Row> rows) {
+    List<FloorFinding> runs = runs(findings, Floors.name(Floors.under(cell), row.level()));
+    if (!runs.isEmpty()) {
+      Figure p50 = median(runs, FloorFinding::pacedP50Ns, seed);
+      rows.add(slow(row, "p50.settled", row.p50Settled(), p50));
+      rows.add(
+          slow(row, "p99.during", row.p99During(), median(runs, FloorFinding::pacedP99Ns, seed)));
+    }
+  }
+
+  private static Row slow(SlowTable.Row row, String statistic, Figure latency, Figure baseline) {
+    Figure overhead =
+        row.evictions() > 0 || row.leaderChanges() > 0
+            ? Figure.missing("ms", "the leader or in-sync set changed; the baseline's never does")
+            : overhead(latency, baseline);
+    return new Row(
+        row.cell(), row.level(), row.level().label(), statistic, latency, baseline, overhead);
+  }
+
+  private static List<FloorFinding> runs(Findings findings, String name) {
+    return findings.floors().stream()
+        .filter(found -> found.floor().equals(name) && found.pacedOperations() != null)
+        .toList();
+  }
+
+  private static Figure median(
+      List<FloorFinding> runs, Function<FloorFinding, @Nullable Long> valueNs, long seed) {
+    double[] millis =
+        runs.stream()
+            .filter(found -> found.failure() == null)
+            .map(valueNs)
+            .filter(Objects::nonNull)
+            .mapToDouble(ns -> ns / 1e6)
+            .toArray();
+    return LoadFigures.medianOf(millis, seed, "ms");
+  }
+
+  private static Figure overhead(Figure latency, Figure baseline) {
+    Double total = latency.value();
+    Double bare = baseline.value();
+    if (total == null || bare == null) {
+      return Figure.missing("ms", "needs both the latency and its baseline");
+    }
+    int forks = Math.min(latency.forks(), baseline.forks());
+    return new Figure(total - bare, "ms", null, null, latency.atLeast(), forks, latency.remark())
+        .withMarks(latency.marks());
+  }
+}

@@ -1,0 +1,158 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.OutagePlan;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.load.floor.FloorSpec;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Restricts a run's data to some of its cells, for analysis only: the steps are dropped. */
+public final class CellFilter {
+  private CellFilter() {}
+
+  /** The cells of all experiments; one may appear several times. */
+  public static Stream<Cell> cells(Plan plan) {
+    return Stream.concat(plan.cells().stream(), trialCells(plan));
+  }
+
+  /** The cells that a step measures, or that it is the baseline of. */
+  public static List<Cell> cells(Plan plan, Step step) {
+    if (step instanceof Step.FloorStep baseline) {
+      FloorSpec spec = baseline.spec();
+      return only(
+          plan.cells(),
+          cell ->
+              cell.replicas() == spec.replicas()
+                  && cell.flush() == spec.flush()
+                  && cell.recordBytes() == spec.recordBytes());
+    }
+    if (step instanceof Step.LoadStep load) {
+      return load.cells();
+    }
+    if (step instanceof Step.CellStep && Pairing.haltsNodes(plan)) {
+      return only(plan.cells(), cell -> Repetitions.of(plan).crashes(cell, step.fork()));
+    }
+    if (step instanceof Step.OutageStep outage) {
+      return List.of(outage.cell());
+    }
+    if (step instanceof Step.DurabilityStep durability) {
+      return List.of(durability.cell());
+    }
+    if (step instanceof Step.SlowStep slow) {
+      return List.of(slow.cell());
+    }
+    return List.of(
+        step instanceof Step.RateStep rate ? rate.cell() : ((Step.CellStep) step).cell());
+  }
+
+  /** Whether the plan's nodes run on hosts of their own. */
+  public static boolean isOnHosts(Plan plan) {
+    return cells(plan).anyMatch(cell -> cell.topology().isRemote());
+  }
+
+  /** The plan of the cells to keep. */
+  public static Plan plan(Plan plan, Predicate<Cell> keep) {
+    OutagePlan o = plan.outages();
+    DurabilityPlan d = plan.durability();
+    SlowPlan s = plan.slow();
+    RatePlan r = plan.rate();
+    UnaryOperator<List<Cell>> kept = cells -> only(cells, keep);
+    return new Plan(
+        plan.name(),
+        plan.seed(),
+        plan.repetitions(),
+        plan.shape(),
+        kept.apply(plan.cells()),
+        o == null
+            ? null
+            : new OutagePlan(
+                only(o.cells(), scope -> keep.test(scope.cell())), o.ratePerSecond(), o.events()),
+        d == null
+            ? null
+            : new DurabilityPlan(
+                kept.apply(d.cells()), d.events(), d.trials(), d.records(), d.writeBack()),
+        s == null
+            ? null
+            : new SlowPlan(
+                kept.apply(s.cells()), s.levels(), s.length(), s.clusters(), s.ratePerSecond()),
+        r == null
+            ? null
+            : new RatePlan(
+                kept.apply(r.cells()),
+                r.ladder(),
+                r.length(),
+                r.warmUp(),
+                r.latencyMax(),
+                r.steps(),
+                r.clusters()),
+        plan.load(),
+        List.of(),
+        plan.predictions(),
+        plan.differences(),
+        plan.rules(),
+        only(plan.extras(), trial -> keep.test(trial.cell())));
+  }
+
+  /** The findings of a plan's cells, and all baselines. */
+  public static Findings findings(Findings all, Plan plan) {
+    Set<String> names = cells(plan).map(Cell::name).collect(Collectors.toSet());
+    return new Findings(
+        only(all.cells(), found -> names.contains(found.cell())),
+        all.floors(),
+        only(all.outages(), found -> names.contains(found.cell())),
+        only(all.durability(), found -> names.contains(found.cell())),
+        only(all.slow(), found -> names.contains(found.cell())),
+        only(all.rate(), found -> names.contains(found.cell())),
+        all.complete());
+  }
+
+  private static <T> List<T> only(List<T> items, Predicate<T> keep) {
+    return items.stream().filter(keep).toList();
+  }
+
+  /** One part, such as the load, of each repetition of a cell that has that part. */
+  public static <T> List<T> found(
+      Findings all, Cell cell, Function<CellFinding, @Nullable T> part) {
+    return found(all, cell).stream().map(part).filter(Objects::nonNull).toList();
+  }
+
+  /** The repetitions of a cell. */
+  public static List<CellFinding> found(Findings all, Cell cell) {
+    String name = cell.name();
+    return only(all.cells(), found -> found.cell().equals(name));
+  }
+
+  /** The cells of the experiments that have their own trials, in order. A cell may appear twice. */
+  public static Stream<Cell> trialCells(Plan plan) {
+    Stream.Builder<List<Cell>> cells = Stream.builder();
+    if (plan.outages() != null) {
+      cells.add(plan.outages().cells().stream().map(OutagePlan.Scope::cell).toList());
+    }
+    if (plan.slow() != null) {
+      cells.add(plan.slow().cells());
+    }
+    if (plan.rate() != null) {
+      cells.add(plan.rate().cells());
+    }
+    if (plan.durability() != null) {
+      cells.add(plan.durability().cells());
+    }
+    cells.add(plan.extras().stream().map(Plan.Extra::cell).toList());
+    return cells.build().flatMap(List::stream);
+  }
+}

@@ -1,0 +1,77 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Derives the warnings of a cell. The decision table prints them; a run's validity uses their
+ * marks.
+ */
+public final class CellWarnings {
+  public static final Warning ONE_JVM = new Warning(Mark.ONE_JVM, "NOT CITABLE");
+
+  private CellWarnings() {}
+
+  /** The warnings of each row of the decision table, by cell name. */
+  public static Map<String, List<Warning>> of(Plan plan, Findings findings) {
+    return DecisionTables.tabled(plan).stream()
+        .collect(Collectors.toMap(Cell::name, cell -> of(plan, findings, cell)));
+  }
+
+  /** The warnings of one cell. */
+  public static List<Warning> of(Plan plan, Findings findings, Cell cell) {
+    List<CellFinding> own = CellFilter.found(findings, cell);
+    List<Warning> warnings = new ArrayList<>();
+    if (Loads.delay(plan.shape(), cell).isPresent()) {
+      warnings.add(
+          new Warning(Mark.LINKS_DELAYED, plan.shape().linkDelay() + " each way, under load"));
+    }
+    if (own.isEmpty() && DecisionTables.isMeasured(plan, cell)) {
+      warnings.add(new Warning(Mark.NOT_RUN));
+    }
+    for (CellFinding finding : own) {
+      if (finding.failure() != null) {
+        warnings.add(new Warning(Mark.FAILED, finding.failure()));
+      }
+    }
+    List<LoadFinding> loads = CellFilter.found(findings, cell, CellFinding::load);
+    if (loads.stream().anyMatch(LoadFinding::saturated)) {
+      warnings.add(new Warning(Mark.SATURATED));
+    }
+    warnings.addAll(ConditionMarks.of(loads, "repetitions", plan.marksFigures()));
+    if (!plan.marksFigures() && loads.stream().anyMatch(LoadFinding::unsteady)) {
+      warnings.add(new Warning(Mark.NOT_STEADY));
+    }
+    // The other marks of the high rate concern only its own figures.
+    ConditionMarks.of(LoadLevel.HIGH.loads(findings, cell.name()), "repetitions", true).stream()
+        .filter(warning -> warning.mark() == Mark.PROMISE_BROKEN)
+        .forEach(warnings::add);
+    if (CrashCounts.allTrials(CellFilter.found(findings, cell, CellFinding::crash)).stream()
+        .anyMatch(trial -> !trial.audit().clean())) {
+      warnings.add(new Warning(Mark.PROMISE_BROKEN));
+    }
+    if (own.stream().anyMatch(one -> one.loss() != null && one.loss().promiseBroken())) {
+      warnings.add(new Warning(Mark.PROMISE_BROKEN_BY_LOSSES));
+    }
+    if (!plan.differences().isEmpty()) {
+      warnings.add(new Warning(Mark.DEGRADED_PAIR));
+    }
+    if (cell.topology() == Topology.EMBEDDED) {
+      warnings.add(ONE_JVM);
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,87 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.stats.Bootstrap;
+import io.rvi.bench.stats.Comparison;
+import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.RankInterval;
+import java.util.Arrays;
+import java.util.function.DoubleUnaryOperator;
+import org.apache.commons.math3.distribution.NormalDistribution;
+import org.apache.commons.math3.distribution.TDistribution;
+import org.apache.commons.math3.stat.StatUtils;
+
+/**
+ * Intervals that keep their confidence below ten repetitions, where a plain bootstrap is too
+ * narrow.
+ */
+public final class FewRepetitions {
+  private static final double UPPER_QUANTILE = 0.975;
+
+  private FewRepetitions() {}
+
+  /** Widened as much as Student's interval is wider than the normal one. */
+  static Bootstrap bootstrap(long seed, int repetitions) {
+    if (repetitions >= Tables.FORKS_FOR_INTERVAL) {
+      return new Bootstrap(seed);
+    }
+    double deviations = Math.sqrt(repetitions / (repetitions - 1.0)) * student(repetitions - 1);
+    return new Bootstrap(
+        seed, new NormalDistribution(null, 0, 1).cumulativeProbability(-deviations));
+  }
+
+  /**
+   * The interval of a median, from ranks if there are enough values. Otherwise it is Student's for
+   * their logarithms, which assumes that noise multiplies them, or for the values themselves if one
+   * is not positive.
+   */
+  static Interval median(double[] values, double median) {
+    int count = values.length;
+    double[] sorted = Arrays.stream(values).sorted().toArray();
+    if (count >= LoadFigures.FORKS_FOR_RANKS) {
+      int low = (int) RankInterval.of(count, 0.5).low();
+      return new Interval(sorted[low - 1], median, sorted[count - low]);
+    }
+    boolean arePositive = sorted[0] > 0;
+    double[] scaled = arePositive ? Arrays.stream(sorted).map(Math::log).toArray() : sorted;
+    DoubleUnaryOperator back = arePositive ? PairedRatio::exp : PairedRatio::rounded;
+    double mean = StatUtils.mean(scaled);
+    double margin = student(count - 1) * Math.sqrt(StatUtils.variance(scaled) / count);
+    return new Interval(
+        Math.min(median, back.applyAsDouble(mean - margin)),
+        median,
+        Math.max(median, back.applyAsDouble(mean + margin)));
+  }
+
+  /**
+   * The ratio of two independent medians. With few values its interval is Student's for their
+   * logarithms, extended to the ratio if need be.
+   */
+  public static Comparison compare(double[] over, double[] under, long seed) {
+    Comparison plain = Comparison.of(over, under, Comparison.DEFAULT_BAND, seed);
+    if (Math.min(over.length, under.length) >= Tables.FORKS_FOR_INTERVAL) {
+      return plain;
+    }
+    double[] one = Arrays.stream(over).map(Math::log).toArray();
+    double[] other = Arrays.stream(under).map(Math::log).toArray();
+    double difference = StatUtils.mean(one) - StatUtils.mean(other);
+    // The smaller sample's degrees of freedom are safe whatever the two variances are.
+    double margin =
+        student(Math.min(one.length, other.length) - 1)
+            * Math.sqrt(
+                StatUtils.variance(one) / one.length + StatUtils.variance(other) / other.length);
+    double ratio = plain.ratio().estimate();
+    return new Comparison(
+        new Interval(
+            Math.min(ratio, PairedRatio.exp(difference - margin)),
+            ratio,
+            Math.max(ratio, PairedRatio.exp(difference + margin))),
+        plain.band(),
+        plain.a12());
+  }
+
+  /** The standard errors that a 95% interval reaches to either side. */
+  public static double student(int degrees) {
+    return new TDistribution(null, degrees).inverseCumulativeProbability(UPPER_QUANTILE);
+  }
+}

@@ -1,0 +1,188 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Tables;
+import io.rvi.bench.experiment.internal.marks.SliceMarks;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.stats.Bootstrap;
+import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.IntervalKind;
+import io.rvi.bench.stats.Mark;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import org.apache.commons.math3.stat.StatUtils;
+
+/**
+ * Summarizes one load over its repetitions. Each figure is a median, with an interval if there are
+ * enough repetitions. A percentile is reported as missing if any repetition missed its rate or has
+ * too few samples.
+ *
+ * @param seed the seed of the bootstrap resampling
+ * @param marksFigures see {@link Plan#marksFigures}
+ * @param forksNeeded the fewest repetitions that give a median an interval
+ */
+public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
+  /** The fewest repetitions whose range holds their median with 95% confidence. */
+  public static final int FORKS_FOR_RANKS = 6;
+
+  /** The fewest trials that give an interval. */
+  private static final int TRIALS_FOR_INTERVAL = 5;
+
+  /**
+   * The fewest clusters that give an interval, which must reflect the variation between clusters.
+   */
+  private static final int CLUSTERS_FOR_INTERVAL = 2;
+
+  /** Fewer clusters than this do not show how much clusters differ. */
+  static final int CLUSTERS_TO_GENERALIZE = 5;
+
+  /** Records in flight at full speed: several full requests, far below the client's bound. */
+  public static final int PIPELINE_DEPTH = 256;
+
+  private static final double NS_PER_MS = 1e6;
+
+  /** Uses a plan's seed and rules. */
+  public LoadFigures(Plan plan) {
+    this(plan.seed(), plan.marksFigures(), forksNeeded(plan));
+  }
+
+  /** The fewest repetitions that give a median an interval under a plan's rules. */
+  public static int forksNeeded(Plan plan) {
+    if (Rules.of(plan).usesStudentIntervals()) {
+      return PairedRatio.REPETITIONS_MIN;
+    }
+    return Rules.of(plan).pairsLoads() ? FORKS_FOR_RANKS : Tables.FORKS_FOR_INTERVAL;
+  }
+
+  /** Whether these repetitions are enough for a pooled percentile's interval, or for a verdict. */
+  public boolean areEnough(List<LoadFinding> loads) {
+    return loads.size()
+        >= (loads.stream().allMatch(load -> load.slices() != null)
+            ? forksNeeded
+            : Tables.FORKS_FOR_INTERVAL);
+  }
+
+  /** Adds the marks of the loads that a figure summarizes. */
+  public Figure marked(
+      Figure figure, List<LoadFinding> loads, Function<LoadFinding, List<Mark>> marks) {
+    return marksFigures && figure.value() != null
+        ? figure.withMarks(Mark.ofMedian(loads.stream().map(marks).toList()))
+        : figure;
+  }
+
+  /** The median saturation throughput. */
+  public Figure throughput(List<LoadFinding> loads) {
+    return marked(
+        median(loads, LoadFinding::throughputPerSecond, "records/s"),
+        loads,
+        LoadFinding::throughputMarks);
+  }
+
+  /** The p99 in milliseconds, pooled if only all loads together have enough operations. */
+  public Figure p99(List<LoadFinding> loads) {
+    return PooledPercentile.p99(loads, this).orElseGet(() -> percentile(loads, LoadFinding::p99));
+  }
+
+  /** A percentile in milliseconds. */
+  public Figure percentile(List<LoadFinding> loads, Function<LoadFinding, Percentile> which) {
+    if (loads.stream().anyMatch(LoadFinding::saturated)) {
+      return Figure.missing("ms", "the rate was missed: the figure would be of a growing queue")
+          .withMarks(marksFigures ? List.of(Mark.SATURATED) : List.of());
+    }
+    List<Percentile> percentiles = loads.stream().map(which).toList();
+    Optional<Percentile> poor =
+        percentiles.stream().filter(percentile -> !percentile.carried()).findFirst();
+    if (poor.isPresent()) {
+      return Figure.missing("ms", poor.get().samples() + " operations do not carry it");
+    }
+    Figure figure = median(percentiles, percentile -> percentile.valueNs() / NS_PER_MS, "ms");
+    boolean atLeast = percentiles.stream().anyMatch(Percentile::atLeast);
+    return marked(
+            atLeast && figure.value() != null
+                ? Figure.atLeast(figure.value(), "ms", figure.forks())
+                : figure,
+            loads,
+            load -> load.marks(which.apply(load)))
+        .withMarks(SliceMarks.ofTrend(loads));
+  }
+
+  /** The median over repetitions, with an interval if there are enough of them. */
+  public <T> Figure median(List<T> forks, ToDoubleFunction<T> value, String unit) {
+    if (forks.isEmpty()) {
+      return Figure.missing(unit, "no repetition succeeded");
+    }
+    double[] values = forks.stream().mapToDouble(value).toArray();
+    if (values.length < forksNeeded) {
+      return Figure.of(middle(values), unit, values.length);
+    }
+    Interval interval =
+        values.length < Tables.FORKS_FOR_INTERVAL
+            ? FewRepetitions.median(values, middle(values))
+            : new Bootstrap(seed).median(values);
+    return withInterval(interval, unit, values, IntervalKind.CONFIDENCE);
+  }
+
+  /** The median of trials, with an interval if there are enough of them. */
+  public static Figure medianOf(double[] values, long seed, String unit) {
+    if (values.length == 0) {
+      return Figure.missing(unit, "not seen in any trial");
+    }
+    double[] sorted = values.clone();
+    Arrays.sort(sorted);
+    return values.length < TRIALS_FOR_INTERVAL
+        ? Figure.of(middle(values), unit, values.length)
+        : withInterval(new Bootstrap(seed).median(sorted), unit, values, IntervalKind.CONFIDENCE);
+  }
+
+  /**
+   * The median, to the last bit as a bootstrap estimates it, but without the cost of resampling.
+   */
+  private static double middle(double[] values) {
+    double[] sorted = Arrays.stream(values).sorted().toArray();
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+
+  /** Calls the interval a range if its ends are the extremes of the values. */
+  private static Figure withInterval(
+      Interval interval, String unit, double[] values, IntervalKind otherwise) {
+    boolean isRange =
+        interval.low() == StatUtils.min(values) && interval.high() == StatUtils.max(values);
+    return new Figure(
+            interval.estimate(), unit, interval.low(), interval.high(), false, values.length, "")
+        .withIntervalKind(isRange ? IntervalKind.RANGE : otherwise);
+  }
+
+  /** What a confidence interval covers if its trials shared this many clusters. */
+  public static IntervalKind coverage(int clusters) {
+    return clusters < CLUSTERS_TO_GENERALIZE
+        ? IntervalKind.MEASURED_CLUSTERS
+        : IntervalKind.CONFIDENCE;
+  }
+
+  /** Whether trials that share clusters are enough for an interval. */
+  public static boolean hasInterval(int trials, int clusters) {
+    return trials >= TRIALS_FOR_INTERVAL && clusters >= CLUSTERS_FOR_INTERVAL;
+  }
+
+  /**
+   * The median of trials that share clusters, with an interval if there are enough of both.
+   *
+   * @param clusters the finite values of each cluster's trials, in any order; none may be empty
+   */
+  public static Figure medianOfTrials(double[][] clusters, long seed, String unit) {
+    double[] trials = Arrays.stream(clusters).flatMapToDouble(Arrays::stream).toArray();
+    if (trials.length == 0) {
+      return Figure.missing(unit, "not seen in any trial");
+    }
+    return hasInterval(trials.length, clusters.length)
+        ? withInterval(
+            new Bootstrap(seed).medianOfTrials(clusters), unit, trials, coverage(clusters.length))
+        : Figure.of(middle(trials), unit, trials.length);
+  }
+}

@@ -1,0 +1,203 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadConditions;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Describes how a run measured latency and throughput. */
+public final class LoadNotes {
+  private LoadNotes() {}
+
+  /** The notes below the decision table. */
+  public static List<String> of(Plan plan, Findings findings) {
+    Shape shape = plan.shape();
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        String.format(
+            Locale.ROOT,
+            "Latency: open loop at %.0f records/s%s for %s, timed from the intended start of every append.",
+            shape.ratePerSecond(),
+            Loads.rhythmInWords(shape),
+            seconds(shape.measured())));
+    highRate(plan).ifPresent(notes::add);
+    Workload.Layout layout = Layouts.of(shape);
+    if (!Layouts.isSingle(shape)) {
+      notes.add(
+          "Latency and burst throughput: "
+              + Layouts.inWords(layout)
+              + ". Crash trials use one partition and one producer.");
+    }
+    if (!shape.saturation().isZero()) {
+      int inFlight =
+          plan.cells().stream()
+              .mapToInt(cell -> Layouts.inFlight(LoadFigures.PIPELINE_DEPTH, layout, cell))
+              .max()
+              .orElse(LoadFigures.PIPELINE_DEPTH);
+      notes.add("Burst throughput: closed loop with " + inFlight + " appends in flight.");
+    }
+    if (Loads.delay(shape).isPresent()) {
+      notes.add("Delayed links apply to latency and throughput, not to crash trials.");
+    }
+    if (!Rules.of(plan).adaptsWarmUp()) {
+      notes.add(
+          "Warm-up: "
+              + seconds(shape.warmUp())
+              + " of pipelined appends, then at least as long at the measured rate;"
+              + " JIT compilation was not checked. Load and crashes of a cell share one cluster.");
+      return notes;
+    }
+    Duration limit = shape.warmUpMax();
+    if (limit != null && Pairing.hasOnlyMedians(plan)) {
+      notes.add(
+          "Clusters count as steady after a fixed number of operations, although JIT compilation"
+              + " may go on. That suffices for a preview of medians.");
+    } else if (limit != null) {
+      notes.add(
+          "Clusters warm up until JIT compilation has died down and latency has stopped falling,"
+              + " up to a limit of "
+              + seconds(limit)
+              + ".");
+    }
+    notes.add(warmUp(plan, findings));
+    notes.addAll(Pairing.applies(plan) ? pairing(plan, findings) : sharing(plan, layout));
+    repeats(findings).ifPresent(notes::add);
+    return notes;
+  }
+
+  private static Optional<String> highRate(Plan plan) {
+    return LoadLevel.of(plan).contains(LoadLevel.HIGH)
+        ? Optional.of(
+            String.format(
+                Locale.ROOT,
+                "The same clusters were then loaded for as long at %.0f records/s. Figures of that"
+                    + " load have a table of their own.",
+                LoadLevel.HIGH.shape(plan).ratePerSecond()))
+        : Optional.empty();
+  }
+
+  private static Optional<String> repeats(Findings findings) {
+    int repeated =
+        findings.cells().stream()
+            .flatMap(cell -> Stream.ofNullable(cell.load()))
+            .flatMap(load -> Stream.ofNullable(load.conditions()))
+            .flatMap(conditions -> Stream.ofNullable(conditions.steal()))
+            .mapToInt(LoadConditions.Steal::repeatedRounds)
+            .sum();
+    return repeated == 0
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "Latency rounds repeated because the hypervisor took over %.0f %% of the CPU time: %d.",
+                100 * ConditionMarks.STOLEN_MAX,
+                repeated));
+  }
+
+  private static List<String> pairing(Plan plan, Findings findings) {
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        "A repetition starts fresh clusters that are alive together. Each load takes "
+            + Loads.rounds(plan.shape())
+            + " slices, in random order with the others. Crash trials use separate clusters.");
+    if (new SharedClusters(plan).mixFlushClasses() && !Pairing.isInOneJvm(plan)) {
+      notes.add("Each node process ran one node for every flush class.");
+    }
+    if (Pairing.haltsNodes(plan)) {
+      notes.add(
+          "All nodes and the client shared one JVM, in which the crash trials ran side by side.");
+    } else if (Pairing.isInOneJvm(plan)) {
+      notes.add(
+          "Under load, the nodes of all backends and the client shared one JVM; crash trials use processes.");
+    }
+    if (Pairing.isInOneJvm(plan) && Rules.of(plan).sharesCrashClusters()) {
+      notes.add(
+          "Where a backend can reassign partitions, its replica counts were crashed together, as"
+              + " topics of one cluster. Raft derives its election timeout from the size of that"
+              + " cluster, which lengthens the leader stall of a narrower topic.");
+    }
+    if (findings.cells().stream()
+        .flatMap(found -> Stream.ofNullable(found.load()))
+        .anyMatch(load -> load.slices() != null && load.slices().set() > 0)) {
+      notes.add(
+          "For lack of memory, or because of several partitions, some clusters ran one after another. Loads that did not run together have no paired ratio.");
+    }
+    return notes;
+  }
+
+  /** Which measurements share a cluster. */
+  private static List<String> sharing(Plan plan, Workload.Layout layout) {
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        layout.partitions() > 1
+            ? "Each replica count, repetition and crash trial has its own cluster."
+            : "Each repetition measures all replica counts of a backend on one cluster, in interleaved"
+                + " rounds. Crash trials use separate clusters.");
+    if (new SharedClusters(plan).mixFlushClasses()) {
+      notes.add(
+          "Flush classes follow each other in alternating order, each on new nodes in the same"
+              + " JVMs and with its own warm-up.");
+    }
+    if (plan.cells().stream().anyMatch(cell -> cell.has(Cell.Trait.NO_PLACEMENT))) {
+      notes.add(
+          "A backend that keeps every topic on every node gets a cluster for each replica count instead.");
+    }
+    return notes;
+  }
+
+  /** The length and outcome of the warm-ups for latency, in one line. */
+  public static String warmUp(Plan plan, Findings findings) {
+    List<WarmUpCurve> curves =
+        findings.cells().stream()
+            .map(CellFinding::load)
+            .filter(Objects::nonNull)
+            .map(LoadFinding::warmUp)
+            .filter(Objects::nonNull)
+            .toList();
+    long steady = curves.stream().filter(WarmUpCurve::steady).count();
+    if (plan.shape().warmUpMax() == null && steady == 0) {
+      return "Times are cold: a fixed warm-up of "
+          + seconds(plan.shape().warmUp())
+          + " did not reach a steady state. Do not cite them.";
+    }
+    return curves.isEmpty()
+        ? "Warm-up: none completed."
+        : "Warm-up: "
+            + length(curves)
+            + "; steady before "
+            + steady
+            + " of "
+            + curves.size()
+            + " latency measurements.";
+  }
+
+  /** The range of the lengths of one or more warm-ups, such as {@code 40 to 95 s}. */
+  private static String length(List<WarmUpCurve> curves) {
+    LongSummaryStatistics all =
+        curves.stream().mapToLong(curve -> Math.round(curve.seconds())).summaryStatistics();
+    return (all.getMin() == all.getMax() ? "" : all.getMin() + " to ") + all.getMax() + " s";
+  }
+
+  private static String seconds(Duration time) {
+    return BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+  }
+}

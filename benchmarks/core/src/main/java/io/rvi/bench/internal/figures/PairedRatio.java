@@ -1,0 +1,197 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Slices;
+import io.rvi.bench.stats.Interval;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ratio of two interleaved loads. It is computed for each round, in which both loads see the
+ * same host conditions, and then averaged within each repetition. Fresh clusters differ more than
+ * rounds do, so its uncertainty is taken only from the spread across repetitions. A {@linkplain
+ * #difference difference} is computed in the same way.
+ *
+ * @param isWithinRun whether the figure's interval comes from the rounds of a single repetition
+ */
+public record PairedRatio(Figure figure, boolean isWithinRun) {
+  /** Fewer repetitions, or rounds, give no interval. */
+  public static final int REPETITIONS_MIN = 5;
+
+  /** One in this many rounds is trimmed at each end, so that a stall does not decide the mean. */
+  private static final int TRIMMED_PART = 5;
+
+  private static final double NS_PER_MS = 1e6;
+
+  /**
+   * The scale on which the two values of a round are compared, and on which rounds are averaged.
+   */
+  private enum Scale {
+    LOG_RATIO("x"),
+    DIFFERENCE("ms");
+
+    private final String unit;
+
+    Scale(String unit) {
+      this.unit = unit;
+    }
+
+    double compare(double over, double under) {
+      return this == LOG_RATIO ? Math.log(over / under) : (over - under) / NS_PER_MS;
+    }
+
+    double shown(double mean) {
+      return this == LOG_RATIO ? exp(mean) : rounded(mean);
+    }
+  }
+
+  /**
+   * One repetition of a load.
+   *
+   * @param set only series of the same repetition and set are paired
+   * @param values one for each round: 0 if it had no operation, infinite if its median failed
+   */
+  public record Series(int fork, int set, List<Double> values) {
+    /** The medians of some slices; nothing without them. */
+    public static Stream<Series> of(int fork, @Nullable Slices slices) {
+      return Stream.ofNullable(slices)
+          .map(
+              all ->
+                  new Series(
+                      fork,
+                      all.set(),
+                      all.each().stream()
+                          .map(
+                              slice ->
+                                  slice.p50Ns() == Long.MAX_VALUE
+                                      ? Double.POSITIVE_INFINITY
+                                      : (double) slice.p50Ns())
+                          .toList()));
+    }
+  }
+
+  /** The ratio with its interval, if that is across repetitions. */
+  public Optional<Interval> acrossRepetitions() {
+    Double low = figure.low();
+    Double value = figure.value();
+    Double high = figure.high();
+    return isWithinRun || low == null || value == null || high == null
+        ? Optional.empty()
+        : Optional.of(new Interval(low, value, high));
+  }
+
+  /** Whether some repetition had two loads in different sets. */
+  public static boolean wereApart(List<Series> some, List<Series> others) {
+    return some.stream()
+        .anyMatch(
+            one ->
+                others.stream()
+                    .anyMatch(other -> one.fork() == other.fork() && one.set() != other.set()));
+  }
+
+  /**
+   * The geometric mean over repetitions; empty if none has both loads, or if failures decide one.
+   */
+  public static Optional<PairedRatio> of(List<Series> over, List<Series> under) {
+    return of(over, under, Scale.LOG_RATIO);
+  }
+
+  /** The mean difference in milliseconds, of series in nanoseconds; empty where the ratio is. */
+  public static Optional<PairedRatio> difference(List<Series> over, List<Series> under) {
+    return of(over, under, Scale.DIFFERENCE);
+  }
+
+  private static Optional<PairedRatio> of(List<Series> over, List<Series> under, Scale scale) {
+    List<double[]> repetitions =
+        over.stream()
+            .flatMap(
+                one ->
+                    under.stream()
+                        .filter(other -> other.fork() == one.fork() && other.set() == one.set())
+                        .map(other -> rounds(one, other, scale)))
+            .filter(rounds -> rounds.length > 0)
+            .toList();
+    double[] means = repetitions.stream().mapToDouble(PairedRatio::trimmedMean).toArray();
+    int count = means.length;
+    if (count == 0 || !Arrays.stream(means).allMatch(Double::isFinite)) {
+      return Optional.empty();
+    }
+    double mean = StatUtils.mean(means);
+    if (count >= REPETITIONS_MIN) {
+      return Optional.of(
+          new PairedRatio(
+              figure(scale, mean, Math.sqrt(StatUtils.variance(means) / count), count - 1, count),
+              false));
+    }
+    double[] rounds = repetitions.get(0);
+    if (count > 1 || rounds.length < REPETITIONS_MIN) {
+      return Optional.of(new PairedRatio(Figure.of(scale.shown(mean), scale.unit, count), false));
+    }
+    int kept = rounds.length - 2 * trimmed(rounds);
+    return Optional.of(
+        new PairedRatio(
+            figure(scale, mean, standardError(rounds, kept), kept - 1, 1)
+                .withRemark("interval within one run; fresh clusters differ by more"),
+            true));
+  }
+
+  /** The ratio or difference of each round, sorted. */
+  private static double[] rounds(Series over, Series under, Scale scale) {
+    return IntStream.range(0, Math.min(over.values().size(), under.values().size()))
+        .filter(i -> over.values().get(i) > 0 && under.values().get(i) > 0)
+        .mapToDouble(i -> scale.compare(over.values().get(i), under.values().get(i)))
+        .filter(value -> !Double.isNaN(value))
+        .sorted()
+        .toArray();
+  }
+
+  private static int trimmed(double[] sorted) {
+    return sorted.length / TRIMMED_PART;
+  }
+
+  private static double trimmedMean(double[] sorted) {
+    return StatUtils.mean(sorted, trimmed(sorted), sorted.length - 2 * trimmed(sorted));
+  }
+
+  /** The standard error of a trimmed mean, from the winsorized variance. */
+  private static double standardError(double[] sorted, int kept) {
+    double least = sorted[trimmed(sorted)];
+    double most = sorted[sorted.length - 1 - trimmed(sorted)];
+    double[] winsorized =
+        Arrays.stream(sorted).map(value -> Math.max(least, Math.min(most, value))).toArray();
+    return Math.sqrt(StatUtils.variance(winsorized) * (sorted.length - 1) / (kept * (kept - 1.0)));
+  }
+
+  private static Figure figure(
+      Scale scale, double mean, double standardError, int degrees, int forks) {
+    double margin = standardError * FewRepetitions.student(degrees);
+    return new Figure(
+        scale.shown(mean),
+        scale.unit,
+        scale.shown(mean - margin),
+        scale.shown(mean + margin),
+        false,
+        forks,
+        "");
+  }
+
+  /** The exponential, {@linkplain #rounded rounded} like every value computed from logarithms. */
+  static double exp(double log) {
+    return rounded(Math.exp(log));
+  }
+
+  /**
+   * Rounded, because {@code verify} compares exactly and platforms differ in the last digits of
+   * logarithms.
+   */
+  public static double rounded(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(6)).doubleValue();
+  }
+}

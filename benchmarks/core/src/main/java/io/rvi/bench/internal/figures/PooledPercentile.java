@@ -1,0 +1,228 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.internal.marks.SliceMarks;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.SlowestTimes;
+import io.rvi.bench.stats.Interval;
+import io.rvi.bench.stats.Mark;
+import io.rvi.bench.stats.SampleSize;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * A percentile of the operations of all repetitions together, for loads that are too short to have
+ * their own. Its interval resamples whole repetitions, whose operations are not independent.
+ */
+public final class PooledPercentile {
+  private static final double NS_PER_MS = 1e6;
+  private static final long FAILED = Long.MAX_VALUE;
+
+  private PooledPercentile() {}
+
+  /** The operations that a percentile is pooled over, from the times that the findings store. */
+  public static long operations(double quantile, List<LoadFinding> loads) {
+    return operations(quantile, loads, stored(loads));
+  }
+
+  /**
+   * The operations that a percentile of these loads is pooled over; 0 where {@link #of} is empty.
+   */
+  public static long operations(
+      double quantile, List<LoadFinding> loads, List<SlowestTimes> times) {
+    long[] each = times.stream().mapToLong(SlowestTimes::operations).toArray();
+    long all = Arrays.stream(each).sum();
+    boolean isPooled =
+        each.length == loads.size()
+            && loads.stream().noneMatch(LoadFinding::saturated)
+            && !Arrays.stream(each).allMatch(count -> SampleSize.carries(quantile, count))
+            && SampleSize.carries(quantile, all);
+    return isPooled ? all : 0;
+  }
+
+  /** The p99 from the times that the findings store; empty where {@link #of} is. */
+  public static Optional<Figure> p99(List<LoadFinding> loads, LoadFigures rules) {
+    return of(0.99, loads, stored(loads), rules);
+  }
+
+  private static List<SlowestTimes> stored(List<LoadFinding> loads) {
+    return loads.stream().flatMap(one -> Stream.ofNullable(one.slowest())).toList();
+  }
+
+  /**
+   * The figure in milliseconds. It is empty if the rate was missed, if the times of a load are
+   * missing, if every repetition has enough operations, or if all together have too few.
+   *
+   * @param times one for each load
+   */
+  public static Optional<Figure> of(
+      double quantile, List<LoadFinding> loads, List<SlowestTimes> times, LoadFigures rules) {
+    long operations = operations(quantile, loads, times);
+    if (operations == 0) {
+      return Optional.empty();
+    }
+    int forks = loads.size();
+    int[] once = new int[forks];
+    Arrays.fill(once, 1);
+    Ranking responses = new Ranking(quantile, times, SlowestTimes::responseNs);
+    Ranking services = new Ranking(quantile, times, SlowestTimes::serviceNs);
+    long valueNs = responses.at(once);
+    String remark = remark(operations);
+    // Lateness and slices are judged on the pooled times below. This placeholder has no service
+    // time and counts as having too few samples, so that no single load adds those marks.
+    Percentile punctual = new Percentile(quantile, valueNs, false, false, operations);
+    List<Mark> marks =
+        Mark.union(
+            marks(loads.stream().map(load -> load.marks(punctual)).toList()),
+            SliceMarks.ofTrend(loads));
+    if (SliceMarks.isFromFewSlices(SliceMarks.of(loads), quantile, valueNs)) {
+      marks = Mark.union(marks, List.of(Mark.FEW_SLICES));
+    }
+    if (valueNs == FAILED) {
+      return Optional.of(amongFailed(quantile, loads, remark, marks));
+    }
+    Figure figure = figure(responses, valueNs, rules.areEnough(loads), rules.seed(), remark);
+    boolean isLate =
+        new Percentile(quantile, valueNs, false, true, operations, services.at(once)).senderLate();
+    return Optional.of(
+        responses.isExact && services.isExact
+            ? figure.withMarks(marks).withMarks(isLate ? List.of(Mark.SENDER_LATE) : List.of())
+            : tooSlow());
+  }
+
+  /**
+   * The unmarked figure of times that belong to no finding, one set for each repetition.
+   *
+   * @param deadline what a failed operation took at least
+   */
+  public static Figure ofTimes(
+      double quantile, List<SlowestTimes> times, Duration deadline, LoadFigures rules) {
+    int forks = times.size();
+    int[] once = new int[forks];
+    Arrays.fill(once, 1);
+    Ranking responses = new Ranking(quantile, times, SlowestTimes::responseNs);
+    long valueNs = responses.at(once);
+    String remark = remark(times.stream().mapToLong(SlowestTimes::operations).sum());
+    if (valueNs == FAILED) {
+      return Figure.atLeast(deadline.toNanos() / NS_PER_MS, "ms", forks).withRemark(remark);
+    }
+    Figure figure = figure(responses, valueNs, forks >= rules.forksNeeded(), rules.seed(), remark);
+    return responses.isExact ? figure : tooSlow();
+  }
+
+  private static Figure figure(
+      Ranking responses, long valueNs, boolean hasInterval, long seed, String remark) {
+    int forks = responses.forks.size();
+    Figure figure = Figure.of(valueNs / NS_PER_MS, "ms", forks).withRemark(remark);
+    if (!hasInterval) {
+      return figure;
+    }
+    Interval interval = FewRepetitions.bootstrap(seed, forks).ofForks(forks, responses::at);
+    double low = interval.low() / NS_PER_MS;
+    double high = interval.high() / NS_PER_MS;
+    return interval.high() >= (double) FAILED
+        ? figure.withRemark(remark + "; its interval reaches failed operations")
+        : new Figure(valueNs / NS_PER_MS, "ms", low, high, false, forks, remark);
+  }
+
+  private static String remark(long operations) {
+    return "pooled over " + operations + " operations";
+  }
+
+  private static Figure tooSlow() {
+    return Figure.missing("ms", "one repetition is too slow to pool; raise duration");
+  }
+
+  /** One starved repetition can supply the whole tail, so its mark is not outvoted. */
+  private static List<Mark> marks(List<List<Mark>> repetitions) {
+    Stream<Mark> starved =
+        repetitions.stream().flatMap(List::stream).filter(mark -> mark == Mark.CPU_STARVED);
+    return Stream.concat(Mark.ofMedian(repetitions).stream(), starved).distinct().sorted().toList();
+  }
+
+  /** More than 1% of all operations failed only if more than 1% of some load's did. */
+  private static Figure amongFailed(
+      double quantile, List<LoadFinding> loads, String remark, List<Mark> marks) {
+    return loads.stream()
+        .map(LoadFinding::p99)
+        .filter(own -> own.quantile() == quantile && own.atLeast())
+        .findFirst()
+        .map(deadline -> Figure.atLeast(deadline.valueNs() / NS_PER_MS, "ms", loads.size()))
+        .map(bound -> bound.withRemark(remark).withMarks(marks))
+        .orElse(Figure.missing("ms", "lies among operations that failed"));
+  }
+
+  /** Such as {@code pooled over 6000 to 6600 operations}; empty if no count is above 0. */
+  public static Optional<String> inWords(LongStream operations) {
+    LongSummaryStatistics sizes = operations.filter(count -> count > 0).summaryStatistics();
+    String least = sizes.getMin() == sizes.getMax() ? "" : sizes.getMin() + " to ";
+    return sizes.getCount() == 0
+        ? Optional.empty()
+        : Optional.of("pooled over " + least + sizes.getMax() + " operations");
+  }
+
+  /** Finds the nearest rank in any resample by counting down from the slowest operation. */
+  private static final class Ranking {
+    private final double quantile;
+    private final List<SlowestTimes> forks;
+    private final Time[] descending;
+
+    /** Whether no result so far depended on a time that was not stored. */
+    private boolean isExact = true;
+
+    /** {@code hidesMore}: its repetition has further times, none longer, that were not stored. */
+    private record Time(long ns, int fork, boolean hidesMore) {}
+
+    Ranking(double quantile, List<SlowestTimes> forks, Function<SlowestTimes, List<Long>> which) {
+      this.quantile = quantile;
+      this.forks = forks;
+      List<Time> all = new ArrayList<>();
+      for (int fork = 0; fork < forks.size(); fork++) {
+        SlowestTimes one = forks.get(fork);
+        List<Long> times = which.apply(one);
+        boolean isCut = one.failed() + times.size() < one.operations();
+        for (int i = 0; i < times.size(); i++) {
+          all.add(new Time(times.get(i), fork, isCut && i == times.size() - 1));
+        }
+      }
+      all.sort(Comparator.comparingLong(Time::ns).reversed());
+      descending = all.toArray(Time[]::new);
+    }
+
+    /** The percentile when each repetition counts as often as it was drawn. */
+    long at(int[] draws) {
+      long operations = 0;
+      long passed = 0;
+      for (int fork = 0; fork < draws.length; fork++) {
+        operations += draws[fork] * forks.get(fork).operations();
+        passed += draws[fork] * forks.get(fork).failed();
+      }
+      long above = operations - Math.max(1, (long) Math.ceil(quantile * operations));
+      if (passed > above) {
+        return FAILED;
+      }
+      long hiddenMaxNs = 0;
+      for (Time time : descending) {
+        passed += draws[time.fork()];
+        if (passed > above) {
+          isExact &= hiddenMaxNs <= time.ns();
+          return time.ns();
+        }
+        if (time.hidesMore() && draws[time.fork()] > 0) {
+          hiddenMaxNs = Math.max(hiddenMaxNs, time.ns());
+        }
+      }
+      isExact = false;
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a run recorded.
+ *
+ * @param directory its bundle; null if only plan and findings are known
+ * @param checking checks each file before it is read; null if nothing does
+ * @param cache the results of {@link #derived}
+ */
+public record RunData(
+    Plan plan,
+    Findings findings,
+    @Nullable Path directory,
+    @Nullable Bundle checking,
+    Map<Class<?>, Object> cache) {
+  /** A run from which nothing was derived yet. Not thread-safe. */
+  public RunData(Plan plan, Findings findings, @Nullable Path directory) {
+    this(plan, findings, directory, null, new HashMap<>());
+  }
+
+  /** The run of an existing bundle. See {@link #refusal} for the files that the bundle refuses. */
+  public static RunData of(Plan plan, Findings findings, Bundle bundle) {
+    return new RunData(plan, findings, bundle.directory(), bundle, new HashMap<>());
+  }
+
+  /** A part of this run, with the same files. The whole run keeps what it has derived. */
+  public RunData part(Plan ownPlan, Findings ownFindings) {
+    return ownPlan.equals(plan) && ownFindings.equals(findings)
+        ? this
+        : new RunData(ownPlan, ownFindings, directory, checking, new HashMap<>());
+  }
+
+  /** Unwraps the exception with which {@link #path} reports a file that its bundle refuses. */
+  public static BundleException refusal(UncheckedIOException e) {
+    return e.getCause() instanceof BundleException refused
+        ? refused
+        : new BundleException(String.valueOf(e.getMessage()), e);
+  }
+
+  /** A value that follows from plan and findings, computed once: bootstrap intervals are slow. */
+  public <T> T derived(Class<T> type, BiFunction<Plan, Findings, T> derivation) {
+    return type.cast(cache.computeIfAbsent(type, key -> derivation.apply(plan, findings)));
+  }
+
+  /** The decision table. */
+  public DecisionTable table() {
+    return derived(DecisionTable.class, DecisionTables::of);
+  }
+
+  /** Whether the bundle has a file, such as {@code config/faults.json}. */
+  public boolean has(String file) {
+    return directory != null && Files.exists(path(file));
+  }
+
+  /** Whether the bundle has a directory. */
+  public boolean hasDirectory(String path) {
+    return directory != null && Files.isDirectory(directory.resolve(path));
+  }
+
+  /** The location of a file of the bundle that is about to be read. */
+  public Path path(String file) {
+    if (checking != null) {
+      try {
+        checking.checkBeforeReading(file);
+      } catch (BundleException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return Objects.requireNonNull(directory).resolve(file);
+  }
+
+  /** A JSON file of the bundle; empty if it is absent. */
+  public <T> Optional<T> read(String file, Class<T> type) {
+    try {
+      return has(file)
+          ? Optional.of(RunFiles.read(Files.readString(path(file)), type))
+          : Optional.empty();
+    } catch (IOException e) {
+      throw new IllegalArgumentException(file + ": cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** What an experiment's trials stored with {@code TrialContext.store}, in plan order. */
+  public <T> List<T> stored(String experiment, Class<T> type) {
+    return plan.extras().stream()
+        .filter(trial -> trial.experiment().equals(experiment))
+        .map(trial -> "raw/" + place(trial.cell().name(), trial.fork()) + experiment + ".json")
+        .flatMap(file -> read(file, type).stream())
+        .toList();
+  }
+
+  /** The directory below {@code raw/} of one repetition of a step, with a trailing slash. */
+  public static String place(String step, int fork) {
+    return String.format(Locale.ROOT, "%s/f%02d/", step, fork);
+  }
+}

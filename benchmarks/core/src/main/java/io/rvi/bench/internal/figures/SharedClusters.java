@@ -1,0 +1,82 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.lab.Topology;
+import java.util.stream.Collectors;
+
+/** Which of a plan's cells are loaded on the same cluster. */
+public record SharedClusters(Plan plan) {
+
+  /**
+   * Equal for cells that can share a cluster or its JVMs. Several partitions cannot: they would
+   * spread over the nodes of the widest cell, and the idle ones of other cells would take CPU time.
+   * Nor can a backend that puts every topic on every node.
+   */
+  public Cell clusterOf(Cell cell) {
+    if (Layouts.of(plan.shape()).partitions() > 1 || cell.has(Cell.Trait.NO_PLACEMENT)) {
+      return cell;
+    }
+    return new Cell(
+        cell.backend(),
+        1,
+        renewsNodes(cell) || sharesJvms(cell) || Pairing.isShortened(plan)
+            ? Flush.NONE
+            : cell.flush(),
+        cell.recordBytes(),
+        cell.topology(),
+        cell.settings(),
+        false);
+  }
+
+  /**
+   * Whether another cell can run in the JVMs of a loaded one. Bursts must have compiled the code
+   * for high rates, and links must be direct.
+   */
+  public boolean hosts(Cell loaded, Cell guest) {
+    return Rules.of(plan).reusesLatencyJvms()
+        && sharesJvms(loaded)
+        && !loaded.has(Cell.Trait.NO_PLACEMENT)
+        && Layouts.isSingle(plan.shape())
+        && !plan.shape().saturation().isZero()
+        && plan.shape().linkDelay() == null
+        && loaded.backend().equals(guest.backend())
+        && loaded.replicas() >= guest.replicas();
+  }
+
+  /** Whether some JVMs are loaded in several flush classes. */
+  public boolean mixFlushClasses() {
+    Repetitions repetitions = Repetitions.of(plan);
+    return repetitions.sharesClusters()
+        && plan.cells().stream()
+            .filter(repetitions::loads)
+            .collect(
+                Collectors.groupingBy(
+                    this::clusterOf, Collectors.mapping(Cell::flush, Collectors.toSet())))
+            .values()
+            .stream()
+            .anyMatch(flushes -> flushes.size() > 1);
+  }
+
+  /** Whether flush classes follow each other in the same JVMs. */
+  private boolean renewsNodes(Cell cell) {
+    return Rules.of(plan).renewsNodes()
+        && cell.topology() != Topology.EMBEDDED
+        && !cell.has(Cell.Trait.EXTERNAL);
+  }
+
+  /**
+   * Whether its nodes share JVMs. A new JVM costs minutes of warm-up, a second node almost none.
+   */
+  public boolean sharesJvms(Cell cell) {
+    return Rules.of(plan).sharesJvms()
+        && cell.topology() == Topology.PROCESSES
+        && !Pairing.isInOneJvm(plan)
+        && !cell.has(Cell.Trait.NEEDS_OWN_JVM)
+        && !cell.has(Cell.Trait.EXTERNAL);
+  }
+}

@@ -1,0 +1,158 @@
+package io.rvi.bench.internal.figures;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.SlowFinding.Level;
+import io.rvi.bench.experiment.SlowFinding.Roles;
+import io.rvi.bench.experiment.SlowFinding.Window;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.SlowTable;
+import io.rvi.bench.experiment.SlowTable.Row;
+import io.rvi.bench.experiment.internal.cell.SlowLevels;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Summarizes the slow-follower trials of each cell. */
+public final class SlowTables {
+  private static final double NS_PER_MS = 1e6;
+
+  private SlowTables() {}
+
+  /** The table of a run, which may be incomplete. */
+  public static SlowTable of(Plan plan, Findings findings) {
+    return ofClusters(plan, findings.slow());
+  }
+
+  /** The table of some of a run's clusters. */
+  public static SlowTable ofClusters(Plan plan, List<SlowFinding> clusters) {
+    SlowPlan slow = plan.slow();
+    List<Row> rows = new ArrayList<>();
+    if (slow != null) {
+      for (Cell cell : slow.cells()) {
+        for (SlowLevel level : slow.levels()) {
+          List<Level> made =
+              clusters.stream()
+                  .filter(found -> found.cell().equals(cell.name()))
+                  .flatMap(found -> found.levels().stream())
+                  .filter(found -> found.level().equals(level))
+                  .toList();
+          if (!made.isEmpty()) {
+            rows.add(row(cell.name(), level, made, marks(clusters, cell, level), plan.seed()));
+          }
+        }
+      }
+    }
+    return new SlowTable(rows);
+  }
+
+  /** The marks of a median over the clusters on which a level counts. */
+  private static List<Mark> marks(List<SlowFinding> clusters, Cell cell, SlowLevel level) {
+    Predicate<Level> counts = made -> made.level().equals(level) && made.voidBecause() == null;
+    return Mark.ofMedian(
+        clusters.stream()
+            .filter(found -> found.cell().equals(cell.name()))
+            .filter(found -> found.levels().stream().anyMatch(counts))
+            .map(SlowFinding::marks)
+            .toList());
+  }
+
+  private static Row row(
+      String cell, SlowLevel level, List<Level> made, List<Mark> marks, long seed) {
+    List<Level> good = made.stream().filter(found -> found.voidBecause() == null).toList();
+    return new Row(
+        cell,
+        level,
+        good.size(),
+        made.size() - good.size(),
+        SlowLevels.addedRoundTripMs(level),
+        percentile(good, Level::before, Window::p50Ns, seed).withMarks(marks),
+        percentile(good, Level::during, Window::p50Ns, seed).withMarks(marks),
+        percentile(good, Level::settled, Window::p50Ns, seed).withMarks(marks),
+        percentile(good, Level::before, Window::p99Ns, seed).withMarks(marks),
+        percentile(good, Level::during, Window::p99Ns, seed).withMarks(marks),
+        LoadFigures.medianOf(values(good, SlowTables::kept), seed, "x"),
+        ackedLeast(good),
+        sum(good, Roles::evictions),
+        sum(good, Roles::returns),
+        sum(good, Roles::leaderChanges),
+        good.stream().mapToInt(found -> found.rolesDuring().leaderChanges()).max().orElse(0),
+        good.stream().mapToLong(found -> found.rolesDuring().epochs()).sum(),
+        good.stream()
+            .mapToDouble(
+                found -> (found.times().healedNs() - found.times().effectiveNs()) / 1e3 / NS_PER_MS)
+            .sum());
+  }
+
+  private static int sum(List<Level> levels, ToIntFunction<Roles> what) {
+    return levels.stream().mapToInt(found -> what.applyAsInt(found.rolesDuring())).sum();
+  }
+
+  /**
+   * The acknowledgement rate during a level, relative to the rate before; null if that was zero.
+   */
+  private static @Nullable Double kept(Level level) {
+    SlowFinding.Times times = level.times();
+    double before = level.before().ackedWithin() / (double) (times.injectedNs() - times.fromNs());
+    double during =
+        level.during().ackedWithin() / (double) (times.healedNs() - times.effectiveNs());
+    return before > 0 ? (Double) (during / before) : null;
+  }
+
+  private static @Nullable Double ackedLeast(List<Level> levels) {
+    return levels.stream()
+        .map(Level::settled)
+        .filter(window -> window.intended() > 0)
+        .map(window -> window.acked() / (double) window.intended())
+        .min(Double::compare)
+        .orElse(null);
+  }
+
+  /**
+   * The median over clusters. It is a lower bound if some percentile falls among failed appends.
+   */
+  private static Figure percentile(
+      List<Level> levels,
+      Function<Level, Window> window,
+      Function<Window, @Nullable Long> quantile,
+      long seed) {
+    List<Window> windows =
+        levels.stream().map(window).filter(found -> found.intended() > 0).toList();
+    double[] seen =
+        windows.stream()
+            .map(quantile)
+            .filter(Objects::nonNull)
+            .mapToDouble(ns -> ns / NS_PER_MS)
+            .toArray();
+    if (windows.isEmpty() || seen.length == 0) {
+      return Figure.missing(
+          "ms", windows.isEmpty() ? "no append in any trial" : "not acknowledged in any trial");
+    }
+    Figure median = LoadFigures.medianOf(seen, seed, "ms");
+    return seen.length == windows.size()
+        ? median
+        : Figure.atLeast(Objects.requireNonNull(median.value()), "ms", windows.size())
+            .withRemark(
+                "among what was not acknowledged in "
+                    + (windows.size() - seen.length)
+                    + " of "
+                    + windows.size());
+  }
+
+  private static double[] values(List<Level> levels, Function<Level, @Nullable Double> what) {
+    return levels.stream()
+        .map(what)
+        .filter(Objects::nonNull)
+        .mapToDouble(Double::doubleValue)
+        .toArray();
+  }
+}

@@ -1,0 +1,223 @@
+package io.rvi.bench.internal.figures.description;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.Measurement.Condition;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.Json;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/** Completes what experiments say of their figures with the conditions that the run recorded. */
+public final class BasisBuilder {
+  /** The units of times, rates and their ratios, as opposed to counts and sizes. */
+  private static final Set<String> SPEEDS = Set.of("ms", "us", "records/s", "x");
+
+  /** Beyond this many, a cell's settings are counted instead of listed. */
+  private static final int SETTINGS_MAX = 2;
+
+  private final RunData run;
+  private final Map<String, Cell> cells = new HashMap<>();
+  private final JsonNode parity;
+  private final Deviations deviations;
+  private final boolean isCold;
+  private final String simulatedDisk;
+  private final boolean sharesKernel;
+  private final HostZones zones;
+  private final List<String> javaReleases;
+
+  /** Reads the run's configuration and environment, if it has a bundle. */
+  public BasisBuilder(RunData run) {
+    this.run = run;
+    CellFilter.cells(run.plan()).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
+    parity = read(Conditions.PARITY_PATH);
+    simulatedDisk =
+        Figures.simulatedDisk(read(Conditions.CONFIG_PATH).at("/fsyncDelay/value").asString(""));
+    deviations = run.read(Deviations.PATH, Deviations.class).orElse(Deviations.NONE);
+    isCold =
+        read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
+    sharesKernel = !read(Conditions.ENV_PATH).at("/hosts/sharedKernels").isEmpty();
+    zones = new HostZones(read(Conditions.ENV_PATH).path("hosts"));
+    javaReleases =
+        javaReleases(read(Conditions.ENV_PATH).at("/hosts/machines").findValues("environment"));
+  }
+
+  private JsonNode read(String path) {
+    return run.read(path, JsonNode.class).orElseGet(Json::object);
+  }
+
+  /** Whether the nodes ran without the optimizing compiler. */
+  public boolean isCold() {
+    return isCold;
+  }
+
+  /** The basis to store for a figure. */
+  public Basis of(DescribedFigure described) {
+    Measurement how = described.measurement();
+    boolean hasValue = described.figure().value() != null;
+    // A load that missed its rate has no value, but its conditions still matter.
+    boolean isMeasured = (hasValue ? described.size() : how.made) > 0;
+    // A stall in the loads' JVM is no more citable than they are, whereas a count is. Their marks
+    // do not apply to it.
+    boolean isHaltedTime = isHalted(how) && SPEEDS.contains(described.figure().unit());
+    Predicate<Basis.Trait> has =
+        trait ->
+            switch (trait) {
+              case MEASURED -> isMeasured;
+              case UNDER_LOAD -> how.traits.contains(trait) || isHaltedTime;
+              case SPEED ->
+                  how.traits.contains(trait)
+                      && isMeasured
+                      && SPEEDS.contains(described.figure().unit());
+              case OWN_MARKS ->
+                  (how.traits.contains(trait) || isHaltedTime) && run.plan().marksFigures();
+            };
+    // First, because a citation drops its last caveats when it is too long.
+    List<String> caveats = new ArrayList<>(deviations.labels(how.cells::contains));
+    if (isCold && has.test(Basis.Trait.SPEED)) {
+      caveats.add("cold JVMs");
+    }
+    if (javaReleases.size() > 1 && has.test(Basis.Trait.SPEED)) {
+
+      caveats.add("hosts mix Java " + String.join(" and ", javaReleases));
+    }
+    caveats.addAll(how.caveats);
+    Cell cell = how.cell != null ? how.cell : cells.get(how.cellName);
+    String load = isMeasured ? how.load.apply(run) : "";
+    List<String> conditions =
+        cell == null ? withoutCell(how, load) : conditions(how, cell, isMeasured, load);
+    return new Basis(
+        described.meaning(),
+        Objects.requireNonNullElse(how.counted, described.figure().unit()),
+        hasValue && isMeasured ? sample(how, described.size()) : null,
+        cell == null ? how.existing : words(cell),
+        load,
+        Stream.concat(Stream.of(simulatedDisk).filter(disk -> !disk.isEmpty()), conditions.stream())
+            .toList(),
+        caveats,
+        new Basis.Subject(
+            how.experiment,
+            List.copyOf(how.cells),
+            how.part,
+            Stream.of(Basis.Trait.values()).filter(has).toList()));
+  }
+
+  private boolean isHalted(Measurement how) {
+    return how.conditions.contains(Condition.GRID_CRASH) && Pairing.haltsNodes(run.plan());
+  }
+
+  private static List<String> withoutCell(Measurement how, String load) {
+    return how.existing.isEmpty()
+        ? List.of()
+        : Stream.concat(Stream.of(load), how.phrases.stream())
+            .filter(phrase -> !phrase.isEmpty())
+            .toList();
+  }
+
+  private static Sample sample(Measurement how, long size) {
+    return new Sample(
+        how.unit,
+        size,
+        how.showsShare ? Math.max(size, how.made) : size,
+        Objects.requireNonNullElse(how.clusters, size));
+  }
+
+  private static String words(Cell cell) {
+    return String.join(
+        ", ",
+        cell.backend(),
+        Figures.count(cell.replicas(), "replica", "replicas"),
+        Figures.flush(cell.flush()),
+        cell.recordBytes() + " B records");
+  }
+
+  private List<String> conditions(Measurement how, Cell cell, boolean isMeasured, String load) {
+    List<String> conditions = replication(how, cell);
+    if (isMeasured) {
+      Shape shape = run.plan().shape();
+      boolean hasWorkload = how.conditions.contains(Condition.WORKLOAD);
+      conditions.add(load);
+      // Early, because a citation drops its last conditions when it is too long.
+      boolean isInZones = how.conditions.contains(Condition.ZONES) && cell.topology().isRemote();
+      conditions.add(isInZones ? zones.inWords() : "");
+      conditions.addAll(how.phrases);
+      conditions.add(hasWorkload ? Layouts.inWords(Layouts.of(shape)) : "");
+      conditions.add(
+          how.conditions.contains(Condition.LINK_DELAY) && Loads.delay(shape, cell).isPresent()
+              ? "link delay " + shape.linkDelay()
+              : "");
+      conditions.add(hasWorkload && shape.warmUpMax() == null ? "fixed warm-up" : "");
+      // A backend's own timeouts can override the key, so the parity sheet has the value in effect.
+      String detection = parity.path("failureDetection").path(cell.backend()).asString("");
+      conditions.add(
+          how.conditions.contains(Condition.FAILURE_DETECTION) && !detection.isEmpty()
+              ? "failure detection " + detection
+              : "");
+      conditions.add(isCold ? "C2 off" : "");
+      conditions.add(
+          switch (how.conditions.contains(Condition.GRID_LOAD) && Pairing.isInOneJvm(run.plan())
+              ? Topology.EMBEDDED
+              : cell.topology()) {
+            case EMBEDDED -> "one JVM (not citable)";
+            case HOSTS -> sharesKernel ? "hosts that share a kernel" : "one host per node";
+            case KUBERNETES -> sharesKernel ? "pods that share a node" : "one pod per machine";
+            case PROCESSES -> isHalted(how) ? "nodes halted in one JVM" : "one host";
+          });
+    }
+    conditions.addAll(settings(cell));
+    return conditions.stream().filter(phrase -> !phrase.isEmpty()).toList();
+  }
+
+  /** What a replication protocol's figures mean nothing without. */
+  private static List<String> replication(Measurement how, Cell cell) {
+    List<String> conditions = new ArrayList<>();
+    if (cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET
+        || cell.settings().containsKey(Cell.MIN_IN_SYNC)) {
+      conditions.add(Cell.MIN_IN_SYNC + "=" + cell.minInSync());
+    }
+    String service = Deployments.service(cell.declaration());
+    if (how.conditions.contains(Condition.SERVICE_KEPT_RUNNING) && !service.isEmpty()) {
+      conditions.add("separate " + service + " kept running");
+    }
+    if (cell.has(Cell.Trait.KEY_VALUE_STORE)) {
+      conditions.add("a key-value store used as a log");
+    }
+    return conditions;
+  }
+
+  private static List<String> settings(Cell cell) {
+    Map<String, String> others = new TreeMap<>(cell.settings());
+    others.keySet().removeAll(Set.of(Cell.MIN_IN_SYNC, CommonSettings.FAILURE_DETECTION.key()));
+    return others.size() > SETTINGS_MAX
+        ? List.of(others.size() + " custom settings")
+        : others.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()).toList();
+  }
+
+  /** The Java releases, such as 17, in the environments of some hosts. */
+  public static List<String> javaReleases(List<JsonNode> environments) {
+    return environments.stream()
+        .map(one -> one.at("/jvm/version").asString("").replaceFirst("\\D.*", ""))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+}

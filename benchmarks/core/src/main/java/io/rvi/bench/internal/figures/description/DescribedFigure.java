@@ -1,0 +1,35 @@
+package io.rvi.bench.internal.figures.description;
+
+import io.rvi.bench.result.CitedFigure;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A figure with what its experiment knows about it. {@link Measurement} makes these.
+ *
+ * @param meaning one sentence that says what it is
+ * @param size the observations that entered its value
+ */
+public record DescribedFigure(
+    CitedFigure figure, String meaning, Measurement measurement, long size) {
+  /** Checks that the meaning is given. */
+  public DescribedFigure {
+    if (meaning.isBlank()) {
+      throw new IllegalArgumentException(figure.id() + " needs a sentence that says what it is");
+    }
+  }
+
+  /** The figures alone. */
+  public static List<CitedFigure> figures(List<DescribedFigure> described) {
+    return described.stream().map(DescribedFigure::figure).toList();
+  }
+
+  /** The operations behind each pooled percentile that has a value, by figure id. */
+  public static Map<String, Long> pooled(List<DescribedFigure> described) {
+    return described.stream()
+        .filter(one -> one.measurement.pooled > 0 && one.figure.value() != null)
+        .collect(
+            Collectors.toMap(one -> one.figure.id().toString(), one -> one.measurement.pooled));
+  }
+}

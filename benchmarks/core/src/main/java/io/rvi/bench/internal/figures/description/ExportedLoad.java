@@ -1,0 +1,32 @@
+package io.rvi.bench.internal.figures.description;
+
+import io.rvi.bench.experiment.Workload.Layout;
+import java.time.Duration;
+
+/**
+ * What {@code export} must know of a file of operations.
+ *
+ * @param warmUp the part to leave out
+ * @param measured the length of the rest; zero to take it from the operations
+ * @param isMain whether its exported files are named after their cell alone
+ * @param group the appends in each operation
+ */
+public record ExportedLoad(
+    Duration warmUp, Duration measured, Layout layout, boolean isMain, int group) {
+  /** A load of one producer, all of which counts. */
+  public static final ExportedLoad WHOLE = whole(Layout.SINGLE);
+
+  /** A load of single appends. */
+  public ExportedLoad(Duration warmUp, Duration measured, Layout layout, boolean isMain) {
+    this(warmUp, measured, layout, isMain, 1);
+  }
+
+  /** A load without a warm-up or consumers. */
+  public static ExportedLoad whole(Layout layout) {
+    return new ExportedLoad(
+        Duration.ZERO,
+        Duration.ZERO,
+        new Layout(layout.partitions(), layout.producers(), 0),
+        false);
+  }
+}

@@ -1,0 +1,79 @@
+package io.rvi.bench.internal.figures.description;
+
+import io.rvi.bench.internal.figures.PooledPercentile;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The figures of a bundle by id. A report shows no others. */
+public final class FigureIndex {
+  private static final Pattern OF_ONE_TRIAL = Pattern.compile("(^|\\.)f\\d\\d+\\.");
+
+  private final Map<FigureId, CitedFigure> byId = new LinkedHashMap<>();
+  private final Map<String, Long> pooled;
+
+  /** Indexes figures. If two have the same id, the later one wins. */
+  public FigureIndex(Collection<CitedFigure> figures) {
+    this(figures, Map.of());
+  }
+
+  /** With the operations behind each pooled percentile, by figure id. */
+  public FigureIndex(Collection<CitedFigure> figures, Map<String, Long> pooled) {
+    this.pooled = Map.copyOf(pooled);
+    figures.forEach(figure -> byId.put(figure.id(), figure));
+  }
+
+  /**
+   * Whether a figure describes a single trial, such as {@code f00.kill1-leader}. There are
+   * thousands of these, so a report does not list them.
+   */
+  public static boolean isOfOneTrial(CitedFigure figure) {
+    return OF_ONE_TRIAL.matcher(figure.id().metric()).find();
+  }
+
+  /** The figures that summarize a cell, event type, level or rate, in the order of the bundle. */
+  public List<CitedFigure> ofSeveralTrials() {
+    return byId.values().stream().filter(figure -> !isOfOneTrial(figure)).toList();
+  }
+
+  /** All figures, in the order of the bundle. */
+  public List<CitedFigure> all() {
+    return List.copyOf(byId.values());
+  }
+
+  /** Their ids, in the same order. */
+  public Set<FigureId> ids() {
+    return byId.keySet();
+  }
+
+  /** A figure, with or without a value. */
+  public Optional<CitedFigure> find(FigureId id) {
+    return Optional.ofNullable(byId.get(id));
+  }
+
+  /** A figure that has a value. */
+  public Optional<CitedFigure> measured(String experiment, String cell, String metric) {
+    return find(new FigureId(experiment, cell, metric)).filter(figure -> figure.value() != null);
+  }
+
+  /** The figures of an experiment whose whole metric matches a regular expression. */
+  public Stream<CitedFigure> matching(String experiment, String metric) {
+    Predicate<String> matches = Pattern.compile(metric).asMatchPredicate();
+    return byId.values().stream()
+        .filter(one -> one.id().experiment().equals(experiment) && matches.test(one.id().metric()));
+  }
+
+  /** Such as {@code pooled over 6600 operations}; empty if none is a pooled percentile. */
+  public Optional<String> pooling(Collection<CitedFigure> figures) {
+    return PooledPercentile.inWords(
+        figures.stream().mapToLong(one -> pooled.getOrDefault(one.id().toString(), 0L)));
+  }
+}

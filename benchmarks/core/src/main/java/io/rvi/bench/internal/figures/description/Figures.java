@@ -1,0 +1,182 @@
+package io.rvi.bench.internal.figures.description;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.IntervalKind;
+import io.rvi.bench.stats.Mark;
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Makes citable figures, and puts figures and sample sizes into words. */
+public final class Figures {
+  private Figures() {}
+
+  /** A figure under the id {@code experiment/cell/metric}. */
+  public static CitedFigure cite(String id, Figure figure) {
+    FigureId parsed = FigureId.parse(id);
+    if (figure.value() == null) {
+      String reason = figure.remark().isBlank() ? "not measured" : figure.remark();
+      return CitedFigure.missing(parsed, figure.unit(), reason).withMarks(figure.marks());
+    }
+    return new CitedFigure(
+        parsed,
+        figure.value(),
+        figure.low(),
+        figure.high(),
+        figure.atLeast(),
+        figure.forks(),
+        figure.unit(),
+        figure.remark(),
+        figure.marks(),
+        figure.intervalKind(),
+        false);
+  }
+
+  /** Such as {@code 0.412 ms (0.401 to 0.423)}; the value alone if there is no interval. */
+  public static String withInterval(CitedFigure figure) {
+    if (!hasInterval(figure)) {
+      return figure.shortText();
+    }
+    return figure.likeControl()
+        ? "none (" + figure.withLikeControl(false).shortText() + "; " + figure.shortInterval() + ")"
+        : figure.shortText() + " (" + figure.shortInterval() + ")";
+  }
+
+  /** Says what the whiskers of a chart of these figures are. Plots draw a range dashed. */
+  public static String whiskers(List<CitedFigure> figures) {
+    Set<IntervalKind> kinds = intervalKinds(figures);
+    boolean hasRanges = kinds.remove(IntervalKind.RANGE);
+    String ranges = "dashed whiskers are ranges (minimum to maximum)";
+    if (kinds.isEmpty()) {
+      return hasRanges ? ranges : "no intervals";
+    }
+    String limit = "";
+    if (kinds.contains(IntervalKind.TOO_NARROW)) {
+      limit = ", but some are too narrow";
+    } else if (kinds.contains(IntervalKind.MEASURED_CLUSTERS)) {
+      limit = ", which below five clusters cover only those measured";
+    }
+    return (hasRanges ? ranges + ", and solid ones" : "whiskers")
+        + " are 95% confidence intervals"
+        + limit;
+  }
+
+  /** Explains those intervals of a table that are not plain 95% confidence intervals. */
+  public static List<String> intervalLegend(List<CitedFigure> figures) {
+    return intervalKinds(figures).stream()
+        .map(Figures::legend)
+        .filter(text -> !text.isEmpty())
+        .toList();
+  }
+
+  private static String legend(IntervalKind kind) {
+    return switch (kind) {
+      case CONFIDENCE -> "";
+      case MEASURED_CLUSTERS ->
+          "A 95% confidence interval from trials on fewer than five clusters covers only the clusters measured.";
+      case TOO_NARROW ->
+          "too narrow: the interval is narrower than Student's, so its confidence is below 95%.";
+      case RANGE -> "range: the smallest and the largest observation.";
+    };
+  }
+
+  private static Set<IntervalKind> intervalKinds(List<CitedFigure> figures) {
+    return figures.stream()
+        .filter(Figures::hasInterval)
+        .map(CitedFigure::intervalKind)
+        .collect(Collectors.toCollection(() -> EnumSet.noneOf(IntervalKind.class)));
+  }
+
+  /** Whether it has an interval of any kind. */
+  public static boolean hasInterval(CitedFigure figure) {
+    return figure.low() != null && figure.high() != null;
+  }
+
+  /** The value; 0 if there is none. */
+  public static double value(CitedFigure figure) {
+    Double value = figure.value();
+    return value == null ? 0 : value;
+  }
+
+  /** The lower end of the interval, or the value if there is no interval. */
+  public static double low(CitedFigure figure) {
+    Double low = figure.low();
+    return low == null ? value(figure) : low;
+  }
+
+  /** The upper end of the interval, or the value if there is no interval. */
+  public static double high(CitedFigure figure) {
+    Double high = figure.high();
+    return high == null ? value(figure) : high;
+  }
+
+  /** The sample sizes of some figures, such as {@code 1 cluster} or {@code 2 to 3 clusters}. */
+  public static String sample(Collection<CitedFigure> figures, String noun) {
+    int least = figures.stream().mapToInt(CitedFigure::forks).min().orElse(0);
+    int most = figures.stream().mapToInt(CitedFigure::forks).max().orElse(0);
+    return (least == most ? "" : least + " to ") + most + " " + noun + (most == 1 ? "" : "s");
+  }
+
+  /** Such as {@code 1 crash} or {@code 2 crashes}. */
+  public static String count(int count, String one, String several) {
+    return count + " " + (count == 1 ? one : several);
+  }
+
+  /** Such as {@code 8 (2 void)}. */
+  public static String trials(int trials, int voids) {
+    return trials + (voids > 0 ? " (" + voids + " void)" : "");
+  }
+
+  /** A note on one cluster of a cell, numbered from 1; none without a reason. */
+  public static List<String> note(String cell, int fork, String what, @Nullable String reason) {
+    return reason == null
+        ? List.of()
+        : List.of(cell + ", cluster " + (fork + 1) + ": " + what + ": " + reason);
+  }
+
+  /** The labels of marks. */
+  public static String markNames(List<Mark> marks) {
+    return marks.stream().map(Mark::label).collect(Collectors.joining(", "));
+  }
+
+  /** A number without an exponent or trailing zeros. */
+  public static String plain(double value) {
+    return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+  }
+
+  /** A quantile as a percentile, such as {@code 99.9}. */
+  public static String percent(double quantile) {
+    return plain(Math.round(quantile * 10_000) / 100.0);
+  }
+
+  /** Nanoseconds as milliseconds; null stays null. */
+  public static @Nullable Double ms(@Nullable Long ns) {
+    return ns == null ? null : (Double) (ns / 1e6);
+  }
+
+  /** A flush class in words. */
+  public static String flush(Flush flush) {
+    return switch (flush) {
+      case NONE -> "without fsync";
+      case GROUP -> "with fsync";
+      case EACH -> "with fsync per request";
+    };
+  }
+
+  /**
+   * Describes a value of {@code fsyncDelay}; empty for a real disk or an older bundle without one.
+   */
+  public static String simulatedDisk(String delay) {
+    return !delay.isEmpty() && FsyncDelay.delays(delay)
+        ? "simulated disk (fsync delayed by " + delay + ")"
+        : "";
+  }
+}

@@ -1,0 +1,241 @@
+package io.rvi.bench.internal.figures.description;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.result.CitedFigure;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes how an experiment measured some figures of one cell. It is a mutable builder, so create
+ * a new one for each use.
+ */
+public final class Measurement {
+  final String experiment;
+  final String cellName;
+  final Sample.Unit unit;
+  final List<String> cells = new ArrayList<>();
+  final Set<Basis.Trait> traits = EnumSet.noneOf(Basis.Trait.class);
+  final Set<Condition> conditions = EnumSet.noneOf(Condition.class);
+  final List<String> phrases = new ArrayList<>();
+  final List<String> caveats = new ArrayList<>();
+  Function<RunData, String> load = run -> "";
+  String part = "";
+
+  /** The number of trials or repetitions that were run. A total covers all of them. */
+  final long made;
+
+  /** Null if each observation had a cluster of its own. */
+  @Nullable Long clusters;
+
+  /** The operations that its percentile is pooled over; 0 if it is not pooled. */
+  long pooled;
+
+  /** Whether a sample says how many of the trials that were run contributed to a figure. */
+  boolean showsShare;
+
+  /** What its figures count, in words; null if their unit says so. */
+  @Nullable String counted;
+
+  /** Null for the plan's cell of that name. */
+  @Nullable Cell cell;
+
+  /** The existing cluster that it ran on, in words; empty if rvi started the cluster. */
+  String existing = "";
+
+  /** Settings of the run that apply to only some measurements. */
+  public enum Condition {
+    /** Partitions, producers and consumers, and whether the warm-up was fixed. */
+    WORKLOAD,
+    LINK_DELAY,
+    FAILURE_DETECTION,
+    /** On remote hosts, each host represented a zone. */
+    ZONES,
+    /** The plan may have put the nodes into the client's JVM. */
+    GRID_LOAD,
+    /** A crash trial of the grid, which may halt nodes in the client's JVM. */
+    GRID_CRASH,
+    /** A separate ZooKeeper or controllers were never failed. */
+    SERVICE_KEPT_RUNNING
+  }
+
+  private Measurement(String experiment, String cell, Sample.Unit unit, long made) {
+    this.experiment = experiment;
+    this.cellName = cell;
+    this.unit = unit;
+    this.made = made;
+    cells.add(cell);
+  }
+
+  /** Repetitions of the plan's steady load, each on a fresh cluster. */
+  public static Measurement ofLoads(String experiment, String cell, long repetitions) {
+    return new Measurement(experiment, cell, Sample.Unit.REPETITION, repetitions)
+        .atPlannedRate()
+        .with(Basis.Trait.UNDER_LOAD, Basis.Trait.SPEED)
+        .under(Condition.WORKLOAD, Condition.LINK_DELAY);
+  }
+
+  /** Trials, each on a fresh cluster unless {@link #onClusters} says otherwise. */
+  public static Measurement ofTrials(String experiment, String cell, long trials) {
+    return new Measurement(experiment, cell, Sample.Unit.TRIAL, trials);
+  }
+
+  /** Its trials shared this many clusters. */
+  public Measurement onClusters(long count) {
+    clusters = count;
+    return this;
+  }
+
+  /** It ran on one cluster that rvi did not start, and that the plan has no cell for. */
+  public Measurement onExistingCluster(String words) {
+    existing = words;
+    return onClusters(1);
+  }
+
+  /** Its figures may rest on only some of the trials, and then say so. */
+  public Measurement showingShare() {
+    showsShare = true;
+    return this;
+  }
+
+  /** Its figure is a percentile of this many operations of all repetitions; 0 if it is not. */
+  public Measurement pooledOver(long operations) {
+    pooled = operations;
+    return this;
+  }
+
+  /** It ran on bare sockets, so no problem of the cell concerns it. */
+  public Measurement asBaseline() {
+    cells.clear();
+    return onClusters(0);
+  }
+
+  /** Citations name these instead of its figures' unit. */
+  public Measurement counting(String things) {
+    counted = things;
+    return this;
+  }
+
+  /** Its load, in words. */
+  public Measurement load(Function<RunData, String> words) {
+    load = words;
+    return this;
+  }
+
+  /** Its load was an open loop at this rate. */
+  public Measurement atRate(double perSecond) {
+    return load(run -> rate(perSecond));
+  }
+
+  /**
+   * The same with the rate of a part of the plan. Released entry points accept findings without
+   * that part.
+   */
+  public <T> Measurement atRate(@Nullable T planned, ToDoubleFunction<T> perSecond) {
+    return planned == null ? this : atRate(perSecond.applyAsDouble(planned));
+  }
+
+  /** Its load had the plan's rate and arrival pattern. */
+  public Measurement atPlannedRate() {
+    return load(run -> openLoop(run.plan().shape()));
+  }
+
+  /** The rate and arrival pattern of a load, in words. */
+  public static String openLoop(Shape shape) {
+    Workload.Rhythm rhythm = Loads.workload(shape).rhythm();
+    return rate(shape.ratePerSecond())
+        + (rhythm == Workload.Rhythm.CONSTANT
+            ? ""
+            : " (" + rhythm.name().toLowerCase(Locale.ROOT) + ")");
+  }
+
+  /** Such as {@code 500 appends/s}. */
+  public static String rate(double perSecond) {
+    return Figures.plain(perSecond) + " appends/s";
+  }
+
+  /** Adds traits. {@code SPEED} takes effect only for times, rates and their ratios. */
+  public Measurement with(Basis.Trait... more) {
+    traits.addAll(List.of(more));
+    return this;
+  }
+
+  /** Removes a trait. */
+  public Measurement without(Basis.Trait trait) {
+    traits.remove(trait);
+    return this;
+  }
+
+  /** Removes conditions. */
+  public Measurement without(Condition... fewer) {
+    conditions.removeAll(List.of(fewer));
+    return this;
+  }
+
+  /** Adds conditions. */
+  public Measurement under(Condition... more) {
+    conditions.addAll(List.of(more));
+    return this;
+  }
+
+  /** Adds a condition of the experiment's own, in words. */
+  public Measurement under(String phrase) {
+    phrases.add(phrase);
+    return this;
+  }
+
+  /** Adds a caveat if it applies. */
+  public Measurement caveatIf(boolean applies, String phrase) {
+    if (applies) {
+      caveats.add(phrase);
+    }
+    return this;
+  }
+
+  /** Names the event or level, as the experiment's problems do. */
+  public Measurement part(String name) {
+    part = name;
+    return this;
+  }
+
+  /** Its figures depend on these cells too. */
+  public Measurement comparing(List<String> others) {
+    others.stream().filter(other -> !cells.contains(other)).forEach(cells::add);
+    return this;
+  }
+
+  /** It ran on a variant of the plan's cell, which has the same name. */
+  public Measurement on(Cell variant) {
+    cell = variant;
+    return this;
+  }
+
+  /**
+   * A statistic of as many observations as the figure has forks; with none, it is not a
+   * measurement.
+   */
+  public DescribedFigure statistic(CitedFigure figure, String meaning) {
+    return new DescribedFigure(figure, meaning, this, figure.forks());
+  }
+
+  /** A total over all trials or repetitions. */
+  public DescribedFigure total(CitedFigure figure, String meaning) {
+    return new DescribedFigure(figure, meaning, this, made);
+  }
+
+  /** A value that theory or a setting gives. */
+  public DescribedFigure theory(CitedFigure figure, String meaning) {
+    return new DescribedFigure(figure, meaning, this, 0);
+  }
+}

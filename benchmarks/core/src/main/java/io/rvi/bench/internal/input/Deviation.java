@@ -1,0 +1,46 @@
+package io.rvi.bench.internal.input;
+
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.Deviations.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A key, variable or workload field that does not take effect as written.
+ *
+ * @param reason goes into the bundle, so it must hold no directory or host name
+ */
+public record Deviation(String key, Origin origin, Kind kind, String reason) {
+  /** A key that nothing in the run reads. */
+  public static Deviation unused(String key, Origin origin, String because) {
+    return new Deviation(key, origin, Kind.UNUSED, "not used, because " + because);
+  }
+
+  /** Lines for the terminal. Unused keys share one line per reason. */
+  public static List<String> notes(List<Deviation> all) {
+    List<String> notes = new ArrayList<>();
+    Map<String, List<String>> shared = new LinkedHashMap<>();
+    for (Deviation one : all) {
+      if (one.kind == Kind.UNUSED) {
+        shared.computeIfAbsent(one.reason, any -> new ArrayList<>()).add(one.key);
+      } else {
+        notes.add(Problems.at(one.key, one.origin) + one.reason);
+      }
+    }
+    shared.forEach((reason, keys) -> notes.add(reason + ": " + String.join(", ", keys)));
+    return notes.stream().map(Problems::oneLine).toList();
+  }
+
+  /** As a bundle holds it. */
+  public Deviations.Unhonoured stored() {
+    return new Deviations.Unhonoured(
+        Problems.oneLine(key),
+        Problems.oneLine(origin.withoutDirectory().toString()),
+        origin.line(),
+        kind,
+        Problems.oneLine(reason));
+  }
+}

@@ -1,0 +1,124 @@
+package io.rvi.bench.internal.judgements;
+
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Records the problems of one cell in one experiment. */
+public final class CellVerdict {
+  private final RunVerdict verdict;
+  private final Problem.Scope scope;
+  private final String where;
+
+  CellVerdict(RunVerdict verdict, Problem.Scope scope, String where) {
+    this.verdict = verdict;
+    this.scope = scope;
+    this.where = where;
+  }
+
+  /** The same for problems that concern only the figures of one event or level. */
+  public CellVerdict part(String part) {
+    return new CellVerdict(
+        verdict,
+        new Problem.Scope(scope.experiment(), scope.cell(), part, scope.onlyUnderLoad()),
+        where);
+  }
+
+  /** Records a problem that no mark names, if it applies. Citations quote the label. */
+  public void addIf(boolean applies, Severity severity, String label) {
+    addIf(applies, severity, label, "");
+  }
+
+  /** Degrades a cell whose backend did not take turns with the others. */
+  public void addIfApart(boolean wasApart) {
+    addIf(
+        wasApart,
+        Severity.DEGRADED,
+        "not paired",
+        "memory was short, so clusters ran one after another");
+  }
+
+  /** The same with evidence, which only the reason quotes. */
+  public void addIf(boolean applies, Severity severity, String label, @Nullable String evidence) {
+    if (applies) {
+      add(
+          severity,
+          null,
+          label,
+          label + (evidence == null || evidence.isEmpty() ? "" : ": " + evidence));
+    }
+  }
+
+  /** Records a mark, if it applies. */
+  public void addIf(boolean applies, Severity severity, Warning warning) {
+    if (applies) {
+      add(severity, warning.mark(), warning.mark().label(), warning.text());
+    }
+  }
+
+  /** Records marks that degrade the run. */
+  public void addMarks(List<Mark> marks) {
+    marks.forEach(mark -> addIf(true, Severity.DEGRADED, new Warning(mark)));
+  }
+
+  /** Records a problem whose reason is the place followed by this text. */
+  public void add(Severity severity, @Nullable Mark mark, String label, String text) {
+    verdict.add(new Problem(severity, scope, mark, label, where + ": " + text));
+  }
+
+  /** Records a trial's failure and its audit's violations, where it has them. */
+  public void addTrial(@Nullable String failure, @Nullable AckAudit audit) {
+    addIf(failure != null, Severity.INVALID, new Warning(Mark.FAILED, String.valueOf(failure)));
+    if (audit != null) {
+      addIf(!audit.violations().isEmpty(), Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
+      // A read that timed out shows neither that records are lost nor that they are safe.
+      addIf(
+          audit.unavailable() > 0,
+          Severity.INVALID,
+          new Warning(
+              Mark.FAILED, audit.unavailable() + " acknowledged records could not be read back"));
+    }
+  }
+
+  /** Records whether the consumers of a load, if it has any, kept up. */
+  public void addConsumers(@Nullable LoadFinding load) {
+    LoadFinding received = load == null ? null : load.endToEnd();
+    addIf(
+        received != null && (received.saturated() || received.counts().of(Outcome.TIMED_OUT) > 0),
+        Severity.DEGRADED,
+        "consumers fell behind or missed records");
+  }
+
+  /**
+   * Records lost records, unfinished read-backs and dropouts, even where no figure carries their
+   * mark.
+   *
+   * @param what the loads are, in the plural
+   */
+  public void addAudits(List<LoadFinding> loads, String what) {
+    addAudits(loads, what, true);
+  }
+
+  private void addAudits(List<LoadFinding> loads, String what, boolean countsDropouts) {
+    for (Warning warning : ConditionMarks.of(loads, what, true)) {
+      Mark mark = warning.mark();
+      addIf(mark == Mark.PROMISE_BROKEN, Severity.UNSAFE, warning);
+      addIf(
+          (countsDropouts && mark == Mark.REPLICA_DROPPED) || mark == Mark.NOT_READ_BACK,
+          Severity.DEGRADED,
+          warning);
+    }
+  }
+
+  /** The same for deliberate overloads, in which a replica is expected to fall behind. */
+  public void addAuditsOfOverloads(List<LoadFinding> loads) {
+    addAudits(loads, "overloads", false);
+  }
+}

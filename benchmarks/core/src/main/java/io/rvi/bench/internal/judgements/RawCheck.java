@@ -1,0 +1,213 @@
+package io.rvi.bench.internal.judgements;
+
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.JvmPauses;
+import io.rvi.bench.experiment.LoadConditions;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.internal.audit.Audits;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.samples.OperationTimes;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.Percentile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * Collects what does not follow from a bundle's raw files. It has the checks that experiments
+ * share.
+ */
+public final class RawCheck {
+  private final RunData run;
+  private final List<String> complaints;
+  private final UnaryOperator<String> place;
+
+  /** Checks one file. */
+  public interface FileCheck {
+    /** What is wrong with it, if anything. */
+    List<String> complaints(Path file) throws IOException;
+  }
+
+  /** A check of a run that has a directory. */
+  public RawCheck(RunData run) {
+    this(run, new ArrayList<>(), UnaryOperator.identity());
+  }
+
+  private RawCheck(RunData run, List<String> complaints, UnaryOperator<String> place) {
+    this.run = run;
+    this.complaints = complaints;
+    this.place = place;
+  }
+
+  /**
+   * Checks a run inside this one, whose files are where {@code ownPlace} maps their usual paths.
+   */
+  public RawCheck ofPart(RunData part, UnaryOperator<String> ownPlace) {
+    return new RawCheck(part, complaints, ownPlace);
+  }
+
+  /** The directory of one repetition's raw files, with a trailing slash. */
+  public static String directory(String step, int fork) {
+    return "raw/" + RunData.place(step, fork);
+  }
+
+  /** A regular expression for the paths of a step's raw files whose names match {@code name}. */
+  public static String files(String step, String name) {
+    return "raw/" + Pattern.quote(step) + "/f\\d+/" + name;
+  }
+
+  /** No complaint if the condition holds, otherwise this one. */
+  public static List<String> expect(boolean condition, String complaint) {
+    return condition ? List.of() : List.of(complaint);
+  }
+
+  /** A complaint unless a recount of lost records equals the stored count. */
+  public static List<String> lost(long again, long stored) {
+    return expect(again == stored, again + " records lost, not " + stored);
+  }
+
+  /** The complaints so far, each naming its file. */
+  public List<String> complaints() {
+    return List.copyOf(complaints);
+  }
+
+  /** Records a complaint about a path of the bundle. */
+  public void complain(String path, String complaint) {
+    complaints.add(place.apply(path) + ": " + complaint);
+  }
+
+  /** Runs a check. A file that cannot be read is a complaint too. */
+  public void file(String path, FileCheck check) {
+    try {
+      check.complaints(run.path(place.apply(path))).forEach(complaint -> complain(path, complaint));
+    } catch (IOException e) {
+      complain(path, "cannot be read: " + e.getMessage());
+    }
+  }
+
+  /** Checks a stored audit against the checker's verdict on its history. */
+  public void audit(String path, AckAudit stored) {
+    String complaint = "the checker's verdict on it is not that of the findings";
+    file(path, file -> expect(isSame(AckAudit.of(Checker.check(file)), stored), complaint));
+    AckAudit.LastFault fault = stored.lastFault();
+    if (fault != null) {
+      String other =
+          "does not have " + fault.ackedBefore() + " acknowledgements before the last fault";
+      file(
+          path,
+          file -> expect(Audits.ackedBefore(file, fault.atNs()) == fault.ackedBefore(), other));
+    }
+  }
+
+  private static boolean isSame(AckAudit again, AckAudit stored) {
+    return again.acked() == stored.acked()
+        && again.lost() == stored.lost()
+        && again.unavailable() == stored.unavailable()
+        && again.unknownFound() == stored.unknownFound()
+        && again.violations().equals(stored.violations());
+  }
+
+  /** The first of a load's percentiles, drift and lateness that its operations do not support. */
+  public List<String> load(OperationTimes times, LoadFinding load) {
+    List<Percentile> percentiles = List.of(load.p50(), load.p99(), load.p999());
+    for (Percentile one : percentiles) {
+      boolean isAmongFailed = times.isAmongFailed(one.quantile());
+      if (one.samples() != times.intended()
+          || one.atLeast() != isAmongFailed
+          || (!isAmongFailed && one.valueNs() != times.valueNs(one.quantile()))) {
+        return List.of("quantile " + one.quantile() + " of the findings is not this");
+      }
+    }
+    if (load.slowest() != null && !load.slowest().equals(times.slowest().stored())) {
+      return List.of("the slowest times in the findings do not match");
+    }
+    if (load.slices() != null && !times.matches(load.slices())) {
+      return List.of("the slices in the findings do not match");
+    }
+    if (run.plan().marksFigures() && load.unsteady() == times.isSteady()) {
+      return List.of("the drift recorded in the findings does not match");
+    }
+    return expect(
+        latenessMatches(times, load, percentiles),
+        "the sender's lateness of the findings is not this");
+  }
+
+  /** Checks a load's operations and JVM pauses; {@code name} is their path without extension. */
+  public void load(String name, LoadFinding load, long warmUpNs) {
+    file(name + ".csv.gz", file -> load(OperationTimes.read(file, warmUpNs), load));
+    pauses(name + ".", load);
+  }
+
+  /** Checks the end-to-end figures of a load with an uncounted lead-in of this length. */
+  public void endToEnd(String name, LoadFinding load, long warmUpNs) {
+    endToEnd(
+        name, load, received -> file -> receipts(OperationTimes.read(file, warmUpNs), received));
+  }
+
+  /**
+   * Checks a load's end-to-end figures, which it has exactly if the plan has consumers.
+   *
+   * @param name the path of the load's operations without its extension
+   * @param ofTimes checks them against their file like those of any other load
+   */
+  public void endToEnd(String name, LoadFinding load, Function<LoadFinding, FileCheck> ofTimes) {
+    String path = name + Layouts.END_TO_END_FILE;
+    LoadFinding received = load.endToEnd();
+    if ((received != null) != (Layouts.of(run.plan().shape()).consumers() > 0)) {
+      complain(path, "the consumers of " + RunFiles.PLAN + " do not match the findings");
+    } else if (received != null && received.counts().total() != load.counts().total()) {
+      complain(path, "does not account for every append");
+    } else if (received != null) {
+      file(path, ofTimes.apply(received));
+    }
+  }
+
+  private boolean latenessMatches(OperationTimes times, LoadFinding load, List<Percentile> all) {
+    long lateNs = times.latenessNs(0.99);
+    if (run.plan().marksFigures()) {
+      return lateNs == load.latenessP99Ns()
+          && load.senderLate() == all.stream().anyMatch(Percentile::senderLate)
+          && all.stream()
+              .allMatch(one -> Objects.equals(one.serviceNs(), times.serviceNs(one.quantile())));
+    }
+    // Findings without conditions predate this rule.
+    boolean isLate = lateNs > LoadResult.LATE_ABOVE * load.p50().valueNs();
+    return load.conditions() == null
+        || (lateNs == load.latenessP99Ns() && isLate == load.senderLate());
+  }
+
+  /** Checks a load's JVM pauses against the logs whose paths start with the prefix. */
+  public void pauses(String prefix, LoadFinding load) {
+    LoadConditions conditions = load.conditions();
+    for (JvmPauses jvm : conditions == null ? List.<JvmPauses>of() : conditions.jvms()) {
+      // The harness reports sums and has no log.
+      if (!jvm.process().equals(JvmPauses.HARNESS)) {
+        file(prefix + jvm.process() + ".gc.log", file -> pauses(file, jvm));
+      }
+    }
+  }
+
+  private static List<String> pauses(Path log, JvmPauses stored) throws IOException {
+    String text = Files.readString(log, StandardCharsets.ISO_8859_1);
+    return expect(
+        JvmPauses.of(stored.process(), text).equals(stored),
+        "pauses of the findings are not these");
+  }
+
+  private List<String> receipts(OperationTimes times, LoadFinding received) {
+    return times.of("committed") == received.counts().of(Outcome.COMMITTED)
+        ? load(times, received)
+        : List.of("the number of records received is not that of the findings");
+  }
+}

@@ -1,0 +1,156 @@
+package io.rvi.bench.internal.judgements;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.figures.CellWarnings;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.Mark;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Collects the problems of a finished run and derives its validity. Only their severities decide;
+ * the reasons are for display.
+ */
+public final class RunVerdict {
+
+  private final Set<Problem> problems = new LinkedHashSet<>();
+
+  /** The problems that belong to no single experiment. */
+  public static RunVerdict of(RunData run, String preset, boolean isFsyncFree) {
+    RunVerdict verdict = new RunVerdict();
+    DecisionTable table = run.table();
+    verdict.addIf(!run.findings().complete(), Severity.INVALID, "not every step was run");
+    if (DecisionTables.isPreview(run.plan()) || !run.plan().differences().isEmpty()) {
+      // Too few repetitions limit only the loads; unequal backends limit everything.
+      boolean isEqual = run.plan().differences().isEmpty();
+      String text = table.stamp() + ", preset " + preset;
+      verdict.add(
+          new Problem(
+              Severity.DEGRADED,
+              isEqual ? Problem.Scope.LOADS : Problem.Scope.RUN,
+              isEqual ? null : Mark.DEGRADED_PAIR,
+              text,
+              text));
+    }
+    verdict.addIf(
+        isFsyncFree, Severity.DEGRADED, "node data lies in memory, where fsync costs nothing");
+    Map<String, List<Warning>> warnings = CellWarnings.of(run.plan(), run.findings());
+    for (DecisionTable.Row row : table.rows()) {
+      for (Warning warning : warnings.getOrDefault(row.cell(), List.of())) {
+        Problem.Scope scope =
+            new Problem.Scope("", row.cell(), "", !Problem.isOfCell(warning.mark()));
+        Severity severity =
+            switch (warning.mark()) {
+              case PROMISE_BROKEN, PROMISE_BROKEN_BY_LOSSES -> Severity.UNSAFE;
+              case FAILED, NOT_RUN -> Severity.INVALID;
+              default -> Severity.DEGRADED;
+            };
+        new CellVerdict(verdict, scope, row.cell())
+            .addIf(
+                severity != Severity.DEGRADED || affectsHeadline(warning.mark(), row),
+                severity,
+                warning);
+      }
+    }
+
+    return verdict;
+  }
+
+  /** Records a problem. */
+  public void add(Problem problem) {
+    problems.add(problem);
+  }
+
+  /** Records a problem of the whole run. */
+  public void add(Severity severity, String reason) {
+    add(new Problem(severity, Problem.Scope.RUN, null, reason, reason));
+  }
+
+  /** Records a problem of the whole run if it applies. */
+  public void addIf(boolean applies, Severity severity, String reason) {
+    if (applies) {
+      add(severity, reason);
+    }
+  }
+
+  /** Degrades an experiment's loads if the plan repeats them too rarely for intervals. */
+  public void addIfPreview(String experiment, Plan plan) {
+    if (plan.repetitions() < LoadFigures.forksNeeded(plan)) {
+      String text = DecisionTable.PREVIEW + ", too few repetitions for latency intervals";
+      add(
+          new Problem(
+              Severity.DEGRADED, new Problem.Scope(experiment, "", "", true), null, text, text));
+    }
+  }
+
+  /** For the problems of a cell in an experiment; {@code where} starts their reasons. */
+  public CellVerdict cell(String experiment, String cell, String where) {
+    return new CellVerdict(this, new Problem.Scope(experiment, cell, "", false), where);
+  }
+
+  /** All problems, most severe first. */
+  public List<Problem> problems() {
+    return problems.stream().sorted(Comparator.comparing(Problem::severity)).toList();
+  }
+
+  /** The severity of the worst problem that fails the run; empty if it passed. */
+  public Optional<Severity> failure() {
+    return problems().stream()
+        .map(Problem::severity)
+        .filter(kind -> kind != Severity.DEGRADED)
+        .findFirst();
+  }
+
+  /** The validity of the run's bundle. */
+  public Validity validity() {
+    if (problems.stream().anyMatch(problem -> problem.severity() == Severity.INVALID)) {
+      return Validity.INVALID;
+    }
+    if (Problem.onlyPreview(problems())) {
+      return Validity.PREVIEW;
+    }
+    return reasons().isEmpty() ? Validity.VALID : Validity.DEGRADED;
+  }
+
+  /** Why the bundle is not valid, most severe reason first. */
+  public List<String> reasons() {
+    return Problem.reasons(problems());
+  }
+
+  /** Such as {@code PREVIEW, preset quick}, or the validity and its reasons. */
+  public String sentence() {
+    if (Problem.onlyPreview(problems())) {
+      return String.join("; ", reasons());
+    }
+    return validity() + (reasons().isEmpty() ? "" : ": " + String.join("; ", reasons()));
+  }
+
+  /** For the terminal: the validity and every problem. */
+  public List<String> lines() {
+    List<String> all = Problem.lines(problems(), Mark::label);
+    if (Problem.onlyPreview(problems()) || (all.size() <= 1 && all.equals(reasons()))) {
+      return List.of(sentence());
+    }
+    return Stream.concat(Stream.of(validity() + ":"), all.stream().map(reason -> "! " + reason))
+        .toList();
+  }
+
+  /** A mark that is only on a tail percentile stays with it and does not degrade the bundle. */
+  private static boolean affectsHeadline(Mark mark, DecisionTable.Row row) {
+    return mark == Mark.ONE_JVM
+        || row.load().p50().marks().contains(mark)
+        || row.load().throughput().marks().contains(mark);
+  }
+}

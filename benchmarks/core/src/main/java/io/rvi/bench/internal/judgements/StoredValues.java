@@ -1,0 +1,123 @@
+package io.rvi.bench.internal.judgements;
+
+import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
+import io.rvi.bench.result.Json;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Compares a derived file with its re-derivation by value, so that rewording never fails a stored
+ * bundle. Every field counts as a value unless it is listed here. An empty field equals an absent
+ * one, which lets a later format add optional fields.
+ */
+public final class StoredValues {
+  /** The first part of the ids of figures whose note is a verdict, and therefore a value. */
+  public static final String VERDICT = "verdict";
+
+  /**
+   * The apostrophe before a spreadsheet formula, which earlier versions wrote in some files only.
+   */
+  private static final Pattern FORMULA_GUARD = Pattern.compile("^(\"?)'(?=[=+\\-@\\t])");
+
+  private static final Set<String> PROSE =
+      Set.of("note", "notes", "remark", "remarks", "claim", "expected", "text");
+
+  /** Sentences that are shown as stored, so the numbers and marks that they quote must be right. */
+  private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
+
+  private static final Pattern CSV_FIELD =
+      Pattern.compile("\\G((?:\"[^\"]*+\")++|[^,\"\r\n]*+)(,|\r\n)");
+
+  private StoredValues() {}
+
+  /** Whether a stored JSON or CSV file has the derived values. Further CSV columns are ignored. */
+  public static boolean match(String path, String stored, String derived) {
+    return path.endsWith(".csv")
+        ? matchColumns(csv(stored), csv(derived))
+        : match(Json.parse(stored), Json.parse(derived));
+  }
+
+  /** Whether two JSON trees hold the same values. */
+  public static boolean match(JsonNode stored, JsonNode derived) {
+    return values("", stored).equals(values("", derived));
+  }
+
+  private static boolean matchColumns(JsonNode stored, JsonNode derived) {
+    Collection<String> columns = stored.get(0).propertyNames();
+    derived
+        .valueStream()
+        .filter(JsonNode::isObject)
+        .forEach(row -> ((ObjectNode) row).retain(columns));
+    return match(stored, derived);
+  }
+
+  private static Object values(String field, JsonNode node) {
+    if (node.isArray()) {
+      return node.valueStream().map(element -> values(field, element)).toList();
+    }
+    if (node.isString() && EVIDENCE.contains(field)) {
+      List<String> found = LegacyQualifiers.evidence(node.asString());
+      // In a claim's evidence, only its position ties a number to a backend.
+      return field.equals("seen") ? found : found.stream().sorted().toList();
+    }
+    if (!node.isObject()) {
+      return node;
+    }
+    Map<String, Object> values = new HashMap<>();
+    for (Map.Entry<String, JsonNode> entry : node.properties()) {
+      if (!PROSE.contains(entry.getKey()) || isVerdict(node)) {
+        values.put(entry.getKey(), values(entry.getKey(), entry.getValue()));
+      }
+    }
+    values.values().removeIf(StoredValues::isEmpty);
+    return values;
+  }
+
+  private static boolean isEmpty(Object value) {
+    return value instanceof NullNode || (value instanceof List<?> list && list.isEmpty());
+  }
+
+  /** The note of a latency comparison is its verdict, such as {@code slower}. */
+  private static boolean isVerdict(JsonNode figure) {
+    return figure.path("id").asString("").startsWith(VERDICT + "/")
+        || figure.path("experiment").asString("").equals(VERDICT);
+  }
+
+  /** One object per row, then any malformed remainder, so that no byte escapes the comparison. */
+  private static JsonNode csv(String text) {
+    ArrayNode rows = Json.object().arrayNode();
+    List<String> header = new ArrayList<>();
+    List<String> fields = new ArrayList<>();
+    int parsed = 0;
+    Matcher field = CSV_FIELD.matcher(text);
+    while (field.find()) {
+      fields.add(FORMULA_GUARD.matcher(field.group(1)).replaceFirst("$1"));
+      if (field.group(2).equals(",")) {
+        continue;
+      }
+      if (header.isEmpty()) {
+        header.addAll(fields);
+      } else if (fields.size() == header.size()) {
+        ObjectNode row = rows.addObject();
+        for (int i = 0; i < fields.size(); i++) {
+          row.put(header.get(i), fields.get(i).isEmpty() ? null : fields.get(i));
+        }
+      } else {
+        break;
+      }
+      fields.clear();
+      parsed = field.end();
+    }
+    return rows.add(text.substring(parsed));
+  }
+}

@@ -1,0 +1,59 @@
+package io.rvi.bench.internal.judgements;
+
+import io.rvi.bench.experiment.Claims;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.Claims.Status;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.stored.plan.Rules;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/** Builds and combines verdicts on claims. */
+public final class Verdicts {
+  /** These claims state a magnitude, so the right direction alone does not confirm them. */
+  private static final Set<String> STATE_A_SIZE = Set.of("C16", "C34", "C36");
+
+  private Verdicts() {}
+
+  /** A claim on which the run has no data. */
+  public static Claim notRun(String id, String claim, String why) {
+    return new Claim(id, claim, Status.NOT_RUN, "", why, 0, List.of());
+  }
+
+  /** Combines the verdicts on several parts that must all hold. */
+  public static Status ofAll(Collection<Status> parts) {
+    if (parts.contains(Status.REFUTED)) {
+      return Status.REFUTED;
+    }
+    return !parts.isEmpty() && parts.stream().allMatch(part -> part == Status.CONFIRMED)
+        ? Status.CONFIRMED
+        : Status.INCONCLUSIVE;
+  }
+
+  /** Confirmed if an interval lies within the bounds, refuted if it lies outside them. */
+  public static Status within(double low, double high, double min, double max) {
+    return low >= min && high <= max
+        ? Status.CONFIRMED
+        : high < min || low > max ? Status.REFUTED : Status.INCONCLUSIVE;
+  }
+
+  /**
+   * Adds its direction to a claim that was judged by size, unless the plan's rules predate that.
+   */
+  public static Claim withDirection(Plan plan, Claim bySize, Status direction, String expected) {
+    if (!Rules.of(plan).separatesDirectionAndSize()) {
+      return bySize;
+    }
+    return new Claim(
+        bySize.id(),
+        bySize.claim(),
+        STATE_A_SIZE.contains(bySize.id()) ? ofAll(List.of(direction, bySize.status())) : direction,
+        "direction: " + expected + "; size: " + bySize.expected(),
+        bySize.seen(),
+        bySize.trials(),
+        bySize.data(),
+        new Claims.Part(direction, expected),
+        new Claims.Part(bySize.status(), bySize.expected()));
+  }
+}

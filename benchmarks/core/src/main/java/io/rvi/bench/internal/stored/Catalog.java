@@ -1,0 +1,213 @@
+package io.rvi.bench.internal.stored;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleIndex;
+import io.rvi.bench.result.BundleShelf;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.NoSuchBundleException;
+import io.rvi.bench.result.Sha256;
+import io.rvi.bench.result.Validity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The user's bundles and the published ones, with the short names that commands accept. */
+public final class Catalog {
+  /** Names the user's newest bundle, or else the newest published one. */
+  public static final String LATEST = "latest";
+
+  private static final String SETTINGS = "config/resolved.json";
+  private static final Pattern FILE_ORIGIN = Pattern.compile("file (\\w[\\w-]*)\\.\\w+\\b.*");
+
+  private static final Comparator<Entry> NEWEST_FIRST =
+      Comparator.comparing((Entry entry) -> entry.bundle().id()).reversed();
+
+  /** A user's preview must not hide the published run of the same name. */
+  public static final Comparator<Entry> PREFERRED_FIRST =
+      Comparator.comparing((Entry entry) -> !entry.isCurrent())
+          .thenComparing(entry -> entry.bundle().validity() != Validity.VALID)
+          .thenComparing(Entry::isPublished)
+          .thenComparing(NEWEST_FIRST);
+
+  private final Path own;
+  private final @Nullable Path installed;
+  private final Consumer<String> notes;
+  private final Set<Path> skipped = new HashSet<>();
+  private @Nullable List<Entry> entries;
+
+  /**
+   * A bundle, whose files have not been checked, and what it is about.
+   *
+   * @param name its preset. If the run chose other experiments than the preset's, it is the name of
+   *     the file that did so, or else {@code custom}.
+   * @param experiments as a list for people to read
+   * @param isCurrent whether it is complete, and neither INVALID nor superseded
+   */
+  public record Entry(
+      Bundle bundle, String name, String experiments, boolean isPublished, boolean isCurrent) {}
+
+  /**
+   * A catalog that reads its directories once, when it first needs them.
+   *
+   * @param own the directory that the user's runs write to; in a checkout it also holds the
+   *     published bundles
+   * @param installed the directory of the bundles that came with rvi; null if it is unknown
+   * @param notes told of each bundle that is left out because it cannot be read
+   */
+  public Catalog(Path own, @Nullable Path installed, Consumer<String> notes) {
+    this.own = own;
+    this.installed = installed;
+    this.notes = notes;
+  }
+
+  /** The user's directories, oldest first, and then those of published bundles not among them. */
+  public List<Path> directories() throws BundleException {
+    List<Path> all = new ArrayList<>(new BundleShelf(own).directories());
+    if (installed != null) {
+      Set<Path> names = all.stream().map(Path::getFileName).collect(Collectors.toSet());
+      for (Path directory : new BundleShelf(installed).directories()) {
+        if (!names.contains(directory.getFileName()) && isPublished(directory)) {
+          all.add(directory);
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Describes the bundle in one of the {@link #directories}. */
+  public Entry describe(Path directory) throws BundleException {
+    Bundle bundle = Bundle.open(directory);
+    JsonNode settings =
+        bundle.has(SETTINGS) ? Json.parse(bundle.checkingReads().read(SETTINGS)) : Json.object();
+    return new Entry(
+        bundle,
+        settings.has("experiment") ? name(settings) : planName(bundle),
+        settings.at("/experiment/value").asString("").replaceAll(",\\s*", ", "),
+        isPublished(directory),
+        bundle.validity() != Validity.INVALID && bundle.supersededBy().isEmpty());
+  }
+
+  /** The commands that select no experiments name their plans after themselves. */
+  private static String planName(Bundle bundle) throws BundleException {
+    return bundle.has(RunFiles.PLAN)
+        ? Json.parse(bundle.checkingReads().read(RunFiles.PLAN)).path("name").asString("custom")
+        : "custom";
+  }
+
+  private static String name(JsonNode settings) {
+    String origin = settings.at("/experiment/origin").asString("");
+    if (origin.equals("default") || origin.startsWith("preset")) {
+      return settings.at("/preset/value").asString("custom");
+    }
+    Matcher file = FILE_ORIGIN.matcher(origin);
+    return file.matches() ? file.group(1) : "custom";
+  }
+
+  private boolean isPublished(Path directory) throws BundleException {
+    Path root = directory.resolveSibling("");
+    return new BundleIndex(root)
+        .published()
+        .map(ids -> ids.contains(String.valueOf(directory.getFileName())))
+        .orElse(root.equals(installed));
+  }
+
+  /**
+   * The current bundles: the user's VALID ones, then the published VALID ones, then the others.
+   * Within each group, the newest comes first.
+   */
+  public List<Entry> current() throws BundleException {
+    return entries().stream().filter(Entry::isCurrent).toList();
+  }
+
+  private List<Entry> entries() throws BundleException {
+    if (entries == null) {
+      entries = read(directories());
+    }
+    return entries;
+  }
+
+  private List<Entry> read(List<Path> directories) {
+    List<Entry> read = new ArrayList<>();
+    for (Path directory : directories) {
+      try {
+        read.add(describe(directory));
+      } catch (BundleException e) {
+        if (skipped.add(directory)) {
+          notes.accept("note: skipped " + directory.getFileName() + ": " + e.getMessage());
+        }
+      }
+    }
+    return read.stream().sorted(PREFERRED_FIRST).toList();
+  }
+
+  /**
+   * Finds a bundle as {@link BundleShelf#find} does, also among the published ones, or by its name
+   * or as {@link #LATEST}. Of several bundles with one name, the preferred one is taken.
+   */
+  public Bundle find(String name) throws BundleException, NoSuchBundleException {
+    try {
+      return new BundleShelf(own).find(name);
+    } catch (NoSuchBundleException e) {
+      // A directory of the user's bundles must not be mistaken for a preset of the same name.
+      if (!new BundleShelf(Path.of(name)).directories().isEmpty()) {
+        throw e;
+      }
+      Optional<Entry> found = named(name);
+      if (found.isEmpty()) {
+        throw new NoSuchBundleException(e.getMessage() + knownNames());
+      }
+      return found.get().bundle();
+    }
+  }
+
+  private Optional<Entry> named(String name) throws BundleException {
+    if (name.equals(LATEST)) {
+      return entries().stream()
+          .min(Comparator.comparing(Entry::isPublished).thenComparing(NEWEST_FIRST));
+    }
+    Stream<Entry> all =
+        read(directories().stream().filter(one -> mayBeNamed(one, name)).toList()).stream();
+    if (name.matches("rvi:.+")) {
+      String hex = name.substring("rvi:".length());
+      List<Entry> matches =
+          all.filter(entry -> entry.bundle().digest().orElse("").startsWith(hex)).toList();
+      return matches.size() == 1 ? Optional.of(matches.get(0)) : Optional.empty();
+    }
+    return all.filter(entry -> entry.name().equals(name) || entry.bundle().id().equals(name))
+        .findFirst();
+  }
+
+  /** Rules a bundle out by intact settings, which is much faster than to {@link #describe} it. */
+  private static boolean mayBeNamed(Path directory, String name) {
+    try {
+      String manifest = Files.readString(directory.resolve("manifest.json"));
+      JsonNode settings = Json.parse(Files.readString(directory.resolve(SETTINGS)));
+      boolean mayBeIdOrDigest = manifest.contains('"' + name.replaceFirst("^rvi:", ""));
+      return mayBeIdOrDigest
+          || !settings.has("experiment")
+          || name(settings).equals(name)
+          || !manifest.contains(Sha256.of(directory.resolve(SETTINGS)));
+    } catch (IOException | IllegalArgumentException e) {
+      return true; // Describing it reports what is wrong.
+    }
+  }
+
+  private String knownNames() throws BundleException {
+    List<String> names = current().stream().map(Entry::name).distinct().sorted().toList();
+    return names.isEmpty() ? "" : "; known names: " + String.join(", ", names) + ", " + LATEST;
+  }
+}

@@ -1,0 +1,87 @@
+package io.rvi.bench.internal.stored;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The contents of {@code config/deviations.json}: where a run departs from what was asked for, or
+ * from what its cells' names imply. A run that does neither has no such file.
+ */
+public record Deviations(
+    int version, List<Unhonoured> settings, List<ChangedGuarantee> durability) {
+  /** Its name in {@code config/}. */
+  public static final String NAME = "deviations.json";
+
+  /** Its path in a bundle. */
+  public static final String PATH = "config/" + NAME;
+
+  /** Those of a bundle without the file. */
+  public static final Deviations NONE = new Deviations(List.of(), List.of());
+
+  /** Why a setting did not take effect as written. */
+  public enum Kind {
+    /** A source with higher precedence, or a later option, set the same key. */
+    OVERRIDDEN,
+    /** It was lowered to a limit. */
+    REDUCED,
+    /** rvi cannot do what it asks for. */
+    UNSUPPORTED,
+    /** Nothing in this run reads it. */
+    UNUSED,
+    /** It is not one of rvi's, and is probably misspelt. */
+    UNKNOWN
+  }
+
+  /**
+   * A key, variable or workload field that did not take effect as written.
+   *
+   * @param origin as in {@code resolved.json}
+   * @param line in the file, from 1; 0 if there is none
+   */
+  public record Unhonoured(String key, String origin, int line, Kind kind, String reason) {}
+
+  /**
+   * A backend's own key that changes what an acknowledgement guarantees in one cell.
+   *
+   * @param label such as {@code isr with unclean leader election}
+   */
+  public record ChangedGuarantee(String cell, String key, String label) {}
+
+  /** In the current format. */
+  public Deviations(List<Unhonoured> settings, List<ChangedGuarantee> durability) {
+    this(1, settings, durability);
+  }
+
+  /** The distinct labels of the cells that are wanted. */
+  public List<String> labels(Predicate<String> isWanted) {
+    return durability.stream()
+        .filter(change -> isWanted.test(change.cell()))
+        .map(ChangedGuarantee::label)
+        .distinct()
+        .toList();
+  }
+
+  /** One line for each changed guarantee, and for each reason why settings were not honoured. */
+  public List<String> lines() {
+    Stream<String> changed =
+        durability.stream()
+            .map(change -> "durability changed by " + change.key() + ": " + change.label());
+    Map<List<String>, List<String>> keys = new LinkedHashMap<>();
+    for (Unhonoured one : settings) {
+      // A variable's origin only repeats its name.
+      String origin = one.origin().endsWith(" " + one.key()) ? "environment" : one.origin();
+      keys.computeIfAbsent(List.of(origin, one.reason()), any -> new ArrayList<>()).add(one.key());
+    }
+    Stream<String> unhonoured =
+        keys.entrySet().stream()
+            .map(
+                group ->
+                    String.join(", ", group.getValue())
+                        + (" (" + group.getKey().get(0) + "): " + group.getKey().get(1)));
+    return Stream.concat(changed.distinct(), unhonoured).toList();
+  }
+}

@@ -1,0 +1,52 @@
+package io.rvi.bench.internal.stored;
+
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Section;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Checks the hashes of the files that a reader depends on. An incomplete bundle has no hashes, so
+ * it passes.
+ */
+public final class Integrity {
+  /** With the manifest, these decide a bundle's line in a list. */
+  private static final Set<String> SUMMARY = Set.of("config/resolved.json", MeaningFiles.PROBLEMS);
+
+  private Integrity() {}
+
+  /**
+   * Checks the listed files that describe a run and its figures, because readers would take a
+   * missing one for an optional one. The returned bundle checks any other file when it is read.
+   */
+  public static Bundle checked(Bundle bundle) throws BundleException {
+    check(bundle, path -> describesRun(path) && bundle.sha256(path).isPresent());
+    return bundle.checkingReads();
+  }
+
+  private static boolean describesRun(String path) {
+    return path.equals(RunFiles.PLAN)
+        || path.equals(RunFiles.FINDINGS)
+        || Stream.of(Section.CONFIG, Section.ENV, Section.DERIVED)
+            .anyMatch(section -> path.startsWith(section.directory() + "/"));
+  }
+
+  /** Checks what a list or an index says of the bundle. */
+  public static void checkSummary(Bundle bundle) throws BundleException {
+    check(bundle, SUMMARY::contains);
+  }
+
+  /** Checks the manifest and the accepted paths, including those that it does not list. */
+  public static void check(Bundle bundle, Predicate<String> paths) throws BundleException {
+    List<String> findings = bundle.isComplete() ? bundle.verify(paths) : List.of();
+    if (!findings.isEmpty()) {
+      throw BundleException.damaged(
+          ("bundle " + bundle.directory() + ": " + findings.get(0))
+              + "; restore the original (rvi verify lists all differences)",
+          null);
+    }
+  }
+}

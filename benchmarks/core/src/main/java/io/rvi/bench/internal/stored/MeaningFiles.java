@@ -1,0 +1,165 @@
+package io.rvi.bench.internal.stored;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.stored.legacy.LegacyBases;
+import io.rvi.bench.internal.stored.legacy.LegacyProblems;
+import io.rvi.bench.internal.stored.legacy.LegacyWording;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Meanings;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Section;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Stores the bases of figures and the problems of a run, and reads them back. Bundles without these
+ * files get inferred ones.
+ */
+public final class MeaningFiles {
+  /** The path of the bases in a bundle. */
+  public static final String BASIS = "derived/basis.json";
+
+  /** The path of the problems in a bundle. */
+  public static final String PROBLEMS = "derived/problems.json";
+
+  /** The path of the qualifiers in a bundle. */
+  public static final String QUALIFIERS = "derived/qualifiers.json";
+
+  private static final int BASIS_VERSION = 2;
+  private static final int PROBLEMS_VERSION = 1;
+
+  /** The contents of {@link #BASIS}. */
+  record StoredBases(int version, List<Group> groups) {}
+
+  /** Figures with equal bases; a timeline has hundreds. */
+  record Group(Basis basis, List<String> figures) {}
+
+  /** The contents of {@link #PROBLEMS}. */
+  record StoredProblems(int version, List<Problem> problems) {}
+
+  private MeaningFiles() {}
+
+  /** Writes {@link #BASIS}. */
+  public static void writeBases(BundleWriter writer, Map<FigureId, Basis> bases)
+      throws BundleException {
+    Map<Basis, List<String>> ids = new LinkedHashMap<>();
+    bases.forEach(
+        (id, basis) -> ids.computeIfAbsent(basis, absent -> new ArrayList<>()).add(id.toString()));
+    List<Group> groups =
+        ids.entrySet().stream().map(one -> new Group(one.getKey(), one.getValue())).toList();
+    writer.add(
+        Section.DERIVED,
+        "basis.json",
+        RunFiles.writeCompact(new StoredBases(BASIS_VERSION, groups)));
+  }
+
+  /** Writes {@link #PROBLEMS}. */
+  public static void writeProblems(BundleWriter writer, List<Problem> problems)
+      throws BundleException {
+    writer.add(
+        Section.DERIVED,
+        "problems.json",
+        RunFiles.write(new StoredProblems(PROBLEMS_VERSION, problems)));
+  }
+
+  /** Writes {@link #QUALIFIERS}. */
+  public static void writeQualifiers(BundleWriter writer, Qualifiers qualifiers)
+      throws BundleException {
+    writer.add(Section.DERIVED, "qualifiers.json", RunFiles.write(qualifiers));
+  }
+
+  /** The qualifiers that a bundle stores; empty in an older one. */
+  public static Optional<Qualifiers> qualifiers(Bundle bundle) throws BundleException {
+    return bundle.has(QUALIFIERS)
+        ? Optional.of(RunFiles.read(bundle, QUALIFIERS, Qualifiers.class))
+        : Optional.empty();
+  }
+
+  /** The bases that a bundle stores; none in an older one. */
+  public static Map<FigureId, Basis> bases(Bundle bundle) throws BundleException {
+    Map<FigureId, Basis> bases = new HashMap<>();
+    if (bundle.has(BASIS)) {
+      for (Group group : RunFiles.read(bundle, BASIS, StoredBases.class).groups()) {
+        group.figures().forEach(id -> bases.put(FigureId.parse(id), group.basis()));
+      }
+    }
+    return bases;
+  }
+
+  /** A bundle's problems. The only one of an incomplete bundle is that it is incomplete. */
+  public static List<Problem> problems(Bundle bundle) throws BundleException {
+    return bundle.isComplete() && bundle.has(PROBLEMS)
+        ? RunFiles.read(bundle, PROBLEMS, StoredProblems.class).problems()
+        : LegacyProblems.of(bundle.reasons());
+  }
+
+  /**
+   * The word for a bundle's validity. One without stored problems keeps the word that it was
+   * published with.
+   */
+  public static String standing(Bundle bundle) throws BundleException {
+    return bundle.isComplete() && bundle.has(PROBLEMS) && Problem.onlyPreview(problems(bundle))
+        ? DecisionTable.PREVIEW
+        : bundle.validity().toString();
+  }
+
+  /** What a bundle says of its figures. */
+  public static Meanings of(Bundle bundle) throws BundleException {
+    if (!bundle.has(BASIS)) {
+      LegacyBases inferred = inferred(bundle);
+      return new Meanings(figure -> LegacyWording.of(inferred.of(figure)), problems(bundle));
+    }
+    Map<FigureId, Basis> bases = bases(bundle);
+    for (CitedFigure figure : bundle.figures()) {
+      if (!bases.containsKey(figure.id())) {
+        throw BundleException.damaged(
+            "bundle " + bundle.id() + ": " + BASIS + " lacks " + figure.id(), null);
+      }
+    }
+    return of(bases, problems(bundle));
+  }
+
+  /**
+   * The meanings of the figures that have these bases. A figure without one gets an inferred basis
+   * without conditions.
+   */
+  public static Meanings of(Map<FigureId, Basis> bases, List<Problem> problems) {
+    LegacyBases foreign = new LegacyBases(path -> Json.object(), List.of());
+    return new Meanings(
+        figure ->
+            LegacyWording.of(
+                Objects.requireNonNullElseGet(bases.get(figure.id()), () -> foreign.of(figure))),
+        problems);
+  }
+
+  /** For released entry points that are given only figures, the text of a plan and reasons. */
+  public static Meanings inferred(String plan, List<CitedFigure> figures, List<String> reasons) {
+    LegacyBases bases =
+        new LegacyBases(
+            path -> path.equals(RunFiles.PLAN) ? Json.parse(plan) : Json.object(), figures);
+    return new Meanings(bases::of, LegacyProblems.of(reasons));
+  }
+
+  private static LegacyBases inferred(Bundle bundle) throws BundleException {
+    Map<String, JsonNode> files = new HashMap<>();
+    for (String path : LegacyBases.FILES) {
+      if (bundle.has(path)) {
+        files.put(path, Json.parse(bundle.read(path)));
+      }
+    }
+    return new LegacyBases(path -> files.getOrDefault(path, Json.object()), bundle.figures());
+  }
+}

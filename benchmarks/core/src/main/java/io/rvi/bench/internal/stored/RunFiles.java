@@ -1,0 +1,120 @@
+package io.rvi.bench.internal.stored;
+
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.Json;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Converts a run's records to the JSON files of its bundle, and back. */
+public final class RunFiles {
+  /** The path of the plan in a bundle. */
+  public static final String PLAN = "plan.json";
+
+  /** The path of the findings in a bundle. */
+  public static final String FINDINGS = "raw/findings.json";
+
+  /** Only a bundle of existing clusters has this file. */
+  public static final String ATTACH = "config/attach.json";
+
+  /** The trials of a fault schedule, with their verdicts. */
+  public static final String FAULT_TRIALS = "derived/faults.json";
+
+  /** The table of all cells. */
+  public static final String TABLE = "derived/decision-table.json";
+
+  /** The file in {@code config/} with the command that repeats a run other than {@code rvi run}. */
+  public static final String COMMAND = "command.txt";
+
+  /** The history of a fault trial, in its repetition's directory. */
+  public static final String FAULT_HISTORY = "faults.history";
+
+  private static final JsonMapper MAPPER = JsonMapper.builder().build();
+
+  private static final DefaultPrettyPrinter LINE_PER_ENTRY =
+      new DefaultPrettyPrinter()
+          .withObjectIndenter(new ShallowIndenter(1))
+          .withArrayIndenter(new ShallowIndenter(2));
+
+  private RunFiles() {}
+
+  /** Plain data as JSON. */
+  public static String write(Record data) {
+    JsonNode tree = MAPPER.valueToTree(data);
+    return Json.text(tree);
+  }
+
+  /** One list entry per line, because full indentation would be much of the largest files. */
+  public static String writeCompact(Record data) {
+    // The detour through text refuses numbers that JSON does not have.
+    JsonNode checked = Json.parse(write(data));
+    return MAPPER.writer().with(LINE_PER_ENTRY).writeValueAsString(checked) + "\n";
+  }
+
+  /**
+   * Parses JSON into a value of the given type.
+   *
+   * @throws IllegalArgumentException if the text is malformed
+   */
+  public static <T> T read(String text, Class<T> type) {
+    return convert(Json.parse(text), type);
+  }
+
+  /** Reads plain data from a file of a bundle, which keeps it for later calls. */
+  public static <T extends Record> T read(Bundle bundle, String path, Class<T> type)
+      throws BundleException {
+    return bundle.read(path, type, tree -> convert(tree, type));
+  }
+
+  private static <T> T convert(JsonNode tree, Class<T> type) {
+    try {
+      return MAPPER.treeToValue(tree, type);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(
+          "not " + type.getSimpleName() + ": " + e.getOriginalMessage(), e);
+    }
+  }
+
+  /**
+   * Reads a plan for analysis. Its steps are left out: they are stored without their types, and
+   * nothing is derived from them.
+   *
+   * @throws IllegalArgumentException if the text is not a plan
+   */
+  public static Plan plan(String text) {
+    return toPlan(Json.parse(text));
+  }
+
+  /** The plan of a bundle, which keeps it for later calls. */
+  public static Plan plan(Bundle bundle) throws BundleException {
+    return bundle.read(PLAN, Plan.class, RunFiles::toPlan);
+  }
+
+  private static Plan toPlan(JsonNode root) {
+    if (root.path("repetitions").asInt(0) < 1 || !root.path("cells").isArray()) {
+      throw new IllegalArgumentException("not a plan: it needs cells and 1 or more repetitions");
+    }
+    ObjectNode plan = (ObjectNode) root;
+    plan.putArray("steps");
+    plan.put("name", root.path("name").asString()).put("seed", root.path("seed").asLong());
+    // Older plans lack these.
+    plan.put("rules", root.path("rules").asInt(1));
+    Stream.of("predictions", "differences", "extras")
+        .filter(name -> !root.hasNonNull(name))
+        .forEach(plan::putArray);
+    try {
+      return MAPPER.treeToValue(plan, Plan.class);
+    } catch (JacksonException e) {
+      String why =
+          e.getCause() instanceof IllegalArgumentException refused
+              ? refused.getMessage()
+              : e.getOriginalMessage();
+      throw new IllegalArgumentException("not a plan: " + why, e);
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.rvi.bench.internal.stored;
+
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+
+/** Starts new lines only down to a nesting level, so that each deeper value stays on one line. */
+record ShallowIndenter(int levelMax) implements DefaultPrettyPrinter.Indenter {
+  @Override
+  public void writeIndentation(JsonGenerator out, int level) {
+    if (level <= levelMax) {
+      out.writeRaw("\n" + "  ".repeat(level));
+    }
+  }
+
+  @Override
+  public boolean isInline() {
+    return false;
+  }
+}

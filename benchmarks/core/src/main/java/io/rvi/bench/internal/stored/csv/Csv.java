@@ -1,0 +1,61 @@
+package io.rvi.bench.internal.stored.csv;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes rows as RFC 4180 CSV with a header line. Null is an empty field, a {@code Double} has
+ * three decimals in every locale, and text never reads as a spreadsheet formula.
+ */
+public final class Csv<R> {
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+  private static final Pattern FORMULA = Pattern.compile("[=+\\-@\\t]");
+  private static final Pattern NEEDS_QUOTES = Pattern.compile("[,\"\\r\\n]");
+
+  private final Map<String, Field<R>> columns = new LinkedHashMap<>();
+
+  /** Reads one value of a row. */
+  public interface Field<R> {
+    /** The value, or null if the row has none. */
+    @Nullable Object of(R row);
+  }
+
+  /** Appends a column. */
+  public Csv<R> column(String name, Field<R> field) {
+    if (columns.putIfAbsent(name, field) != null) {
+      throw new IllegalArgumentException("two CSV columns are named " + name);
+    }
+    return this;
+  }
+
+  /** The whole file. */
+  public String text(List<R> rows) {
+    StringBuilder text = new StringBuilder(String.join(",", columns.keySet())).append("\r\n");
+    for (R row : rows) {
+      StringJoiner line = new StringJoiner(",", "", "\r\n");
+      columns.values().forEach(field -> line.add(format(field.of(row))));
+      text.append(line);
+    }
+    return text.toString();
+  }
+
+  private static String format(@Nullable Object value) {
+    String text =
+        value instanceof Double number
+            ? String.format(Locale.ROOT, "%.3f", number)
+            : Objects.toString(value, "");
+    return NUMBER.matcher(text).matches() ? text : quoted(text);
+  }
+
+  /** A text field: quoted if necessary, and with an apostrophe before a formula. */
+  public static String quoted(String text) {
+    String safe = FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+    return NEEDS_QUOTES.matcher(safe).find() ? "\"" + safe.replace("\"", "\"\"") + "\"" : safe;
+  }
+}

@@ -1,0 +1,68 @@
+package io.rvi.bench.internal.stored.legacy;
+
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.Set;
+
+/** Tells kinds of figures apart by their ids, units and notes. */
+final class LegacyIds {
+  static final Set<String> OPEN_LOOP = Set.of("latency", "floor", "verdict", "cost", "deployment");
+  static final Set<String> FAULTS = Set.of("outage", "tolerance", "timeline", "durability", "slow");
+
+  /** The units of times, rates and their ratios, as opposed to counts and sizes. */
+  private static final Set<String> SPEEDS = Set.of("ms", "us", "records/s", "x");
+
+  private LegacyIds() {}
+
+  static boolean isMatched(FigureId id) {
+    return id.experiment().equals("slow") && group(id).endsWith("-matched");
+  }
+
+  static boolean isMeasured(CitedFigure figure) {
+    // A load that missed its rate has no value and no forks, but its conditions still matter.
+    return figure.value() == null
+        ? !figure.note().startsWith("not measured")
+        : figure.forks() > 0 && !figure.id().metric().endsWith(".theory");
+  }
+
+  /** Whether JIT compilation decides the value. Timers decide the length of an outage. */
+  static boolean isSpeed(CitedFigure figure) {
+    FigureId id = figure.id();
+    boolean isTraffic = id.experiment().equals("deployment") && figure.unit().equals("x");
+    return isMeasured(figure)
+        && !isTraffic
+        && SPEEDS.contains(figure.unit())
+        && (id.experiment().matches("rate|slow") || (isOfLoad(id) && !isDeployedFailure(id)));
+  }
+
+  /** A baseline runs on bare sockets, without a cluster. */
+  static boolean isBaseline(FigureId id) {
+    return id.metric().startsWith("floor.") || id.metric().endsWith(".baseline");
+  }
+
+  static boolean isOfFaults(FigureId id) {
+    return FAULTS.contains(id.experiment()) || isDeployedFailure(id);
+  }
+
+  static boolean isDeployedFailure(FigureId id) {
+    return id.experiment().equals("deployment") && group(id).matches("node-kill|zone-loss");
+  }
+
+  static boolean isOfLoad(FigureId id) {
+    return OPEN_LOOP.contains(id.experiment()) || id.experiment().equals("throughput");
+  }
+
+  /** Crash trials store outages too, as {@code leader-kill} and {@code f00.kill1-leader}. */
+  static boolean isOutageTrial(FigureId id) {
+    return id.experiment().equals("outage") && id.metric().matches("[a-z-]+\\..+");
+  }
+
+  /** The event, level or rate that a metric starts with. */
+  static String group(FigureId id) {
+    return id.metric().split("\\.", 2)[0];
+  }
+
+  static boolean isCount(CitedFigure figure) {
+    return !figure.unit().matches("[num]?s|x|.+/.+");
+  }
+}

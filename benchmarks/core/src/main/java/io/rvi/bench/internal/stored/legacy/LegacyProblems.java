@@ -1,0 +1,94 @@
+package io.rvi.bench.internal.stored.legacy;
+
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Takes apart stored reasons such as {@code rate, isr-n3-none-1024: SENDER LATE: in 9 loads}. */
+public final class LegacyProblems {
+  private static final Pattern FORM =
+      Pattern.compile(
+          "(.*?)([a-z0-9]+-n\\d+(?:-m\\d+)?-[a-z]+-\\d+)(?:-([a-z-]+))?[^:]*: (?:([a-z-]+): )?([^:]+)");
+  private static final List<String> FAILURES =
+      List.of("PROMISE BROKEN", "VIOLATED", "FAILED", "NOT RUN");
+  private static final List<String> EXPERIMENTS =
+      List.of("outage", "rate", "slow", "detection", "deployment");
+
+  /** A mark of a cell, perhaps of its offered rates, perhaps with what explains it. */
+  private static final Pattern MARK =
+      Pattern.compile("(?:rate, )?[a-z0-9-]+: ([A-Z][A-Z ]+[A-Z])(?:: .*)?");
+
+  private LegacyProblems() {}
+
+  /** One problem for each reason. */
+  public static List<Problem> of(List<String> reasons) {
+    return reasons.stream().map(LegacyProblems::of).toList();
+  }
+
+  private static Problem of(String reason) {
+    Optional<String> failure = FAILURES.stream().filter(reason::contains).findFirst();
+    Severity severity =
+        failure
+            .map(label -> FAILURES.indexOf(label) < 2 ? Severity.UNSAFE : Severity.INVALID)
+            .orElse(Severity.DEGRADED);
+    Matcher parts = FORM.matcher(reason);
+    if (!parts.lookingAt()) {
+      return new Problem(
+          severity,
+          reason.startsWith("PREVIEW,") ? Problem.Scope.LOADS : Problem.Scope.RUN,
+          null,
+          reason,
+          reason);
+    }
+    String label = failure.orElse(parts.group(5));
+    Mark mark =
+        Stream.of(Mark.values()).filter(one -> one.label().equals(label)).findFirst().orElse(null);
+    // It starts with the experiment, or is the durability event; empty for the main load.
+    String where =
+        Objects.toString(parts.group(3), parts.group(1) + Objects.toString(parts.group(4), ""));
+    String cell = parts.group(2);
+    Problem.Scope scope =
+        where.isEmpty()
+            ? new Problem.Scope(mark == Mark.ONE_JVM ? "" : "latency", cell, "", false)
+            : EXPERIMENTS.stream()
+                .filter(where::startsWith)
+                .findFirst()
+                .map(name -> new Problem.Scope(name, cell, "", false))
+                .orElse(new Problem.Scope("", cell, where, false));
+    return new Problem(severity, scope, mark, label, reason);
+  }
+
+  /** The text of the released {@code Standing.summary}, which is given only the reasons. */
+  public static String summary(Validity validity, List<String> reasons) {
+    List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();
+    if (!reasons.isEmpty() && marks.size() == reasons.size()) {
+      return marks.stream()
+          .map(mark -> mark.group(1))
+          .distinct()
+          .sorted()
+          .collect(
+              Collectors.joining(
+                  ", ",
+                  validity + ": latencies and rates are approximate (",
+                  "); counts of crashes and losses are not touched by that"));
+    }
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    reasons.forEach(
+        reason -> counts.merge(reason.replaceFirst("^\\S+: (?=[A-Z ]+$)", ""), 1, Integer::sum));
+    List<String> words = new ArrayList<>();
+    counts.forEach(
+        (reason, count) -> words.add(count == 1 ? reason : reason + " in " + count + " cells"));
+    return words.isEmpty() ? validity.toString() : validity + ": " + String.join("; ", words);
+  }
+}

@@ -1,0 +1,71 @@
+package io.rvi.bench.internal.stored.legacy;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Takes apart the stamps, marks and notes of bundles that store no {@link Qualifiers}. */
+public final class LegacyQualifiers {
+  private static final Pattern POOLED = Pattern.compile("pooled over (\\d+) operations");
+
+  private static final Pattern MARK_OR_NUMBER =
+      Pattern.compile(
+          Stream.of(Mark.values())
+              .map(mark -> mark.name().replace("_", "[ _]"))
+              .sorted(Comparator.comparingInt(String::length).reversed())
+              .collect(Collectors.joining("|", "", "|PREVIEW|(?<!\\w)-?\\d+(\\.\\d+)?")));
+
+  private LegacyQualifiers() {}
+
+  /** What a table and its figures say in words. */
+  public static Qualifiers of(DecisionTable table, List<CitedFigure> figures, boolean coldJvms) {
+    Map<String, List<Mark>> marks = new HashMap<>();
+    table.rows().stream()
+        .filter(row -> !row.marks().isEmpty())
+        .forEach(row -> marks.put(row.cell(), marks(row.marks())));
+    Map<String, Long> pooled = new HashMap<>();
+    for (CitedFigure figure : figures) {
+      Matcher note = POOLED.matcher(figure.note());
+      if (note.lookingAt()) {
+        pooled.put(figure.id().toString(), Long.valueOf(note.group(1)));
+      }
+    }
+    return new Qualifiers(
+        Qualifiers.VERSION,
+        table.stamp().startsWith(DecisionTable.PREVIEW),
+        coldJvms,
+        0,
+        marks,
+        pooled);
+  }
+
+  /** Released rows hold each mark as its label, which never changes, and then any evidence. */
+  public static List<Mark> marks(List<String> texts) {
+    return texts.stream()
+        .flatMap(
+            text ->
+                Stream.of(Mark.values()).filter(mark -> text.split(":", 2)[0].equals(mark.label())))
+        .distinct()
+        .toList();
+  }
+
+  /** The marks and numbers that a sentence quotes, in order. */
+  public static List<String> evidence(String sentence) {
+    return MARK_OR_NUMBER.matcher(sentence).results().map(MatchResult::group).toList();
+  }
+
+  /** Whether a plan's differences, which are sentences, include a parity item. */
+  public static boolean differsIn(List<String> differences, String key) {
+    return differences.stream().anyMatch(one -> one.startsWith(key + " "));
+  }
+}

@@ -1,0 +1,55 @@
+package io.rvi.bench.internal.stored.legacy;
+
+import io.rvi.bench.internal.stored.meaning.Basis;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Rewords what earlier releases stored about a figure, so that all citations use the same terms.
+ */
+public final class LegacyWording {
+  private static final Map<String, String> TERMS =
+      Map.of(
+          ", flush none", ", without fsync",
+          ", flush group", ", with fsync",
+          ", flush each", ", with fsync per request",
+          "Replica crashes tolerated", "Crashes survived",
+          "Crashes after which writes resumed", "Crashes survived",
+          "Disk losses tolerated", "Disk losses survived",
+          "follower lags", "follower is down",
+          "followers lag", "followers are down");
+
+  /** The defaults of JMH parameters, which tell a reader nothing. */
+  private static final Set<String> DEFAULTS =
+      Set.of("warmUpSeconds=-1", "lossRecords=50", "resumeMaxMs=5000");
+
+  private static final Pattern METHOD = Pattern.compile(": (the (mean|least|total) [^.]*)\\.$");
+  private static final Pattern LENGTH = Pattern.compile("^seconds=(\\d+)$");
+
+  private LegacyWording() {}
+
+  /** The same basis in today's words. */
+  public static Basis of(Basis stored) {
+    return new Basis(
+        METHOD.matcher(reword(stored.meaning())).replaceFirst(" ($1)."),
+        stored.unit(),
+        stored.sample(),
+        reword(stored.cell()),
+        stored.load(),
+        stored.conditions().stream()
+            .filter(one -> !DEFAULTS.contains(one))
+            .map(one -> LENGTH.matcher(one).replaceFirst("$1 s of load"))
+            .toList(),
+        stored.caveats(),
+        stored.subject());
+  }
+
+  private static String reword(String stored) {
+    String text = stored;
+    for (Map.Entry<String, String> term : TERMS.entrySet()) {
+      text = text.replace(term.getKey(), term.getValue());
+    }
+    return text;
+  }
+}

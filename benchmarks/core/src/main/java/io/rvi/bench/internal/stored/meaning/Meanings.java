@@ -1,0 +1,59 @@
+package io.rvi.bench.internal.stored.meaning;
+
+import io.rvi.bench.result.CitedFigure;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The basis of each figure of a run, and the run's problems. Citations and reports take their
+ * caveats from here.
+ */
+public final class Meanings {
+  private final Function<CitedFigure, Basis> source;
+  private final List<Problem> problems;
+  private final Map<CitedFigure, Basis> known = new ConcurrentHashMap<>();
+
+  /** A result that contradicts theory is not a caveat, so such problems are left out. */
+  public Meanings(Function<CitedFigure, Basis> bases, List<Problem> problems) {
+    this.source = bases;
+    this.problems =
+        problems.stream().filter(one -> one.severity() != Severity.CONTRADICTED).toList();
+  }
+
+  /** What a figure is, and how it was measured. */
+  public Basis basis(CitedFigure figure) {
+    return known.computeIfAbsent(figure, source);
+  }
+
+  /** Why the bundle is not valid, most severe problem first. */
+  public List<Problem> problems() {
+    return problems;
+  }
+
+  /** What limits a figure besides its own marks, in short phrases. */
+  public List<String> caveats(CitedFigure figure) {
+    return caveats(figure, problem -> true);
+  }
+
+  /** The same with only some of the problems. */
+  public List<String> caveats(CitedFigure figure, Predicate<Problem> wanted) {
+    Basis basis = basis(figure);
+    Set<String> caveats = new LinkedHashSet<>(basis.caveats());
+    for (Problem problem : problems.stream().filter(wanted).toList()) {
+      if (problem.failsCell()) {
+        caveats.add(
+            problem.label()
+                + (problem.scope().cell().equals(figure.id().cell()) ? "" : " in another cell"));
+      } else if (problem.concerns(basis)
+          && figure.marks().stream().noneMatch(mark -> mark == problem.mark())) {
+        caveats.add(problem.label());
+      }
+    }
+    return List.copyOf(caveats);
+  }
+}

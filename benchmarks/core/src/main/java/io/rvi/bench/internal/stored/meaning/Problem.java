@@ -1,0 +1,128 @@
+package io.rvi.bench.internal.stored.meaning;
+
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that limits a run's validity or decides its exit code.
+ *
+ * @param mark null if no mark names it
+ * @param label for citations: the text without its place and evidence
+ * @param text the reason that the manifest lists
+ */
+public record Problem(
+    Severity severity, Scope scope, @Nullable Mark mark, String label, String text) {
+  /** Marks that describe a whole cell, as opposed to the quality of one load. */
+  private static final Set<Mark> OF_CELLS =
+      EnumSet.of(
+          Mark.DEGRADED_PAIR,
+          Mark.ONE_JVM,
+          Mark.FAILED,
+          Mark.NOT_RUN,
+          Mark.PROMISE_BROKEN,
+          Mark.PROMISE_BROKEN_BY_LOSSES);
+
+  /**
+   * The figures that a problem concerns. An empty name stands for all.
+   *
+   * @param part an event or level of the experiment
+   * @param onlyUnderLoad whether figures of faults are unaffected
+   */
+  public record Scope(String experiment, String cell, String part, boolean onlyUnderLoad) {
+    /** Every measured figure. */
+    public static final Scope RUN = new Scope("", "", "", false);
+
+    /** Every figure of a steady load. */
+    public static final Scope LOADS = new Scope("", "", "", true);
+
+    private boolean covers(Basis basis) {
+      Basis.Subject subject = basis.subject();
+      return (experiment.isEmpty() || experiment.equals(subject.experiment()))
+          && (cell.isEmpty() || subject.cells().contains(cell))
+          && (part.isEmpty() || part.equals(subject.part()))
+          && (!onlyUnderLoad || basis.has(Basis.Trait.UNDER_LOAD));
+    }
+  }
+
+  /** What a manifest lists for these problems. */
+  public static List<String> reasons(List<Problem> problems) {
+    return problems.stream()
+        .filter(problem -> problem.severity() != Severity.CONTRADICTED)
+        .map(Problem::text)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Whether too few repetitions are all that limits a run. Manifests before version 3 store such a
+   * run as DEGRADED.
+   */
+  public static boolean onlyPreview(List<Problem> problems) {
+    return !problems.isEmpty()
+        && problems.stream()
+            .allMatch(
+                one ->
+                    one.severity == Severity.DEGRADED
+                        && one.mark == null
+                        && one.scope.cell().isEmpty()
+                        && one.scope.onlyUnderLoad());
+  }
+
+  /**
+   * Every problem in words. Those that only mark the quality of loads share a line for each mark.
+   */
+  public static List<String> lines(List<Problem> problems, Function<Mark, String> words) {
+    Map<Object, List<Problem>> groups = new LinkedHashMap<>();
+    for (Problem one : problems) {
+      boolean isShared =
+          one.marksLoad() && one.severity == Severity.DEGRADED && !one.scope.cell().isEmpty();
+      groups
+          .computeIfAbsent(
+              isShared ? Objects.requireNonNull(one.mark) : one.text, absent -> new ArrayList<>())
+          .add(one);
+    }
+    List<String> lines = new ArrayList<>();
+    groups.forEach(
+        (key, alike) ->
+            lines.add(
+                key instanceof Mark mark && alike.size() > 1
+                    ? alike.stream()
+                        .map(one -> one.scope.cell())
+                        .distinct()
+                        .collect(Collectors.joining(", ", "", ": " + words.apply(mark)))
+                    : key instanceof Mark only
+                        ? alike.get(0).text.replace(only.label(), words.apply(only))
+                        : alike.get(0).text));
+    return lines;
+  }
+
+  /** Whether a mark describes a whole cell. */
+  public static boolean isOfCell(Mark mark) {
+    return OF_CELLS.contains(mark);
+  }
+
+  /** Whether it is a mark on the quality of a load. */
+  public boolean marksLoad() {
+    return mark != null && !isOfCell(mark);
+  }
+
+  /** Whether a cell failed or was unsafe, which every citation of the bundle must mention. */
+  boolean failsCell() {
+    return !scope.cell().isEmpty() && (severity == Severity.UNSAFE || severity == Severity.INVALID);
+  }
+
+  boolean concerns(Basis basis) {
+    return basis.has(Basis.Trait.MEASURED)
+        && scope.covers(basis)
+        && !(marksLoad() && basis.has(Basis.Trait.OWN_MARKS));
+  }
+}

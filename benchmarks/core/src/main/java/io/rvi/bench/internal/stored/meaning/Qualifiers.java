@@ -1,0 +1,38 @@
+package io.rvi.bench.internal.stored.meaning;
+
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What the decision table and the figures' notes say in words, as values. Reports decide from
+ * these, so the words are free to change.
+ *
+ * @param preview whether the loads were repeated too rarely for intervals
+ * @param coldJvms whether the nodes ran without the optimizing compiler
+ * @param interruptions how often the run was resumed
+ * @param marks of each row of the decision table that has any, by cell name
+ * @param pooled the operations behind each pooled percentile, by figure id
+ */
+public record Qualifiers(
+    int version,
+    boolean preview,
+    boolean coldJvms,
+    int interruptions,
+    Map<String, List<Mark>> marks,
+    Map<String, Long> pooled) {
+  /** The format that is written. */
+  public static final int VERSION = 1;
+
+  /** Sorts the maps, so that the stored form is reproducible. */
+  public Qualifiers {
+    marks = new TreeMap<>(marks);
+    pooled = new TreeMap<>(pooled);
+  }
+
+  /** The marks of a cell. */
+  public List<Mark> marksOf(String cell) {
+    return marks.getOrDefault(cell, List.of());
+  }
+}

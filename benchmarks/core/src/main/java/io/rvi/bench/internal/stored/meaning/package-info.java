@@ -1,0 +1,8 @@
+/**
+ * Defines the records that say what a bundle's figures mean and what limits them. Code decides on
+ * their structured fields; their text is only for display. Start with {@code Meanings}.
+ */
+@NullMarked
+package io.rvi.bench.internal.stored.meaning;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,94 @@
+package io.rvi.bench.internal.stored.plan;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.floor.FloorSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Maps cells to their baselines, and names the baselines' findings. */
+public final class Floors {
+  /**
+   * The one-way link delay of the second protocol comparison. Waiting for all followers costs more
+   * than waiting for a majority only if their delays differ.
+   */
+  public static final String JITTER = "lognormal(0.5ms, 0.3)";
+
+  /** Accompanies the ratio between the two rules wherever it was measured over delayed links. */
+  public static final String CHOSEN_JITTER = "this ratio follows from the chosen jitter";
+
+  /** The same for links that the run did not delay. */
+  public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
+
+  private Floors() {}
+
+  /** The baseline of a cell. */
+  public static FloorSpec under(Cell cell) {
+    return of(Replication.of(cell), cell.replicas(), cell.flush(), cell.recordBytes());
+  }
+
+  /** The delay between a baseline's nodes; a single node has no links. */
+  public static Optional<Delay> delay(FloorSpec spec, Shape shape) {
+    return spec.replicas() > 1 ? Loads.delay(shape) : Optional.empty();
+  }
+
+  /** The name of a baseline's findings in the latency experiment. */
+  public static String name(FloorSpec spec, Shape shape) {
+    return delay(spec, shape).isPresent() ? delayedName(spec) : spec.name();
+  }
+
+  /** The name of a baseline's findings over the run's delayed links. */
+  public static String delayedName(FloorSpec spec) {
+    return spec.name() + "-delayed";
+  }
+
+  /** The name of a baseline's findings over {@link #JITTER}. */
+  public static String jitterName(FloorSpec spec) {
+    return spec.name() + "-jitter";
+  }
+
+  /**
+   * A cell's baselines under both rules, the one that waits for all first; one if they are the
+   * same.
+   */
+  public static List<FloorSpec> rules(Cell cell) {
+    return Stream.of(Replication.IN_SYNC_SET, Replication.MAJORITY)
+        .map(rule -> of(rule, cell.replicas(), cell.flush(), cell.recordBytes()))
+        .distinct()
+        .toList();
+  }
+
+  /** The name of a baseline's findings with slow followers. */
+  public static String name(FloorSpec spec, SlowLevel level) {
+    return spec.name() + "-" + level.label();
+  }
+
+  /** Whether the baseline ran over the cell's links; older bundles never delayed it. */
+  public static boolean sameLinks(Cell cell, Shape shape, Findings findings) {
+    String name = name(under(cell), shape);
+    return Loads.delay(shape, cell).isEmpty()
+        || findings.floors().stream().anyMatch(found -> found.floor().equals(name));
+  }
+
+  /** The successful runs of a cell's baseline in the latency experiment. */
+  public static List<FloorFinding> measured(Cell cell, Shape shape, Findings findings) {
+    String name = sameLinks(cell, shape, findings) ? name(under(cell), shape) : under(cell).name();
+    return findings.floors().stream()
+        .filter(found -> cell.declaresProtocol() && found.floor().equals(name))
+        .filter(found -> found.failure() == null)
+        .toList();
+  }
+
+  /** The baseline with the acknowledgement rule of a replication protocol. */
+  public static FloorSpec of(Replication replication, int replicas, Flush flush, int recordBytes) {
+    int acks = replication == Replication.IN_SYNC_SET ? replicas - 1 : replicas / 2;
+    return new FloorSpec(replicas, acks, flush, recordBytes);
+  }
+}

@@ -1,0 +1,55 @@
+package io.rvi.bench.internal.stored.plan;
+
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rates at which the latency experiment loads its clusters, in the order in which it does. */
+public enum LoadLevel {
+  /** The plan's own rate. */
+  BASE,
+  /** A higher rate, with the same length and rounds. */
+  HIGH;
+
+  /** The levels that a plan has. */
+  public static List<LoadLevel> of(Plan plan) {
+    return highRate(plan) == null ? List.of(BASE) : List.of(BASE, HIGH);
+  }
+
+  private static @Nullable Integer highRate(Plan plan) {
+    LoadScope scope = plan.load();
+    return scope == null ? null : scope.highRatePerSecond();
+  }
+
+  /** Its load in a plan that has this level. */
+  public Shape shape(Plan plan) {
+    return this == BASE
+        ? plan.shape()
+        : Loads.withRate(plan.shape(), Objects.requireNonNull(highRate(plan)));
+  }
+
+  /** Its load in one repetition; null if that has none. */
+  public @Nullable LoadFinding load(CellFinding found) {
+    return this == BASE ? found.load() : found.highRateLoad();
+  }
+
+  /** Its loads of a cell, one for each repetition that has one. */
+  public List<LoadFinding> loads(Findings findings, String cell) {
+    return findings.cells().stream()
+        .filter(found -> found.cell().equals(cell))
+        .flatMap(found -> Stream.ofNullable(load(found)))
+        .toList();
+  }
+
+  /** What sets its metrics and files apart from those of the base rate. */
+  public String prefix() {
+    return this == BASE ? "" : "high-rate.";
+  }
+}

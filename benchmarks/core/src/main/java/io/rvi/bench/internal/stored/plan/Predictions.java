@@ -1,0 +1,147 @@
+package io.rvi.bench.internal.stored.plan;
+
+import static io.rvi.bench.experiment.DecisionTable.Tolerance.NO_THEORY;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.Calibration;
+import io.rvi.bench.model.Delay;
+import io.rvi.bench.model.Outlook;
+import io.rvi.bench.model.Protocol;
+import io.rvi.bench.model.Scenario;
+import io.rvi.bench.model.Tolerance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Computes what theory predicts for a cell. */
+public final class Predictions {
+  /** Stands in for a leader service time of zero, because the model requires a positive one. */
+  private static final double NO_TIME_S = 1e-9;
+
+  /** Enough samples to keep the sampling error of a p99 within one percent. */
+  private static final int SAMPLES = 200_000;
+
+  /** The seed is fixed so that the same plan and calibration give the same predictions. */
+  private static final long SAMPLES_SEED = 1;
+
+  private Predictions() {}
+
+  /** The tolerance that a cell's protocol and settings promise. */
+  public static Tolerance tolerance(Cell cell) {
+    if (!cell.declaresProtocol()) {
+      return new Tolerance(NO_THEORY, NO_THEORY, NO_THEORY);
+    }
+    return Replication.of(cell) == Replication.IN_SYNC_SET
+        ? Tolerance.ofInSyncSet(cell.replicas(), cell.minInSync())
+        : Tolerance.ofMajority(cell.replicas());
+  }
+
+  /** The fewest replicas that may acknowledge a record, including the leader. */
+  public static int smallestAckSet(Cell cell) {
+    return cell.declaresProtocol() ? tolerance(cell).permanentLoss() + 1 : NO_THEORY;
+  }
+
+  /**
+   * Predicts a cell's latency for an implementation without overhead, from the round trips and
+   * fsyncs that were calibrated just before the run. Any measured excess comes from the
+   * implementation and from nodes that share CPUs. With delayed links there is no prediction if
+   * appends overlap, because bytes then queue behind earlier ones and their delays are no longer
+   * independent.
+   */
+  public static List<Prediction> latency(Cell cell, Shape shape, Calibration found) {
+    boolean isDelayed = Loads.delay(shape, cell).isPresent();
+    Workload workload = Loads.workload(shape);
+    boolean isEven = workload.rhythm() == Workload.Rhythm.CONSTANT;
+    if (!Loads.hasLoad(shape)
+        || !cell.declaresProtocol()
+        || workload.kind() != Workload.Kind.APPEND
+        || !Layouts.isSingle(shape)
+        || (isDelayed && !isEven)
+        || cell.topology() == Topology.EMBEDDED
+        || (isDelayed && Loads.appendsPerRoundTrip(shape) >= Loads.APART_BELOW)) {
+      return List.of();
+    }
+    Protocol protocol =
+        Replication.of(cell) == Replication.IN_SYNC_SET ? Protocol.IN_SYNC_SET : Protocol.MAJORITY;
+    Outlook.Latency latency =
+        Outlook.latency(
+            new Scenario.Load(
+                shape.ratePerSecond(),
+                cell.recordBytes(),
+                Scenario.Persistence.valueOf(cell.flush().name())),
+            new Scenario.Delays(
+                found.loopback().quantileUs(0.5) / 1e6,
+                NO_TIME_S,
+                isDelayed ? delayedTrip(shape, found) : found.loopback().delay(),
+                Double.MAX_VALUE,
+                found.fsync().delay(),
+                // If appends are evenly spaced and more than a round trip apart, each one finds the
+                // follower's fetch already waiting at the leader.
+                isDelayed),
+            protocol,
+            cell.replicas());
+    String links =
+        isDelayed ? ", links delayed " + shape.linkDelay() + ", one append at a time" : "";
+    String trips = cell.topology().isRemote() ? "round trips between hosts" : "loopback";
+    String basis = trips + " and fsync as calibrated" + links + ", no time of the implementation";
+    List<Prediction> predictions = new ArrayList<>();
+    if (latency.p50Ms() != null && latency.p99Ms() != null) {
+      predictions.add(new Prediction(cell.name(), "p50", digits(latency.p50Ms()), "ms", basis));
+      predictions.add(new Prediction(cell.name(), "p99", digits(latency.p99Ms()), "ms", basis));
+    }
+    return predictions;
+  }
+
+  /**
+   * The round trip between nodes in seconds: the calibrated one plus the delay in each direction.
+   */
+  private static Delay delayedTrip(Shape shape, Calibration found) {
+    Delay loopback = found.loopback().delay();
+    var oneWay = Loads.delay(shape).orElseThrow();
+    SplittableRandom random = new SplittableRandom(SAMPLES_SEED);
+    return Delay.ofSamples(
+        random
+            .doubles(SAMPLES)
+            .map(
+                u ->
+                    loopback.quantile(u)
+                        + (oneWay.sampleNs(random) + oneWay.sampleNs(random)) / 1e9)
+            .toArray());
+  }
+
+  private static double digits(double ms) {
+    return Math.round(ms * 1e4) / 1e4;
+  }
+
+  /** A cell's predictions for W, L, L_full and lost records. */
+  public static List<Prediction> of(Cell cell) {
+    Tolerance tolerance = tolerance(cell);
+    List<Prediction> predictions = new ArrayList<>();
+    String basis =
+        Replication.of(cell) == Replication.IN_SYNC_SET
+            ? "in-sync set: n - m, n = " + cell.replicas() + ", m = " + cell.minInSync()
+            : "majority: n - floor(n/2) - 1, n = " + cell.replicas();
+    if (cell.crashes()) {
+      predictions.add(new Prediction(cell.name(), "W", tolerance.writesResume(), "crashes", basis));
+      predictions.add(
+          new Prediction(
+              cell.name(), "lost", 0, "records", "a crash leaves the page cache and the disk"));
+    }
+    predictions.add(
+        new Prediction(
+            cell.name(), "L", tolerance.permanentLoss(), "losses", "n - 1 - W for one ack set"));
+    predictions.add(
+        new Prediction(
+            cell.name(),
+            "L_full",
+            tolerance.permanentLossFull(),
+            "losses",
+            "n - 1 once every replica has the record"));
+    return predictions;
+  }
+}

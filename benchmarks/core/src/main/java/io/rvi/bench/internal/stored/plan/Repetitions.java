@@ -1,0 +1,117 @@
+package io.rvi.bench.internal.stored.plan;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what each repetition of a cell consists of: a load, crashes, or both.
+ *
+ * @param usual the default number of fresh clusters per cell, 1 or more
+ * @param shape how each cluster is measured
+ * @param scope which cells get a load, and how often; null for all cells, {@code usual} times each
+ * @param crashedOnce the flush classes whose cells are crashed only in the first repetition
+ */
+public record Repetitions(
+    int usual, Shape shape, @Nullable LoadScope scope, Set<Flush> crashedOnce) {
+
+  /** The repetitions of a plan. */
+  public static Repetitions of(Plan plan) {
+    // A crash leaves the page cache intact, so further flush classes only confirm the first.
+    Set<Flush> further =
+        plan.cells().stream()
+            .filter(cell -> Rules.of(plan).crashesEveryFlushClass() && cell.crashes())
+            .map(Cell::flush)
+            .distinct()
+            .skip(1)
+            .collect(Collectors.toSet());
+    return new Repetitions(plan.repetitions(), plan.shape(), plan.load(), further);
+  }
+
+  /** The highest number of repetitions that any cell has. */
+  public int most() {
+    return Math.max(usual, scope == null ? 0 : scope.repetitions());
+  }
+
+  /** The number of repetitions with a load, for the cells that get one. */
+  public int underLoad() {
+    return scope == null ? usual : scope.repetitions();
+  }
+
+  /** Whether any repetition puts the cell under load. */
+  public boolean loads(Cell cell) {
+    return Loads.hasLoad(shape) && (scope == null || scope.cells().contains(cell.name()));
+  }
+
+  /** Whether a cell has this repetition. */
+  public boolean has(Cell cell, int fork) {
+    return (scope == null && !crashedOnce.contains(cell.flush()))
+        ? fork < usual
+        : loads(cell, fork) || crashes(cell, fork);
+  }
+
+  /** Whether this repetition puts the cell under load. */
+  public boolean loads(Cell cell, int fork) {
+    return loads(cell) && fork < underLoad();
+  }
+
+  /**
+   * Whether the baseline is measured around this repetition's loads. If loads are repeated more
+   * than {@code usual} times, only that many repetitions have baselines, spread evenly over the
+   * run.
+   */
+  public boolean hasBaselines(int fork) {
+    int loads = underLoad();
+    return usual >= loads
+        || IntStream.range(0, usual).anyMatch(i -> fork == (2 * i + 1) * loads / (2 * usual));
+  }
+
+  /** Whether this repetition kills the cell's replicas. */
+  public boolean crashes(Cell cell, int fork) {
+    return cell.crashes() && fork < (crashedOnce.contains(cell.flush()) ? 1 : usual);
+  }
+
+  /**
+   * Whether loads run as separate steps, in which cells of different replica counts share a
+   * cluster.
+   */
+  public boolean sharesClusters() {
+    return shape.rounds() != null;
+  }
+
+  /** A copy of the step that has crashes only if this repetition has them. */
+  public Step.CellStep step(Step.CellStep step) {
+    Cell cell = step.cell();
+    return new Step.CellStep(withCrashes(cell, crashes(cell, step.fork())), step.fork());
+  }
+
+  /**
+   * The shape of a step. It has no load if this repetition has none or runs it in a separate step.
+   */
+  public Shape shape(Step.CellStep step) {
+    return loads(step.cell(), step.fork()) && !sharesClusters()
+        ? shape
+        : Loads.withMeasured(shape, Duration.ZERO);
+  }
+
+  /** A copy of the cell with crash trials turned on or off. */
+  public static Cell withCrashes(Cell c, boolean killed) {
+    return new Cell(
+        c.backend(),
+        c.replicas(),
+        c.flush(),
+        c.recordBytes(),
+        c.topology(),
+        c.settings(),
+        killed,
+        c.declaration());
+  }
+}

@@ -1,0 +1,163 @@
+package io.rvi.bench.internal.stored.plan;
+
+import io.rvi.bench.experiment.Plan;
+
+/**
+ * What differs between the {@linkplain Plan#RULES rules versions}. A bundle is always derived under
+ * the version that recorded it. Only a change to a stored value or to the order of steps needs a
+ * new version; a new figure or column does not.
+ */
+public record Rules(int version) {
+  /** The rules that a plan was made under. */
+  public static Rules of(Plan plan) {
+    return new Rules(plan.rules());
+  }
+
+  /** Whether figures have their own marks. */
+  public boolean marksFigures() {
+    return version >= 2;
+  }
+
+  /**
+   * Whether a warm-up may adapt its length, instead of starting with a fixed time at full speed.
+   */
+  public boolean adaptsWarmUp() {
+    return version >= 2;
+  }
+
+  /** Whether claims are judged for each backend, not for each protocol. */
+  public boolean judgesClaimsPerBackend() {
+    return version >= 3;
+  }
+
+  /** Whether a claim's direction and size get verdicts of their own. */
+  public boolean separatesDirectionAndSize() {
+    return version >= 4;
+  }
+
+  /** Whether the claims on slow followers take ISR's own timeout keys into account. */
+  public boolean readsNativeLagLimit() {
+    return version >= 4;
+  }
+
+  /** Whether loss counts refer only to the records acknowledged before the last fault. */
+  public boolean countsRecordsAtRisk() {
+    return version >= 5;
+  }
+
+  /** Whether outage trials record their detection timer, so that their means compare. */
+  public boolean recordsTimers() {
+    return version >= 5;
+  }
+
+  /** Whether CPU time per record allows for the operations of each round's lead-in. */
+  public boolean correctsCpuForLeadIn() {
+    return version >= 5;
+  }
+
+  /** Whether only {@code repetitions} of the loads' repetitions have baselines, spread evenly. */
+  public boolean limitsBaselines() {
+    return version >= 5;
+  }
+
+  /** Whether flush classes follow each other in the same JVMs, which pairing replaced. */
+  public boolean renewsNodes() {
+    return version >= 5 && !pairsLoads();
+  }
+
+  /** Whether failures are measured before the loads, whose warm-ups take minutes. */
+  public boolean runsFailuresFirst() {
+    return version >= 6;
+  }
+
+  /** Whether writes count as stopped only on evidence, not after a timeout. */
+  public boolean needsStopEvidence() {
+    return version >= 6;
+  }
+
+  /** Whether loads are measured in slices, on clusters that are alive together. */
+  public boolean pairsLoads() {
+    return version >= 7;
+  }
+
+  /** Whether the clusters of all flush classes run together in the same JVMs. */
+  public boolean sharesJvms() {
+    return version >= 8;
+  }
+
+  /** Whether every flush class has crash trials, not only the first. */
+  public boolean crashesEveryFlushClass() {
+    return version >= 8;
+  }
+
+  /** Whether pauses that are too short for a p99 of their own are pooled. */
+  public boolean poolsPauses() {
+    return version >= 8;
+  }
+
+  /** Whether a rate sweep's own clusters decide if it is a preview. */
+  public boolean judgesSweepsAlone() {
+    return version >= 8;
+  }
+
+  /** Whether other experiments may use a latency repetition's JVMs after it. */
+  public boolean reusesLatencyJvms() {
+    return version >= 9;
+  }
+
+  /** Whether high rates are timed in groups, and each cluster has a limit of its own. */
+  public boolean groupsHighRates() {
+    return version >= 9;
+  }
+
+  /** Whether a median gets an interval from as few repetitions as a paired ratio. */
+  public boolean usesStudentIntervals() {
+    return version >= 9;
+  }
+
+  /** Whether a preview in one JVM warms its flush classes together and shortens its baselines. */
+  public boolean shortensPreviews() {
+    return version >= 10;
+  }
+
+  /**
+   * Whether means of few trials get Student's intervals, and short rate steps and stalls that equal
+   * the control are marked.
+   */
+  public boolean limitsClaimsToSamples() {
+    return version >= 11;
+  }
+
+  /** Whether a deployment's failures hit clusters of their own, which run without C2. */
+  public boolean separatesDeploymentFailures() {
+    return version >= 11;
+  }
+
+  /**
+   * Whether a zone trial of so many replicas lost the fullest of three zones. Before version 12,
+   * every node had a zone of its own.
+   */
+  public boolean losesWholeZone(int replicas) {
+    return version >= 12 || replicas <= Layouts.ZONES;
+  }
+
+  /** Whether a preview in one JVM crashed all replica counts of a backend on one cluster. */
+  public boolean sharesCrashClusters() {
+    return shortensPreviews() && version < 13;
+  }
+
+  /** Whether the preset brief halts nodes in the client's JVM, after it has measured latency. */
+  public boolean haltsNodesInBrief() {
+    return version >= 13;
+  }
+
+  /** Whether a follower's power loss and the leader's crash have a fixed order, and do not race. */
+  public boolean ordersFailures() {
+    return version >= 14;
+  }
+
+  /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */
+  public boolean observesRecovery() {
+    return version >= 11;
+  }
+}

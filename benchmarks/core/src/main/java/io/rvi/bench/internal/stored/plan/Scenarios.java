@@ -1,0 +1,88 @@
+package io.rvi.bench.internal.stored.plan;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.OutageEvent;
+
+/** What the events of trials do to a cluster. */
+public final class Scenarios {
+  private Scenarios() {}
+
+  /**
+   * How many replicas, including the leader, acknowledge the records at risk. The others are down
+   * at that time.
+   */
+  public static int acknowledging(DurabilityEvent event, Cell cell) {
+    return acknowledging(event, cell.replicas(), cell.minInSync());
+  }
+
+  private static int acknowledging(DurabilityEvent event, int replicas, int minInSync) {
+    return switch (event) {
+      case FOLLOWER, LEADER, ALL, TRUNCATION -> replicas;
+      // Fewer than min.insync.replicas would acknowledge nothing.
+      case ACK_SET, ACKER_WITH_LAGGARDS, ACKER_LAST ->
+          Math.max(replicas / 2 + 1, Math.min(replicas, minInSync));
+      case LAST_STANDING, UNCLEAN_ELECTION -> 1;
+    };
+  }
+
+  /** Whether one acknowledging follower loses power while the other replicas only crash. */
+  public static boolean mixesFailures(DurabilityEvent event) {
+    return event == DurabilityEvent.ACKER_WITH_LAGGARDS || event == DurabilityEvent.ACKER_LAST;
+  }
+
+  /** The whole scenario in words, which start in lower case. */
+  public static String describe(DurabilityEvent event, int replicas, int minInSync, Rules rules) {
+    return switch (event) {
+      case FOLLOWER -> "a follower loses power";
+      case LEADER -> "the leader loses power";
+      case ACK_SET -> "all that acknowledged lose power";
+      case ALL -> "all replicas lose power";
+      case ACKER_WITH_LAGGARDS, ACKER_LAST -> onePowerLoss(event, replicas, minInSync, rules);
+      case LAST_STANDING -> "the last in-sync replica loses power";
+      case UNCLEAN_ELECTION -> "unclean election (unsafe setting)";
+      case TRUNCATION -> "truncation to the high watermark (unsafe)";
+    };
+  }
+
+  /** An event's name within a sentence. */
+  public static String describe(OutageEvent event) {
+    return switch (event) {
+      case NONE -> "no failure";
+      case LEADER_KILL -> "leader crash";
+      case FOLLOWER_KILL -> "follower crash";
+      case CONTROLLER_KILL -> "controller crash";
+      case LEADER_ISOLATED -> "full leader partition";
+      case LEADER_CUT_OFF -> "leader partition from other servers";
+      case LEADER_PAUSED -> "leader freeze";
+      case LEADER_STOP -> "graceful leader stop";
+      case ROLLING_RESTART -> "rolling restart (longest single gap)";
+      case ZOOKEEPER_SERVER_LOST -> "loss of one ZooKeeper server";
+      case ZOOKEEPER_QUORUM_LOST -> "loss of ZooKeeper's quorum";
+      case QUORUM_AND_FOLLOWER_LOST -> "loss of ZooKeeper's quorum and a follower";
+    };
+  }
+
+  private static String onePowerLoss(
+      DurabilityEvent event, int replicas, int minInSync, Rules rules) {
+    int down = replicas - acknowledging(event, replicas, minInSync);
+    String before =
+        switch (down) {
+          case 0 -> "";
+          case 1 -> "one follower is down, ";
+          default -> down + " followers are down, ";
+        };
+    boolean isPair = replicas - down == 2;
+    if (event == DurabilityEvent.ACKER_LAST) {
+      return before
+          + (isPair ? "the leader crashes" : "all but one follower crash")
+          + ", and then the last follower loses power";
+    }
+    String victim = down == 0 ? "one follower" : isPair ? "the other" : "another";
+    String crash = isPair ? "the leader crashes" : "the other replicas crash";
+    return before
+        + victim
+        + " loses power, and "
+        + (rules.ordersFailures() ? "then " + crash : crash + " at the same time");
+  }
+}

@@ -1,0 +1,94 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.load.floor.FloorSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A baseline among the clusters of a repetition. */
+public final class BaselineTarget implements LoadTarget {
+  private final SlicedBaseline baseline;
+  private final Path work;
+  private final int fork;
+  private int set;
+
+  /** {@code work} is an existing directory beside the clusters' data. */
+  public BaselineTarget(SlicedBaseline baseline, Path work, int fork) {
+    this.baseline = baseline;
+    this.work = work;
+    this.fork = fork;
+  }
+
+  /**
+   * The baselines of these cells on their own links. With the fewest replicas at which the rules
+   * differ, the first flush class also runs over links with jitter, unless the links are delayed
+   * already.
+   */
+  public static List<SlicedBaseline> under(List<Cell> cells, Shape shape, long seed) {
+    List<SlicedBaseline> baselines = new ArrayList<>();
+    Flush first = Collections.min(cells.stream().map(Cell::flush).toList());
+    int fewest =
+        cells.stream()
+            .filter(cell -> cell.flush() == first && Floors.rules(cell).size() > 1)
+            .mapToInt(Cell::replicas)
+            .min()
+            .orElse(0);
+    for (List<FloorSpec> rules : cells.stream().map(Floors::rules).distinct().toList()) {
+      baselines.add(new SlicedBaseline(rules, shape, false, seed));
+      if (rules.get(0).replicas() == fewest
+          && rules.get(0).flush() == first
+          && shape.linkDelay() == null) {
+        baselines.add(new SlicedBaseline(rules, shape, true, seed));
+      }
+    }
+    return baselines;
+  }
+
+  @Override
+  public String name() {
+    return "the baselines";
+  }
+
+  @Override
+  public Flush flush() {
+    return baseline.widest().flush();
+  }
+
+  @Override
+  public int replicas() {
+    return baseline.widest().replicas();
+  }
+
+  @Override
+  public MemoryBudget.Need need() {
+    return MemoryBudget.Need.ofBaseline(replicas());
+  }
+
+  @Override
+  public void start(int number) throws IOException, InterruptedException {
+    set = number;
+    baseline.start(work);
+  }
+
+  @Override
+  public List<StepWork> latencySlices() {
+    return baseline.slices();
+  }
+
+  @Override
+  public void close() {
+    baseline.close();
+  }
+
+  @Override
+  public void record(FindingsLog found, @Nullable String failure) {
+    found.floors.addAll(baseline.findings(fork, set, failure));
+  }
+}

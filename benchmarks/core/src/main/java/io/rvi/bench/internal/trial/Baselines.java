@@ -1,0 +1,283 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.cell.SlowLevels;
+import io.rvi.bench.internal.host.Child;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.floor.BaselineFaults;
+import io.rvi.bench.load.floor.FloorSpec;
+import io.rvi.bench.load.floor.RunningFloor;
+import io.rvi.bench.load.floor.SaturatedFloor;
+import io.rvi.bench.stats.SampleSize;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Measures the bare-socket baseline under a backend's conditions: the same rate, arrivals, link
+ * proxies and slow followers. No cluster may run meanwhile. Failures are recorded in the findings.
+ */
+public final class Baselines {
+  static final Duration WARM_UP = Duration.ofMillis(300);
+  static final Duration PROXIED_WARM_UP = Duration.ofMillis(1_500);
+  static final Duration CLOSED = Duration.ofMillis(200);
+
+  /**
+   * The warm-up for JMH's longer measurements. A baseline is a few loops, which compile quickly.
+   */
+  private static final Duration LONG_WARM_UP = Duration.ofSeconds(3);
+
+  private static final Duration LONG_WARM_UP_MAX = Duration.ofSeconds(15);
+
+  /** Takes the proxies through their timer path during the warm-up, at nearly full speed. */
+  static final Delay WARM_DELAY = new Delay.Constant(20_000);
+
+  /** Typical time to start and warm the processes, without and with proxies. */
+  static final double SETUP_S = 1.7;
+
+  static final double PROXIED_SETUP_S = 3;
+
+  /** Samples to take where latencies spread widely: under random delays or slow followers. */
+  private static final int SPREAD_SAMPLES = 500;
+
+  private static final double LEVEL_MIN_S = 5;
+
+  private final Path base;
+
+  /** {@code base} is an existing directory on the file system that holds the cells' data. */
+  public Baselines(Path base) {
+    this.base = base;
+  }
+
+  /** The baseline of a plan without rounds; otherwise see {@link SlicedBaseline}. */
+  public FloorFinding measure(Step.FloorStep step, Shape shape, long seed)
+      throws InterruptedException {
+    FloorSpec spec = step.spec();
+    String name = Floors.name(spec, shape);
+    Arrivals arrivals = Loads.arrivals(shape, seed);
+    Delay delay = Floors.delay(spec, shape).orElse(Delay.NONE);
+    boolean proxied = Floors.delay(spec, shape).isPresent();
+
+    try {
+      return run(
+          spec,
+          new Setup(seed, proxied, proxied ? PROXIED_WARM_UP : WARM_UP, CLOSED),
+          (floor, faults, closed) -> {
+            faults.delay(proxied ? spec.replicas() - 1 : 0, delay);
+            LoadResult paced = floor.paced(arrivals, length(shape, arrivals, delay), () -> {});
+            return finding(name, step.fork(), closed, paced, 2 * delay.meanNs());
+          });
+    } catch (IOException | LabException e) {
+      return failed(name, step.fork(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** One finding per delay or pause level, under the acknowledgement rule of the step's cell. */
+  public List<FloorFinding> measure(Step.SlowStep step, SlowPlan plan, long seed)
+      throws InterruptedException {
+    List<SlowLevel> levels = levels(step);
+    List<FloorFinding> found = new ArrayList<>();
+    if (levels.isEmpty()) {
+      return found;
+    }
+    FloorSpec spec = Floors.under(step.cell());
+    try {
+      return run(
+          spec,
+          new Setup(seed, true, PROXIED_WARM_UP, CLOSED),
+          (floor, faults, closed) -> {
+            for (SlowLevel level : levels) {
+              LoadResult paced = slowed(floor, faults, level, plan);
+              found.add(
+                  finding(
+                      Floors.name(spec, level), step.fork(), closed, paced, 2e6 * level.millis()));
+            }
+            return found;
+          });
+    } catch (IOException | LabException e) {
+      for (SlowLevel level : levels.subList(found.size(), levels.size())) {
+        String why = String.valueOf(e.getMessage());
+        found.add(failed(Floors.name(spec, level), step.fork(), why));
+      }
+    }
+    return found;
+  }
+
+  /** A cell's baseline under an open loop. */
+  public LoadResult paced(Cell cell, double ratePerSecond, Duration measured)
+      throws IOException, InterruptedException {
+    return run(
+        Floors.under(cell),
+        new Setup(0, false, LONG_WARM_UP, CLOSED),
+        (floor, faults, closed) ->
+            floor.paced(new Arrivals.Constant(ratePerSecond), measured, () -> {}));
+  }
+
+  /** A cell's baseline with one append in flight, in nanoseconds. */
+  Histogram closed(Cell cell, Duration warmUp, Duration measured)
+      throws IOException, InterruptedException {
+    Duration enough = warmUp.compareTo(LONG_WARM_UP_MAX) < 0 ? warmUp : LONG_WARM_UP_MAX;
+    return run(
+        Floors.under(cell),
+        new Setup(0, false, enough, measured),
+        (floor, faults, closed) -> closed);
+  }
+
+  /** Payloads a second with a full pipeline. */
+  double saturated(FloorSpec spec, int inFlight, Duration measured) throws IOException {
+    return SaturatedFloor.perSecond(spec, inFlight, base, LONG_WARM_UP, measured);
+  }
+
+  /** The expected duration of a step's baseline. */
+  public static double seconds(Step.FloorStep step, Shape shape) {
+    Delay delay = Floors.delay(step.spec(), shape).orElse(Delay.NONE);
+    return (delay.equals(Delay.NONE) ? SETUP_S : PROXIED_SETUP_S)
+        + length(shape, new Arrivals.Constant(shape.ratePerSecond()), delay).toMillis() / 1e3;
+  }
+
+  /** The expected duration of a step's slowed baselines. */
+  public static double seconds(Step.SlowStep step, SlowPlan plan) {
+    long millis =
+        levels(step).stream()
+            .mapToLong(level -> length(plan).toMillis() + SlowLevels.addedRoundTripMs(level))
+            .sum();
+    return millis == 0 ? 0 : PROXIED_SETUP_S + millis / 1e3;
+  }
+
+  /** A cut link tests failure detection, which the baseline does not have. */
+  private static List<SlowLevel> levels(Step.SlowStep step) {
+    return step.levels().stream()
+        .filter(level -> step.cell().declaresProtocol() && level.kind() != SlowLevel.Kind.LINK_CUT)
+        .toList();
+  }
+
+  /** How a baseline starts: its warm-up, then a closed loop of the given length. */
+  private record Setup(long seed, boolean isProxied, Duration warmUp, Duration closed) {}
+
+  /** What is measured on a warm baseline, given the latencies of its closed loop. */
+  private interface Work<T> {
+    T on(RunningFloor floor, BaselineFaults faults, Histogram closed)
+        throws IOException, InterruptedException;
+  }
+
+  private <T> T run(FloorSpec spec, Setup setup, Work<T> work)
+      throws IOException, InterruptedException {
+    int links = setup.isProxied() ? spec.replicas() - 1 : 0;
+    try (LocalHost local = new LocalHost();
+        BaselineFaults faults = new BaselineFaults(setup.seed());
+        RunningFloor floor =
+            new RunningFloor(
+                spec,
+                Fleet.placesOr(local.place(base)),
+                setup.isProxied() ? faults::proxy : RunningFloor.DIRECT)) {
+      faults.delay(links, WARM_DELAY);
+      floor.warmUp(setup.warmUp());
+      faults.delay(links, Delay.NONE);
+      return work.on(floor, faults, floor.closed(setup.closed()));
+    }
+  }
+
+  private static LoadResult slowed(
+      RunningFloor floor, BaselineFaults faults, SlowLevel level, SlowPlan plan)
+      throws IOException, InterruptedException {
+    Arrivals arrivals = new Arrivals.Constant(plan.ratePerSecond());
+    Duration length = length(plan);
+    if (level.kind() == SlowLevel.Kind.PAUSES) {
+      List<Child> victims = floor.followers().subList(0, level.followers());
+      return floor.paced(arrivals, length, () -> pauseRepeatedly(victims, level.millis(), length));
+    }
+    faults.delay(level.followers(), new Delay.Constant(level.millis() * 1_000_000));
+    LoadResult paced = floor.paced(arrivals, length, () -> {});
+    faults.delay(level.followers(), Delay.NONE);
+    // A majority did not wait for the delayed bytes, and they must not hold up the next level.
+    Thread.sleep(SlowLevels.addedRoundTripMs(level));
+    return paced;
+  }
+
+  private static void pauseRepeatedly(List<Child> victims, long millis, Duration length)
+      throws InterruptedException {
+    long startNs = System.nanoTime();
+    for (long atNs = 0; atNs < length.toNanos(); atNs += SlowLevels.PAUSE_EVERY_NS) {
+      TimeUnit.NANOSECONDS.sleep(startNs + atNs - System.nanoTime());
+      BaselineFaults.pause(victims, millis);
+    }
+  }
+
+  /** One second, or what a median needs; no longer than the backend is measured. */
+  private static Duration length(Shape shape, Arrivals arrivals, Delay delay) {
+    double ns = 1e9;
+    Arrivals.Schedule schedule = arrivals.schedule();
+    for (int i = 0; i < SampleSize.carriedFrom(0.5); i++) {
+      ns = Math.max(ns, schedule.nextNs() + 1.0);
+    }
+    if (!(delay instanceof Delay.Constant)) {
+      // A link draws a new delay only when the last one is over: closer samples are correlated.
+      ns = Math.max(ns, SPREAD_SAMPLES * Math.max(1e9 / shape.ratePerSecond(), delay.meanNs()));
+    }
+    return Duration.ofNanos(Math.min((long) ns, shape.measured().toNanos()));
+  }
+
+  /** Whole pause periods; no longer than the backend's level. */
+  private static Duration length(SlowPlan plan) {
+    long seconds = (long) Math.ceil(Math.max(LEVEL_MIN_S, SPREAD_SAMPLES / plan.ratePerSecond()));
+    return Duration.ofMillis(Math.min(1_000 * seconds, plan.length().toMillis()));
+  }
+
+  private static FloorFinding finding(
+      String name, int fork, Histogram closed, LoadResult paced, double injectedNs) {
+    return finding(
+        name, fork, closed, paced, injectedNs, paced.plan().measured(), paced.saturated());
+  }
+
+  /** {@code stretch} is how long the load ran at a time, and so how long a queue could grow. */
+  static FloorFinding finding(
+      String name,
+      int fork,
+      Histogram closed,
+      LoadResult paced,
+      double injectedNs,
+      Duration stretch,
+      boolean missedRate) {
+    if (paced.intended() == 0) {
+      return failed(name, fork, "no append was due; raise the rate or the duration");
+    }
+    long p50Ns = paced.percentile(0.5).valueNs();
+    // A short load also looks saturated when it merely ends with a round trip in flight. A real
+    // shortfall builds a queue, and the median append waits for half of it.
+    double queueNs = (1 - LoadResult.SATURATED_BELOW) * stretch.toNanos() / 2;
+    if (missedRate && p50Ns > 2 * injectedNs + queueNs) {
+      return failed(name, fork, "could not sustain the rate; lower it");
+    }
+    return new FloorFinding(
+        name,
+        fork,
+        closed.getValueAtPercentile(50),
+        closed.getValueAtPercentile(99),
+        p50Ns,
+        closed.getTotalCount(),
+        null,
+        paced.percentile(0.99).valueNs(),
+        paced.intended());
+  }
+
+  /** A baseline that could not be measured. */
+  public static FloorFinding failed(String floor, int fork, String why) {
+    return new FloorFinding(floor, fork, 0, 0, 0, 0, "floor: " + Fleet.redact(why), 0L, 0L);
+  }
+}

@@ -1,0 +1,401 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.api.LogException;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadBytes;
+import io.rvi.bench.experiment.LoadConditions;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.RawFiles;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.ClosedLoop;
+import io.rvi.bench.load.ClosedLoopPlan;
+import io.rvi.bench.load.LoadClock;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Rounds;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The loads of one shape on one topic: an open loop for latency and a full pipeline for throughput.
+ * The caller warms the cluster and then runs the rounds, between those of other topics.
+ */
+public final class LoadTrial implements AutoCloseable {
+  public static final String TOPIC = "load";
+
+  /** This fraction of a round at full speed is not counted. */
+  private static final int SATURATION_LEAD_IN_PART = 3;
+
+  /** Over delayed links a full pipeline completes in waves, and a rate needs many of them. */
+  private static final int SATURATION_ROUND_TRIPS = 30;
+
+  /** The same for the time that an append waits in the deeper pipeline of several partitions. */
+  private static final int SATURATION_WAITS = 9;
+
+  private static final int BURST_ROUND_TRIPS = 8;
+  private static final int BURST_WAITS = 4;
+
+  private static final int OWN_QUANTILES = 200;
+  private static final double PERCENT = 100;
+
+  /** An open loop overflows when it is this many seconds of its rate behind. */
+  private static final int BEHIND_MAX_S = 5;
+
+  /** Reading every thread's CPU time takes milliseconds, which must not show in the p99. */
+  private static final long WATCH_AHEAD_NS = 50_000_000;
+
+  private final Cluster cluster;
+  private final Shape shape;
+  private final Duration deadline;
+  private final Duration roundTrip;
+  private final long seed;
+  private final TopicClients clients;
+  private final int inFlight;
+  private final Operation append;
+  private final WorkloadOperations asked;
+  private final LoadWatch watch;
+  private final LoadAudit latencyAudit;
+  private final LoadAudit throughputAudit;
+  private final List<LoadResult> rounds = new ArrayList<>();
+  private final List<LoadResult> receipts = new ArrayList<>();
+  private final List<ClosedLoop.Result> saturations = new ArrayList<>();
+  private long startEpochMs;
+  private long sent;
+  private Duration pipelineWait = Duration.ZERO;
+  private @Nullable List<Long> ownNs;
+  private LoadFinding.@Nullable Audit latencyFound;
+  private boolean keepsSlowest;
+  private Optional<Throwable> latencyError = Optional.empty();
+  private Optional<Throwable> throughputError = Optional.empty();
+  private LoadFindings.@Nullable Slicing slicing;
+
+  /** Prepares loads on an existing topic. */
+  public LoadTrial(Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed)
+      throws StartException, TrialException, InterruptedException {
+    this(cluster, clients, cell, shape, seed, 1);
+  }
+
+  /**
+   * Prepares loads with {@code group} appends per operation. Above 1, only a sample is read back.
+   */
+  public LoadTrial(
+      Cluster cluster, TopicClients clients, Cell cell, Shape shape, long seed, int group)
+      throws StartException, TrialException, InterruptedException {
+    this.cluster = cluster;
+    this.shape = shape;
+    this.deadline = CellSettings.deadline(cell);
+    this.roundTrip =
+        Duration.ofNanos(
+            Loads.delay(shape, cell).map(delay -> Math.round(2 * delay.meanNs())).orElse(0L));
+    this.seed = seed;
+    this.clients = clients;
+    this.inFlight = Layouts.inFlight(LoadFigures.PIPELINE_DEPTH, clients.layout(), cell);
+    this.append = clients::append;
+    this.watch = new LoadWatch(cluster, clients.topic());
+    LoadAudit.Extent extent = group > 1 ? LoadAudit.Extent.SAMPLE : LoadAudit.Extent.ALL;
+    this.latencyAudit = new LoadAudit(cluster, clients, cell, extent, seed);
+    this.throughputAudit = new LoadAudit(cluster, clients, cell, LoadAudit.Extent.SAMPLE, seed);
+    this.asked =
+        group > 1
+            ? WorkloadOperations.groups(group, clients)
+            : WorkloadOperations.of(Loads.workload(shape).kind(), cluster, clients);
+  }
+
+  /** Stores the slowest times if there are too few for a p99, so that repetitions can be pooled. */
+  public void keepSlowest() {
+    keepsSlowest = true;
+  }
+
+  /** Stores its rounds as slices of a set of loads that take turns. */
+  public void joinSet(int number) {
+    slicing = new LoadFindings.Slicing(number, 1);
+  }
+
+  /** Stores its only round as consecutive slices, so that repetitions can show a common trend. */
+  public void keepParts(int count) {
+    slicing = new LoadFindings.Slicing(0, count);
+  }
+
+  /** Starts a period without load, after the last round. */
+  public void beginIdle() throws IOException {
+    watch.start();
+  }
+
+  /** Ends that period, and records the replicas' CPU time in it. */
+  public void endIdle() throws IOException {
+    watch.countIdle();
+  }
+
+  /** A warm-up load with one operation in flight. */
+  public WarmUpLoad closedLoop() {
+    return WarmUpLoad.closedLoop(asked, deadline);
+  }
+
+  /** A warm-up load at the measured rate. */
+  public WarmUpLoad openLoop() {
+    return WarmUpLoad.openLoop(asked, arrivals(), deadline);
+  }
+
+  /** A warm-up load at full speed. */
+  public WarmUpLoad saturation() {
+    WarmUpLoad bursts =
+        WarmUpLoad.saturation(append, inFlight, deadline)
+            .lasting(roundTrip.multipliedBy(BURST_ROUND_TRIPS));
+    if (inFlight == LoadFigures.PIPELINE_DEPTH) {
+      return bursts;
+    }
+    return new WarmUpLoad(
+        bursts.name(),
+        length -> {
+          WarmUpLoad.Sample sample =
+              bursts.lasting(pipelineWait.multipliedBy(BURST_WAITS)).driver().run(length);
+          // A burst that acknowledged nothing in its time was shorter than the wait.
+          pipelineWait = sample.operations() == 0 ? length : Duration.ofNanos(sample.p50Ns());
+          return sample;
+        });
+  }
+
+  /**
+   * Measures append latency before links are delayed. This is the implementation's overhead, which
+   * a prediction from the links alone lacks.
+   */
+  public void measureOwnTime() throws InterruptedException {
+    OpenLoopPlan plan = plan(shape.warmUp(), Loads.ownTime(shape));
+    Histogram response;
+    try (LoadAudit.Round audited = latencyAudit.begin()) {
+      response = new OpenLoop(plan, append, LoadClock.system()).run().response(Outcome.COMMITTED);
+      latencyAudit.keep(audited.finish());
+    }
+    ownNs =
+        IntStream.range(0, OWN_QUANTILES)
+            .mapToObj(i -> response.getValueAtPercentile(PERCENT * (i + 0.5) / OWN_QUANTILES))
+            .toList();
+  }
+
+  /**
+   * Runs one round of the open loop, and repeats it within a limit if a replica drops out. Returns
+   * the operations of the attempt that counts.
+   */
+  public OperationLog latencyRound() throws TrialException, IOException, InterruptedException {
+    for (int before = rounds.size(); rounds.size() == before; ) {
+      sent += attemptRound().size();
+    }
+    return rounds.get(rounds.size() - 1).operations();
+  }
+
+  /** The appends of all latency rounds, repeated ones included. */
+  public long sent() {
+    return sent;
+  }
+
+  private OperationLog attemptRound() throws TrialException, IOException, InterruptedException {
+    clients.awaitConsumers(deadline);
+    if (rounds.isEmpty()) {
+      watch.beforeFirstRound();
+      startEpochMs = System.currentTimeMillis();
+    }
+    OpenLoopPlan plan = plan(perRound(shape.warmUp()), perRound(shape.measured()));
+    clients.startTiming();
+    boolean isLeadInShort = plan.warmUp().toNanos() < WATCH_AHEAD_NS;
+    if (isLeadInShort) {
+      watch.start();
+    }
+    try (LoadAudit.Round audited = latencyAudit.begin();
+        RunningLoad running = RunningLoad.start(plan, asked)) {
+      int unwatched = isLeadInShort ? 0 : watchBeforeCounting(running.loop(), plan);
+      LoadResult round = running.await();
+      LoadWatch.End end = watch.end();
+      List<String> dropouts = audited.finish();
+      // A failed append always counts, whatever caused it.
+      boolean counts =
+          round.counts().of(Outcome.COMMITTED) < round.intended()
+              || !latencyAudit.repeats(dropouts);
+      if (counts) {
+        watch.count(end, round.operations().size() - unwatched);
+        rounds.add(round);
+        latencyError = latencyError.or(running.loop()::firstError);
+        latencyAudit.keep(dropouts);
+      }
+      ClusterWarmUp.requireAllNodes(cluster);
+      if (!counts) {
+        latencyAudit.awaitReturn(dropouts);
+      }
+      ReceiveTimes received = clients.stopTiming(deadline);
+      if (counts && clients.layout().consumers() > 0) {
+        receipts.add(new LoadResult(plan, running.loop().timedTo(received::of), round.sender()));
+      }
+      return round.operations();
+    }
+  }
+
+  /** Starts the watch late in the lead-in, and returns the number of appends before that. */
+  private int watchBeforeCounting(OpenLoop loop, OpenLoopPlan plan)
+      throws IOException, InterruptedException {
+    LoadClock clock = LoadClock.system();
+    clock.parkUntil(clock.nowNs() + plan.warmUp().toNanos() - loop.elapsedNs() - WATCH_AHEAD_NS);
+    watch.start();
+    return loop.operations().size();
+  }
+
+  /** Runs one round at full speed, and repeats it within a limit if a replica drops out. */
+  public void throughputRound() throws TrialException, InterruptedException {
+    Duration length =
+        Collections.max(
+            List.of(
+                shape.saturation().dividedBy(Loads.throughputRounds(shape)),
+                roundTrip.multipliedBy(SATURATION_ROUND_TRIPS),
+                pipelineWait.multipliedBy(SATURATION_WAITS)));
+    Duration leadIn = length.dividedBy(SATURATION_LEAD_IN_PART);
+    ClosedLoopPlan plan = new ClosedLoopPlan(inFlight, leadIn, length.minus(leadIn), deadline);
+    for (int before = saturations.size(); saturations.size() == before; ) {
+      try (LoadAudit.Round audited = throughputAudit.begin()) {
+        ClosedLoop loop = new ClosedLoop(plan, append);
+        ClosedLoop.Result round = loop.saturate();
+        List<String> dropouts = audited.finish();
+        clients.awaitConsumers(deadline);
+        ClusterWarmUp.requireAllNodes(cluster);
+        if (round.counts().failures() == 0 && throughputAudit.repeats(dropouts)) {
+          throughputAudit.awaitReturn(dropouts);
+        } else {
+          saturations.add(round);
+          throughputError = throughputError.or(loop::firstError);
+          throughputAudit.keep(dropouts);
+        }
+      }
+    }
+  }
+
+  /**
+   * Reads the records of the latency rounds back, unless that has been done. Call it before further
+   * load lets retention delete them; otherwise {@link #finish} does it.
+   */
+  public LoadFinding.Audit readLatencyBack() throws InterruptedException {
+    if (latencyFound == null) {
+      latencyFound = latencyAudit.readBack();
+    }
+    return latencyFound;
+  }
+
+  /**
+   * Joins the rounds, reads their records back, and writes their raw files.
+   *
+   * @param name of the files of operations, without their extensions
+   * @param pauseLogs where the JVMs' pause logs go
+   * @throws TrialException when a load committed nothing
+   */
+  public LoadFinding finish(
+      RawFiles raw,
+      Step step,
+      String name,
+      LoadWatch.Place pauseLogs,
+      WarmUpCurve warmUp,
+      @Nullable WarmUpCurve throughputWarmUp,
+      @Nullable LoadBytes bytes)
+      throws TrialException, IOException, InterruptedException {
+    Rounds all = new Rounds(rounds);
+    LoadResult load = all.joined(plan(shape.warmUp(), shape.measured()));
+    new LoadFiles(load, startEpochMs).write(raw, step, name, List.of());
+    Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+    for (ClosedLoop.Result round : saturations) {
+      round.counts().byOutcome().forEach((how, count) -> counts.merge(how, count, Long::sum));
+    }
+    double throughput =
+        saturations.stream().mapToDouble(ClosedLoop.Result::committedPerSecond).average().orElse(0);
+    if (all.achievedPerSecond() == 0 && load.counts().of(Outcome.COMMITTED) == 0) {
+      throw nothingCommitted("the open loop", load.counts(), latencyError);
+    }
+    if (!saturations.isEmpty() && throughput == 0) {
+      throw nothingCommitted("the load at full speed", new OutcomeCounts(counts), throughputError);
+    }
+    LoadConditions conditions = watch.conditions(load.sender(), pauseLogs);
+    return new LoadFinding(
+        load.plan().arrivals().ratePerSecond(),
+        all.achievedPerSecond(),
+        load.percentile(0.5),
+        load.percentile(0.99),
+        load.percentile(0.999),
+        load.service(Outcome.COMMITTED).getValueAtPercentile(50),
+        load.latenessNs(0.99),
+        load.counts(),
+        all.saturated(),
+        load.senderLate(),
+        !load.steady(),
+        throughput,
+        new OutcomeCounts(counts),
+        conditions,
+        bytes,
+        ownNs,
+        warmUp,
+        throughputWarmUp,
+        receipts.isEmpty()
+            ? null
+            : LoadFindings.endToEnd(
+                new Rounds(receipts),
+                load.plan(),
+                slicing,
+                keepsSlowest,
+                raw.file(step, name + Layouts.END_TO_END_FILE)),
+        keepsSlowest ? LoadFindings.slowest(load) : null,
+        readLatencyBack(),
+        saturations.isEmpty() ? null : throughputAudit.readBack(),
+        LoadFindings.slices(slicing, all, watch.cpu()));
+  }
+
+  private static TrialException nothingCommitted(
+      String load, OutcomeCounts counts, Optional<Throwable> error) {
+    String cause =
+        error
+            .map(e -> e instanceof CompletionException && e.getCause() != null ? e.getCause() : e)
+            .map(e -> "the first error was: " + (e instanceof LogException ? e.getMessage() : e))
+            .orElse(
+                "none ended in time, so check the disk of the work directory or measure longer");
+    return new TrialException(
+        load + " committed nothing (" + counts.failures() + " operations failed); " + cause, null);
+  }
+
+  private Duration perRound(Duration whole) {
+    return whole.dividedBy(Loads.rounds(shape));
+  }
+
+  /** Random arrivals differ from round to round. */
+  private Arrivals arrivals() {
+    return Loads.arrivals(shape, seed + rounds.size());
+  }
+
+  private OpenLoopPlan plan(Duration uncounted, Duration counted) {
+    int inFlightMax = (int) Math.ceil(BEHIND_MAX_S * shape.ratePerSecond());
+    return new OpenLoopPlan(arrivals(), uncounted, counted, inFlightMax, deadline);
+  }
+
+  @Override
+  public void close() {
+    asked.close();
+  }
+}

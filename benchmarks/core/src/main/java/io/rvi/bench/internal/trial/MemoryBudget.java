@@ -1,0 +1,138 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.host.Host;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which clusters and baselines fit into memory together.
+ *
+ * @param kernels of the machines that get the first, second and further nodes of a cluster, in turn
+ * @param ownHeapBytes what nodes inside this JVM share
+ */
+public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
+  /** The off-heap memory of a JVM. */
+  public static final long BESIDE_HEAP_BYTES = 200L << 20;
+
+  /** The rest is for the client, the page cache and the system. */
+  private static final double USABLE_SHARE = 0.8;
+
+  private static final long SERVICE_BYTES = 300L << 20;
+  private static final long BASELINE_NODE_BYTES = 64L << 20;
+  public static final long EMBEDDED_NODE_BYTES = 100L << 20;
+  private static final Logger LOG = LoggerFactory.getLogger(MemoryBudget.class);
+
+  /**
+   * The memory that a cluster or baseline needs.
+   *
+   * @param serviceBytes the memory of ZooKeeper or the controllers, counted on the first machine
+   */
+  public record Need(int nodes, long nodeBytes, long serviceBytes, boolean isEmbedded) {
+    /** The memory that a cell's cluster needs. */
+    public static Need of(ClusterSpec spec, Cell cell) {
+      if (spec.topology() == Topology.EMBEDDED) {
+        return new Need(spec.nodes(), EMBEDDED_NODE_BYTES, 0, true);
+      }
+      boolean hasService = cell.declaration().zooKeeper() || cell.has(Cell.Trait.CONTROLLERS);
+      return new Need(
+          spec.nodes(),
+          ownEstimate(cell).orElse(((long) spec.jvm().heapMiB() << 20) + BESIDE_HEAP_BYTES),
+          hasService ? SERVICE_BYTES * spec.services().zooKeeperServers() : 0,
+          false);
+    }
+
+    /** The backend's own estimate for one node, if the heap size does not bound its memory. */
+    public static OptionalLong ownEstimate(Cell cell) {
+      return Lab.backend(cell.backend()) instanceof ServerBackend backend
+          ? backend.memoryBytes(
+              Settings.resolve(backend.settings(), cell.settings()), cell.recordBytes())
+          : OptionalLong.empty();
+    }
+
+    /** The memory that a baseline needs. */
+    public static Need ofBaseline(int nodes) {
+      return new Need(nodes, BASELINE_NODE_BYTES, 0, false);
+    }
+  }
+
+  /** The run's hosts, or else this machine. */
+  public static MemoryBudget here() {
+    List<Host.Kernel> hosts =
+        Fleet.current().hosts().stream().map(host -> host.place().host().kernel()).toList();
+    return new MemoryBudget(
+        hosts.isEmpty() ? List.of(new LocalHost().kernel()) : hosts,
+        Runtime.getRuntime().maxMemory());
+  }
+
+  /**
+   * Splits items into sets that fit, keeping their order.
+   *
+   * @param partings a set that is too large is split by the first of these keys, its parts by the
+   *     next, and at last into single items
+   */
+  public <T> List<List<T>> split(
+      List<T> items, Function<T, Need> need, List<Function<T, ?>> partings) {
+    List<List<T>> sets = parts(items, need, partings);
+    if (sets.size() > 1) {
+      LOG.warn(
+          "memory is short, so clusters run in {} sets, one after another; lower nodeHeap or replicas to pair them all",
+          sets.size());
+    }
+    return sets;
+  }
+
+  private <T> List<List<T>> parts(
+      List<T> items, Function<T, Need> need, List<Function<T, ?>> partings) {
+    if (fit(items.stream().map(need).toList())) {
+      return List.of(items);
+    }
+    if (partings.isEmpty()) {
+      return items.stream().map(List::of).toList();
+    }
+    return Groups.by(items, partings.get(0)).stream()
+        .flatMap(part -> parts(part, need, partings.subList(1, partings.size())).stream())
+        .toList();
+  }
+
+  /** Whether these can be alive together. */
+  public boolean fit(List<Need> needs) {
+    long heapBytes =
+        needs.stream()
+            .filter(Need::isEmbedded)
+            .mapToLong(one -> one.nodes() * one.nodeBytes())
+            .sum();
+    return heapBytes <= ownHeapBytes
+        && memoryNeeded(needs).entrySet().stream()
+            .allMatch(one -> one.getValue() <= one.getKey().memoryBytes());
+  }
+
+  /** The memory that each machine must have for these to be alive together. */
+  public Map<Host.Kernel, Long> memoryNeeded(List<Need> needs) {
+    Map<Host.Kernel, Long> used = new HashMap<>();
+    for (Need need : needs) {
+      if (need.isEmbedded()) {
+        continue;
+      }
+      used.merge(kernels.get(0), need.serviceBytes(), Long::sum);
+      for (int node = 0; node < need.nodes(); node++) {
+        used.merge(kernels.get(node % kernels.size()), need.nodeBytes(), Long::sum);
+      }
+    }
+    used.replaceAll((kernel, bytes) -> (long) Math.ceil(bytes / USABLE_SHARE));
+    return used;
+  }
+}

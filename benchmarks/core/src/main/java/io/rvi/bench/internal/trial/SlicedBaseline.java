@@ -1,0 +1,191 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.host.LocalHost;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.Rounds;
+import io.rvi.bench.load.floor.BaselineFaults;
+import io.rvi.bench.load.floor.FloorSpec;
+import io.rvi.bench.load.floor.RunningFloor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A baseline that takes the same slices as the backends. One set of processes serves both
+ * acknowledgement rules, so that nothing else differs between them.
+ */
+public final class SlicedBaseline {
+  /** In a shorter slice, the queue of a real shortfall is no longer than a single fsync. */
+  private static final Duration JUDGED_MIN = Duration.ofMillis(500);
+
+  private final Shape shape;
+  private final long seed;
+  private final boolean hasJitter;
+  private final List<FloorSpec> specs;
+  private final Delay delay;
+  private Function<FloorSpec, String> names;
+  private int setUpDivisor = 1;
+  private final OpenResources held = new OpenResources();
+  private final List<Rule> rules = new ArrayList<>();
+
+  private record Rule(
+      FloorSpec spec, RunningFloor floor, Histogram closed, List<LoadResult> rounds) {}
+
+  /**
+   * Starts nothing yet.
+   *
+   * @param specs as {@link Floors#rules} gives them
+   * @param hasJitter whether it runs over {@link Floors#JITTER} instead of the shape's links
+   */
+  public SlicedBaseline(List<FloorSpec> specs, Shape shape, boolean hasJitter, long seed) {
+    this.specs = List.copyOf(specs);
+    this.shape = shape;
+    this.hasJitter = hasJitter;
+    this.seed = seed;
+    this.delay =
+        hasJitter
+            ? Delay.parse(Floors.JITTER)
+            : Floors.delay(specs.get(0), shape).orElse(Delay.NONE);
+    this.names = hasJitter ? Floors::jitterName : spec -> Floors.name(spec, shape);
+  }
+
+  /** Gives its findings other names than those of the latency experiment. */
+  public SlicedBaseline named(Function<FloorSpec, String> others) {
+    names = others;
+    return this;
+  }
+
+  /** Shortens its set-up for a preview of medians. The warm-up keeps its minimum of operations. */
+  public void setUpBriefly() {
+    setUpDivisor = 3;
+  }
+
+  /** The rule that waits for all followers. */
+  public FloorSpec widest() {
+    return specs.get(0);
+  }
+
+  private boolean isProxied() {
+    return hasJitter || Floors.delay(widest(), shape).isPresent();
+  }
+
+  /** The expected duration of all its work. A brief set-up starts its processes no sooner. */
+  public double seconds() {
+    return (isProxied() ? Baselines.PROXIED_SETUP_S : Baselines.SETUP_S) / Math.sqrt(setUpDivisor)
+        + specs.size() * Estimates.seconds(shape.warmUp().plus(shape.measured()));
+  }
+
+  /**
+   * Starts and warms the processes; {@code base} is an existing directory beside the cells' data.
+   */
+  public void start(Path base) throws IOException, InterruptedException {
+    int links = isProxied() ? widest().replicas() - 1 : 0;
+    LocalHost local = held.add(new LocalHost());
+    BaselineFaults faults = held.add(new BaselineFaults(seed));
+    RunningFloor floor =
+        held.add(
+            new RunningFloor(
+                widest(),
+                Fleet.placesOr(local.place(base)),
+                isProxied() ? faults::proxy : RunningFloor.DIRECT));
+    faults.delay(links, Baselines.WARM_DELAY);
+    for (FloorSpec spec : specs) {
+      floor.waitFor(spec.acks());
+      floor.warmUp(
+          (isProxied() ? Baselines.PROXIED_WARM_UP : Baselines.WARM_UP)
+              .dividedBy((long) setUpDivisor * specs.size()));
+    }
+    faults.delay(links, Delay.NONE);
+    Duration closed = Baselines.CLOSED.dividedBy(setUpDivisor);
+    for (FloorSpec spec : specs) {
+      floor.waitFor(spec.acks());
+      boolean isLast = rules.size() == specs.size() - 1;
+      rules.add(
+          new Rule(
+              spec,
+              floor,
+              isLast ? floor.closed(closed) : floor.backToBack(closed),
+              new ArrayList<>()));
+    }
+    faults.delay(links, delay);
+  }
+
+  /** One load for each rule; each call of it takes a slice. */
+  public List<StepWork> slices() {
+    return rules.stream().<StepWork>map(rule -> () -> slice(rule)).toList();
+  }
+
+  private void slice(Rule rule) throws IOException, InterruptedException {
+    int rounds = Loads.rounds(shape);
+    rule.floor().waitFor(rule.spec().acks());
+    rule.rounds()
+        .add(
+            rule.floor()
+                .paced(
+                    Loads.arrivals(shape, seed + rule.rounds().size()),
+                    shape.warmUp().dividedBy(rounds),
+                    shape.measured().dividedBy(rounds),
+                    () -> {}));
+  }
+
+  /** One finding for each rule. */
+  public List<FloorFinding> findings(int fork, int set, @Nullable String failure) {
+    return failure != null
+        ? specs.stream().map(spec -> Baselines.failed(names.apply(spec), fork, failure)).toList()
+        : rules.stream().map(rule -> finding(rule, fork, set)).toList();
+  }
+
+  private FloorFinding finding(Rule rule, int fork, int set) {
+    Rounds rounds = new Rounds(rule.rounds());
+    OpenLoopPlan each = rule.rounds().get(0).plan();
+    LoadResult joined =
+        rounds.joined(
+            new OpenLoopPlan(
+                each.arrivals(),
+                shape.warmUp(),
+                shape.measured(),
+                each.inFlightMax(),
+                each.deadline()));
+    FloorFinding all =
+        Baselines.finding(
+            names.apply(rule.spec()),
+            fork,
+            rule.closed(),
+            joined,
+            2 * delay.meanNs(),
+            Collections.max(List.of(each.measured(), JUDGED_MIN)),
+            rounds.saturated());
+    return all.failure() != null
+        ? all
+        : new FloorFinding(
+            all.floor(),
+            fork,
+            all.closedP50Ns(),
+            all.closedP99Ns(),
+            all.pacedP50Ns(),
+            all.operations(),
+            null,
+            all.pacedP99Ns(),
+            all.pacedOperations(),
+            LoadFindings.slices(new LoadFindings.Slicing(set, 1), rounds, null),
+            LoadFindings.slowest(joined));
+  }
+
+  /** Ends the processes. */
+  public void close() {
+    held.close();
+  }
+}

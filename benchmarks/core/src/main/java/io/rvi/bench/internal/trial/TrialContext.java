@@ -1,0 +1,61 @@
+package io.rvi.bench.internal.trial;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RawFiles;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Lab;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * What every trial is given.
+ *
+ * @param work an existing directory on the file system of the nodes' data
+ * @param tuning applies the run's JVM and service settings to a cluster
+ * @param phases told what a long trial does from now on, for progress lines
+ */
+public record TrialContext(
+    Lab lab,
+    Path work,
+    UnaryOperator<ClusterSpec> tuning,
+    RawFiles raw,
+    long seed,
+    FindingsLog found,
+    Consumer<String> phases) {
+  /** The cluster to start for a cell. */
+  public ClusterSpec spec(Cell cell) {
+    return tuning.apply(CellCluster.spec(cell));
+  }
+
+  /** The same for a load during which no leader may move. */
+  public ClusterSpec steadySpec(Cell cell) {
+    return Topics.withOwnBalancing(spec(cell), Duration.ZERO);
+  }
+
+  /** Where a trial writes a raw file. */
+  public Path file(Plan.Extra trial, String name) {
+    try {
+      return raw.file(new Step.CellStep(trial.cell(), trial.fork()), name);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Writes a trial's finding to the bundle as JSON. */
+  public void store(Plan.Extra trial, Record finding) {
+    try {
+      Files.writeString(file(trial, trial.experiment() + ".json"), RunFiles.write(finding));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.Section;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Everything that is derived from a run's plan, findings and raw files.
+ *
+ * @param figures the run's numbers with their ids
+ * @param curves further figures, from which the charts are drawn
+ * @param tables the other files of {@code derived/}, by name; see {@link DerivedTables}
+ */
+public record Derived(
+    DecisionTable table,
+    List<CitedFigure> figures,
+    List<CitedFigure> curves,
+    Map<String, String> tables) {
+  public Derived {
+    figures = List.copyOf(figures);
+    curves = List.copyOf(curves);
+    tables = Collections.unmodifiableMap(new LinkedHashMap<>(tables));
+  }
+
+  /**
+   * Derives the data of a run.
+   *
+   * @param directory the bundle directory that holds the raw files
+   * @throws IOException if a raw file cannot be read or is malformed
+   */
+  public static Derived of(Path directory, Plan plan, Findings findings) throws IOException {
+    return new RunReport(new RunData(plan, findings, directory)).derive();
+  }
+
+  /**
+   * Writes the files of {@code derived/}.
+   *
+   * @param writer the writer of a sealed bundle
+   * @throws BundleException if a file cannot be written
+   */
+  public void write(BundleWriter writer) throws BundleException {
+    writer.add(Section.DERIVED, "decision-table.json", RunFiles.write(table));
+    FigureFiles.write(figures, writer);
+    FigureFiles.writeCurves(curves, writer);
+    for (Map.Entry<String, String> file : tables.entrySet()) {
+      writer.add(Section.DERIVED, file.getKey(), file.getValue());
+    }
+  }
+}

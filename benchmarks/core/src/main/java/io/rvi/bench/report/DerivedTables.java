@@ -1,0 +1,57 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.figures.RunData;
+import java.util.Map;
+
+/**
+ * The data files for failure tolerance, outages, durability, slow followers, rates and claims. Each
+ * CSV file has one row per cell, event type or trial. The files depend only on the plan and the
+ * findings, so they can be regenerated and compared.
+ */
+public final class DerivedTables {
+  /** One row per cell: W, L and L_full, measured and in theory. */
+  public static final String TOLERANCE = "tolerance.csv";
+
+  /** One row per crash or disk-loss trial. */
+  public static final String TOLERANCE_TRIALS = "tolerance-trials.csv";
+
+  /** One row per cell and outage event type. */
+  public static final String OUTAGES = "outages.csv";
+
+  /** One row per outage trial. */
+  public static final String OUTAGE_TRIALS = "outage-trials.csv";
+
+  /** One row per cell and event: the records lost to power losses and unsafe settings. */
+  public static final String DURABILITY = "durability.csv";
+
+  /** One row per durability trial. */
+  public static final String DURABILITY_TRIALS = "durability-trials.csv";
+
+  /** One row per cell and level: the effect of slow followers, pauses and a cut link. */
+  public static final String SLOW = "slow.csv";
+
+  /** One row per cluster and level. */
+  public static final String SLOW_TRIALS = "slow-trials.csv";
+
+  /** One row per cell and rate: latency against offered rate. */
+  public static final String RATES = "rates.csv";
+
+  /** The rows of {@link #RATES} as JSON, with the highest rate that each cell sustained. */
+  public static final String RATES_JSON = "rates.json";
+
+  /** One row per cluster and rate. */
+  public static final String RATE_TRIALS = "rate-trials.csv";
+
+  /** The run's verdict on each claim. */
+  public static final String CLAIMS = "claims.json";
+
+  private DerivedTables() {}
+
+  /** The files' texts by their names in {@code derived/}. Files without rows are left out. */
+  public static Map<String, String> of(Plan plan, Findings findings) {
+    return new RunReport(new RunData(plan, findings, null)).files();
+  }
+}

@@ -1,0 +1,63 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The files that a figure comes from.
+ *
+ * @param derived the file of the bundle that holds its value
+ * @param raw the findings and raw samples that the value is derived from; only the plan for a
+ *     theoretical value
+ */
+public record Provenance(String derived, List<String> raw) {
+
+  public Provenance {
+    raw = List.copyOf(raw);
+  }
+
+  /**
+   * Traces a figure.
+   *
+   * @throws BundleException when the bundle cannot be read, or does not hold the figure
+   */
+  public static Provenance of(Bundle bundle, CitedFigure figure) throws BundleException {
+    return new Provenance(derived(bundle, figure), raw(bundle, figure));
+  }
+
+  private static String derived(Bundle bundle, CitedFigure figure) throws BundleException {
+    for (String path : FigureFiles.JSON_PATHS) {
+      if (bundle.figures(path).stream().anyMatch(one -> one.id().equals(figure.id()))) {
+        return path;
+      }
+    }
+    throw new BundleException("bundle " + bundle.id() + " does not hold " + figure.id(), null);
+  }
+
+  private static List<String> raw(Bundle bundle, CitedFigure figure) throws BundleException {
+    FigureId id = figure.id();
+    List<String> sources = new ArrayList<>();
+    RunReport.reports().forEach(report -> sources.addAll(report.sources(id)));
+    for (String step : List.of(id.cell(), id.experiment() + "-" + id.cell())) {
+      sources.add(RawCheck.files(step, Pattern.quote(id.experiment()) + "\\..*"));
+    }
+    if (sources.contains(RunJson.PLAN_PATH)) {
+      return List.of(RunJson.PLAN_PATH);
+    }
+    List<String> raw = new ArrayList<>(bundle.files(RunJson.FINDINGS_PATH));
+    for (String source : sources) {
+      bundle.files("").stream()
+          .filter(Pattern.compile(source).asMatchPredicate())
+          .forEach(raw::add);
+    }
+    return raw.stream().distinct().toList();
+  }
+}

@@ -1,0 +1,67 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Meanings;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Section;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Regenerates the tables, figures, verdicts and report of a finished bundle in place, so that it
+ * benefits from a later version's analysis. The raw data, the digest and the result ids do not
+ * change. Neither does the validity, which was decided under the rules that the plan records.
+ */
+public final class Renewal {
+  private Renewal() {}
+
+  /**
+   * Regenerates a bundle's derived files and report.
+   *
+   * @param bundle a complete and unmodified bundle
+   * @throws BundleException if it is incomplete, modified or has no findings; it is left unchanged
+   * @throws IOException if a raw file cannot be read; the bundle is left unchanged
+   */
+  public static void of(Bundle bundle) throws IOException {
+    List<String> complaints = bundle.verify();
+    if (!complaints.isEmpty() || !bundle.has(RunJson.FINDINGS_PATH)) {
+      throw BundleException.damaged(
+          "bundle "
+              + bundle.id()
+              + " cannot be derived anew: "
+              + (complaints.isEmpty()
+                  ? "it has no " + RunJson.FINDINGS_PATH
+                  : String.join("; ", complaints)),
+          null);
+    }
+    RunReport run = RunReport.of(bundle);
+    Derived derived = run.derive();
+    Conditions.Standing standing = StoredReport.standing(bundle);
+    // A bundle without basis.json keeps inferred bases, which allow for its version's defects.
+    boolean hasBases = bundle.has(MeaningFiles.BASIS);
+    Meanings meanings =
+        hasBases
+            ? MeaningFiles.of(run.bases(), MeaningFiles.problems(bundle))
+            : MeaningFiles.of(bundle);
+    // A dry run, so that a report that cannot be rendered leaves the bundle untouched.
+    run.render(derived, standing, meanings);
+    BundleWriter writer = BundleWriter.reopen(bundle);
+    derived.write(writer);
+    if (hasBases) {
+      MeaningFiles.writeBases(writer, run.bases());
+    }
+    if (bundle.has(MeaningFiles.QUALIFIERS)) {
+      MeaningFiles.writeQualifiers(writer, run.qualifiers(figure -> true));
+    }
+    // Some tables are read from derived/, so the report that is kept must be rendered after it.
+    for (Map.Entry<String, String> file : run.render(derived, standing, meanings).entrySet()) {
+      writer.add(Section.REPORT, file.getKey(), file.getValue());
+    }
+    writer.close(bundle.validity(), bundle.reasons());
+  }
+}

@@ -1,0 +1,39 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lays out cells in left- or right-aligned columns, two spaces apart. */
+public final class TextTable {
+
+  private final List<Boolean> flushRight;
+  private final List<List<String>> rows = new ArrayList<>();
+
+  /**
+   * Creates an empty table.
+   *
+   * @param flushRight for each column, whether it is right-aligned
+   */
+  public TextTable(List<Boolean> flushRight) {
+    this.flushRight = List.copyOf(flushRight);
+  }
+
+  /**
+   * Adds a row.
+   *
+   * @param cells one per column; control characters become spaces
+   * @throws IllegalArgumentException if the number of cells is wrong
+   */
+  public void add(List<String> cells) {
+    if (cells.size() != flushRight.size()) {
+      throw new IllegalArgumentException(cells + " for " + flushRight.size() + " columns");
+    }
+    rows.add(List.copyOf(cells));
+  }
+
+  /** The rendered lines, without trailing spaces. */
+  public List<String> lines() {
+    return TextRenderer.align(rows, flushRight);
+  }
+}

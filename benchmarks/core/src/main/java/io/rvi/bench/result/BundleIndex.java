@@ -1,0 +1,340 @@
+package io.rvi.bench.result;
+
+import io.rvi.bench.internal.stored.Integrity;
+import io.rvi.bench.internal.stored.Places;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Lists all complete bundles of one directory, in {@code index.json} for programs and in a table
+ * between two marker comments in {@code README.md} for people. Both lists are derived from the
+ * bundles and from the superseded markers in {@code index.json}, so they can be regenerated and
+ * compared.
+ *
+ * <p>Bundles without a readable manifest are left out, so a killed run does not make the index
+ * stale.
+ *
+ * <p>In a directory with a file named {@code PUBLISHED}, the index lists the published bundles. The
+ * directory may hold other bundles, which are not listed until {@link #update} is called.
+ */
+public final class BundleIndex {
+  /** The list for programs. */
+  public static final String JSON_NAME = "index.json";
+
+  /** The list for people. */
+  public static final String README_NAME = "README.md";
+
+  private static final String PUBLISHED_NAME = "PUBLISHED";
+
+  private static final String BEGIN = "<!-- INDEX: begin. Written by rvi run; do not edit. -->";
+  private static final String END = "<!-- INDEX: end -->";
+
+  /** The start of a newly created README. */
+  private static final String TITLE = "# Result bundles\n\n";
+
+  private final Path root;
+
+  private record Entry(
+      Bundle bundle, Manifest manifest, boolean isCold, @Nullable String successor) {}
+
+  /**
+   * The index of a directory.
+   *
+   * @param root the directory of bundles
+   */
+  public BundleIndex(Path root) {
+    this.root = root;
+  }
+
+  /**
+   * Rewrites both lists, each atomically. The README's other text and the superseded markers are
+   * kept.
+   *
+   * @throws BundleException if a file cannot be read or written, or a bundle's entry would come
+   *     from a file that has changed
+   */
+  public void update() throws BundleException {
+    write(entries(Successors.read(root)));
+  }
+
+  /** Like {@link #update}, but it adds no bundle to an index of published ones. */
+  public void refresh() throws BundleException {
+    write(expected(Successors.read(root)));
+  }
+
+  /**
+   * The ids of the bundles that this directory publishes; empty if it is not marked as a directory
+   * of published bundles, or has no index yet.
+   *
+   * @throws BundleException when the index is damaged
+   */
+  public Optional<Set<String>> published() throws BundleException {
+    if (!Files.exists(root.resolve(PUBLISHED_NAME)) || !exists()) {
+      return Optional.empty();
+    }
+    Path file = root.resolve(JSON_NAME);
+    try {
+      JsonNode index = Json.parse(Files.readString(file).replaceFirst("^\uFEFF", ""));
+      return Optional.of(Set.copyOf(index.path("bundles").findValuesAsString("id")));
+    } catch (IOException e) {
+      throw new BundleException("cannot read " + file + ": " + e.getMessage(), e);
+    } catch (IllegalArgumentException e) {
+      throw BundleException.damaged(file + ": " + e.getMessage() + "; restore the original", e);
+    }
+  }
+
+  /** The entries that the index must have. */
+  private List<Entry> expected(Successors successors) throws BundleException {
+    return expected(successors, Set.of());
+  }
+
+  /** The same, with the bundles of some further ids. */
+  private List<Entry> expected(Successors successors, Set<String> added) throws BundleException {
+    Optional<Set<String>> published = published();
+    return entries(successors).stream()
+        .filter(
+            entry ->
+                added.contains(entry.manifest().id())
+                    || published.map(ids -> ids.contains(entry.manifest().id())).orElse(true))
+        .toList();
+  }
+
+  /**
+   * Marks bundles as superseded, replacing any earlier mark, and writes both lists.
+   *
+   * @throws IllegalArgumentException when a bundle is not in this index, the successor is INVALID,
+   *     or a bundle would supersede itself; nothing is written then
+   */
+  public void supersede(List<Bundle> older, Bundle successor) throws BundleException {
+    String successorKey = key(successor);
+    if (successor.validity() == Validity.INVALID) {
+      throw new IllegalArgumentException(
+          "bundle " + successor.id() + " is INVALID; choose a successor that can be cited");
+    }
+    Successors successors = Successors.read(root);
+    for (Bundle bundle : older) {
+      String key = key(bundle);
+      successors.put(key, successorKey);
+      if (key.equals(successorKey)) {
+        throw new IllegalArgumentException("bundle " + bundle.id() + " cannot supersede itself");
+      }
+      if (successors.isCircular(key)) {
+        throw new IllegalArgumentException(
+            ("bundle " + bundle.id() + " already supersedes " + successor.id())
+                + ("; first run rvi index with --reinstate " + successor.id()));
+      }
+    }
+    Set<String> named = new HashSet<>(Set.of(successor.id()));
+    older.forEach(bundle -> named.add(bundle.id()));
+    write(expected(successors, named));
+  }
+
+  /**
+   * Removes the marks of superseded bundles, and writes both lists.
+   *
+   * @throws IllegalArgumentException when a bundle is not in this index
+   */
+  public void reinstate(List<Bundle> bundles) throws BundleException {
+    Successors successors = Successors.read(root);
+    for (Bundle bundle : bundles) {
+      successors.remove(key(bundle));
+    }
+    write(expected(successors));
+  }
+
+  private String key(Bundle bundle) throws BundleException {
+    return bundle
+        .manifest()
+        .map(Manifest::key)
+        .filter(keys(entries(new Successors()))::contains)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    (bundle.directory() + " is not a complete bundle in " + root)
+                        + "; choose the directory with -o DIR"));
+  }
+
+  private void write(List<Entry> entries) throws BundleException {
+    Places.requireOutsideClosedBundles(root);
+    for (Entry entry : entries) {
+      // Otherwise the index would give an edited manifest a new seal.
+      Integrity.checkSummary(entry.bundle());
+    }
+    byte[] json = json(entries);
+    BundleSchemas.check(JSON_NAME, json);
+    try {
+      AtomicFile.write(root.resolve(JSON_NAME), json);
+      AtomicFile.write(
+          root.resolve(README_NAME),
+          withTable(readme(), table(entries)).getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new BundleException("index of " + root + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Whether the directory has an index. */
+  public boolean exists() {
+    return Files.exists(root.resolve(JSON_NAME));
+  }
+
+  /**
+   * Compares the lists with the bundles.
+   *
+   * @return the differences, each naming its file; empty if both lists are as {@link #refresh}
+   *     would write them, or if there is no index
+   * @throws BundleException if a file cannot be read
+   */
+  public List<String> verify() throws BundleException {
+    if (!exists()) {
+      return List.of();
+    }
+    Successors successors;
+    List<Entry> entries;
+    try {
+      successors = Successors.read(root);
+      entries = expected(successors);
+    } catch (BundleException e) {
+      if (!e.isDamaged()) {
+        throw e;
+      }
+      return List.of(String.valueOf(e.getMessage()));
+    }
+    List<String> findings = new ArrayList<>(successors.problems(keys(entries)));
+    try {
+      // No hash covers these two files, so their line endings do not matter.
+      String stored =
+          new String(Files.readAllBytes(root.resolve(JSON_NAME)), StandardCharsets.UTF_8)
+              .replace("\r\n", "\n");
+      String readme = readme().replace("\r\n", "\n");
+      if (isAsReleased(entries, stored, readme)) {
+        return List.of();
+      }
+      if (!stored.equals(new String(json(entries), StandardCharsets.UTF_8))) {
+        findings.add(JSON_NAME + ": is not the list of the bundles here; rvi index writes it anew");
+      }
+      if (!readme.equals(withTable(readme, table(entries)))) {
+        findings.add(README_NAME + ": its table is not the list of the bundles here");
+      }
+    } catch (IOException e) {
+      throw new BundleException("index of " + root + ": " + e.getMessage(), e);
+    }
+    return List.copyOf(findings);
+  }
+
+  /** Indexes of release 0.1.0 have no notes and say "1 reasons". They must still pass. */
+  private static boolean isAsReleased(List<Entry> entries, String stored, String readme) {
+    List<Entry> plain =
+        entries.stream().map(one -> new Entry(one.bundle(), one.manifest(), false, null)).toList();
+    return stored.equals(new String(json(plain), StandardCharsets.UTF_8))
+        && readme.equals(withTable(readme, table(plain).replace("(1 reason ", "(1 reasons ")));
+  }
+
+  private static List<String> keys(List<Entry> entries) {
+    return entries.stream().map(entry -> entry.manifest().key()).toList();
+  }
+
+  private List<Entry> entries(Successors successors) throws BundleException {
+    List<Entry> entries = new ArrayList<>();
+    for (Path directory : new BundleShelf(root).directories()) {
+      try {
+        Bundle bundle = Bundle.open(directory);
+        Manifest manifest = bundle.manifest().orElse(null);
+        if (manifest != null) {
+          entries.add(
+              new Entry(
+                  bundle,
+                  manifest,
+                  bundle.hasColdJvms(),
+                  successors.of(manifest.key()).orElse(null)));
+        }
+      } catch (BundleException e) {
+        if (!e.isDamaged()) {
+          throw e;
+        }
+        // A damaged bundle is left out here. Its own verification reports the damage.
+      }
+    }
+    return entries;
+  }
+
+  private static byte[] json(List<Entry> entries) {
+    ObjectNode root = Json.object();
+    root.put("schema", "rvi-index");
+    boolean hasPreview =
+        entries.stream().anyMatch(entry -> entry.manifest().validity() == Validity.PREVIEW);
+    root.put("version", hasPreview ? 2 : 1);
+    ArrayNode nodes = root.putArray("bundles");
+    for (Entry entry : entries) {
+      Manifest manifest = entry.manifest();
+      ObjectNode node = nodes.addObject();
+      node.put("id", manifest.id());
+      node.put("key", manifest.key());
+      node.put("digest", manifest.digest());
+      node.put("started", manifest.started());
+      node.put("validity", manifest.validity().name());
+      ArrayNode reasons = node.putArray("reasons");
+      manifest.reasons().forEach(reasons::add);
+      node.put("seal", manifest.seal());
+      if (entry.isCold()) {
+        node.put("coldJvms", true);
+      }
+      if (entry.successor() != null) {
+        node.put(Successors.FIELD, entry.successor());
+      }
+    }
+    return Json.bytes(root);
+  }
+
+  private static String table(List<Entry> entries) {
+    StringBuilder table = new StringBuilder();
+    table.append("| bundle | cited as | started (UTC) | validity |\n| :-- | :-- | :-- | :-- |\n");
+    for (Entry entry : entries) {
+      Manifest manifest = entry.manifest();
+      String id = manifest.id();
+      table.append("| [").append(id).append("](").append(id).append("/report/report.md) | `");
+      table.append(manifest.key()).append("` | ");
+      table.append(manifest.started().replaceAll("\\.\\d+", "")).append(" | ");
+      table.append(manifest.validity());
+      int reasons = manifest.reasons().size();
+      if (reasons > 0) {
+        table.append(" (").append(reasons).append(reasons == 1 ? " reason" : " reasons");
+        table.append(" in its report)");
+      }
+      if (entry.successor() != null) {
+        table.append("; superseded by `").append(entry.successor()).append('`');
+      }
+      if (entry.isCold()) {
+        table.append("; latencies from cold JVMs");
+      }
+      table.append(" |\n");
+    }
+    return table.toString();
+  }
+
+  private String readme() throws IOException {
+    Path file = root.resolve(README_NAME);
+    return Files.exists(file) ? Files.readString(file) : TITLE;
+  }
+
+  /** Puts the table between the markers, and appends both if the text has no markers. */
+  private static String withTable(String readme, String table) {
+    String section = BEGIN + "\n\n" + table + "\n" + END;
+    int from = readme.indexOf(BEGIN);
+    int to = readme.indexOf(END);
+    if (from < 0 || to < from) {
+      return readme + (readme.endsWith("\n\n") ? "" : "\n") + section + "\n";
+    }
+    return readme.substring(0, from) + section + readme.substring(to + END.length());
+  }
+}

@@ -1,0 +1,186 @@
+package io.rvi.bench.result;
+
+import io.rvi.bench.internal.stored.RunFiles;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Formats citations of a figure or a whole bundle. Each includes the id, the date, the bundle's
+ * validity and its limitations.
+ *
+ * @param bundle a complete bundle
+ */
+public record Citation(Bundle bundle) {
+  /** The title and author that citations name. Users measure their own clusters themselves. */
+  private record Credit(String title, String author) {
+    static Credit of(boolean isAttached) {
+      return isAttached
+          ? new Credit("Existing clusters, measured with rvi", "own measurement")
+          : new Credit("Raft versus ISR: measured result bundle", "rvi project");
+    }
+  }
+
+  /** The exclusive limit on the length of a text citation, including its line feed. */
+  private static final int LENGTH_LIMIT = 520;
+
+  /** The citation formats. */
+  public enum Style {
+    /** A sentence. */
+    TEXT,
+    /** A BibTeX entry. */
+    BIBTEX,
+    /** A Citation File Format document. */
+    CFF,
+    /** An item of CSL-JSON, which reference managers import. */
+    CSL
+  }
+
+  /**
+   * Cites the bundle.
+   *
+   * @throws BundleException if the bundle is incomplete
+   */
+  public String of(Style style) throws BundleException {
+    String form = credit().title() + " [%s]" + source(key());
+    return of(style, key(), form, CitationText.of(bundle, LENGTH_LIMIT - form.length()));
+  }
+
+  /**
+   * Cites one figure of the bundle.
+   *
+   * @throws BundleException if the bundle is incomplete
+   */
+  public String of(Style style, CitedFigure figure) throws BundleException {
+    return of(style, figure, new FigureBasis(bundle));
+  }
+
+  /**
+   * Cites one figure of a bundle that does not store what its figures mean.
+   *
+   * @param meaning one sentence that says what the figure is; if empty, its metric is named
+   * @throws BundleException when the bundle is incomplete
+   */
+  public String of(Style style, CitedFigure figure, String meaning) throws BundleException {
+    return of(style, figure, new FigureBasis(bundle), meaning);
+  }
+
+  String of(Style style, CitedFigure figure, FigureBasis basis) throws BundleException {
+    return of(style, figure, basis, basis.meaning(figure));
+  }
+
+  private String of(Style style, CitedFigure figure, FigureBasis basis, String meaning)
+      throws BundleException {
+    String id = key() + "#" + figure.id();
+    String form = "%s" + source(id);
+    return of(
+        style,
+        id,
+        form,
+        CitationText.of(bundle, basis, figure, meaning, LENGTH_LIMIT - form.length()));
+  }
+
+  private String of(Style style, String id, String textForm, String finding) {
+    return switch (style) {
+      case TEXT -> textForm.replace("%s", finding);
+      case BIBTEX -> bibtex(id, finding);
+      case CFF -> cff(date(), id, finding, bundle.has(RunFiles.ATTACH));
+      case CSL -> csl(id, finding);
+    };
+  }
+
+  private Credit credit() {
+    return Credit.of(bundle.has(RunFiles.ATTACH));
+  }
+
+  private String source(String id) {
+    return " (" + credit().author() + ", " + date() + ", " + id + ").\n";
+  }
+
+  private String bibtex(String id, String finding) {
+    // Keys cannot contain # or =. Their replacements occur in no figure id, so keys stay unique.
+    String key = id.replace(':', '-').replace('#', ':').replace('=', '+');
+    return String.join(
+        "\n",
+        "@misc{" + key + ",",
+        "  author = {{" + credit().author() + "}},",
+        "  title = {{" + credit().title() + "}},",
+        "  year = {" + date().substring(0, 4) + "},",
+        "  howpublished = {" + tex(id) + "},",
+        "  note = {" + tex(finding) + "}",
+        "}",
+        "");
+  }
+
+  private String csl(String id, String finding) {
+    ArrayNode items = Json.object().putArray("items");
+    ObjectNode item = items.addObject();
+    item.put("id", id);
+    item.put("type", "dataset");
+    item.put("title", credit().title());
+    item.putArray("author").addObject().put("literal", credit().author());
+    ArrayNode parts = item.putObject("issued").putArray("date-parts").addArray();
+    for (String part : date().split("-", -1)) {
+      parts.add(Integer.parseInt(part));
+    }
+    item.put("number", id);
+    item.put("version", bundle.id());
+    item.put("note", finding);
+    return Json.text(items);
+  }
+
+  /**
+   * A Citation File Format document for a bundle that is still being written.
+   *
+   * @param started when its run began, ISO 8601, UTC
+   * @param id the id to cite
+   * @param standing a description of the bundle's validity
+   */
+  public static String cff(String started, String id, String standing) {
+    return cff(started, id, standing, false);
+  }
+
+  /** The same, with the credit for {@code rvi attach} if {@code isAttached} is true. */
+  public static String cff(String started, String id, String standing, boolean isAttached) {
+    return String.join(
+        "\n",
+        "cff-version: 1.2.0",
+        "message: " + yaml("Cite a figure with its id; its validity is part of it."),
+        "type: dataset",
+        "title: " + yaml(Credit.of(isAttached).title()),
+        "authors:",
+        "  - name: " + yaml(Credit.of(isAttached).author()),
+        "date-released: " + started.replaceAll("T.*", ""),
+        "identifiers:",
+        "  - type: other",
+        "    value: " + yaml(id),
+        "abstract: " + yaml(standing),
+        "");
+  }
+
+  private String key() throws BundleException {
+    return "rvi:" + digest().substring(0, ResultId.HEX_DIGITS);
+  }
+
+  private String digest() throws BundleException {
+    if (bundle.digest().isEmpty()) {
+      throw new BundleException(
+          "bundle " + bundle.id() + " cannot be cited: " + bundle.incompleteness(), null);
+    }
+    return bundle.digest().get();
+  }
+
+  private String date() {
+    return bundle.started().orElse("").replaceAll("T.*", "");
+  }
+
+  private static String tex(String text) {
+    return text.replaceAll("[{}\\\\]", "")
+        .replaceAll("([#$%&_])", "\\\\$1")
+        .replaceAll("[~^]", "\\\\$0{}")
+        .replaceAll("[<>]=?", "\\$$0\\$");
+  }
+
+  private static String yaml(String text) {
+    return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", " ") + "\"";
+  }
+}

@@ -1,0 +1,129 @@
+package io.rvi.bench.result;
+
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the text of a citation of a figure or a bundle, within a length limit. */
+final class CitationText {
+  private static final int PHRASE_MAX = 80;
+  private static final String OMITTED = "; more in rvi show";
+
+  private CitationText() {}
+
+  /** The bundle's validity, each kind of reason once, and its conditions. */
+  static String of(Bundle bundle, int lengthMax) throws BundleException {
+    List<String> caveats =
+        phrases(
+            MeaningFiles.problems(bundle).stream()
+                .filter(problem -> problem.severity() != Severity.CONTRADICTED)
+                .map(Problem::label)
+                .toList());
+    List<String> conditions = phrases(bundle.conditions());
+    String notes = superseded(bundle) + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
+    String validity = validity(bundle);
+    return fit(
+        () -> validity + reasons(validity, "; ", caveats) + notes + list("; ", "; ", conditions),
+        List.of(conditions, caveats),
+        lengthMax);
+  }
+
+  /** Only conditions and caveats are ever left out. */
+  static String of(
+      Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
+      throws BundleException {
+    CitedFigure shown = figure.rounded();
+    String[] sentences = oneLine(meaning).split("\\. ", 2);
+    String value =
+        (meaning.isBlank()
+                ? figure.id().experiment()
+                    + " "
+                    + figure.id().metric()
+                    + (figure.atLeast() ? " " : " = ")
+                : sentences[0]
+                    .replaceFirst("(, [^,()]*?)\\.?$", "$1,")
+                    .replaceFirst(
+                        "\\.?$", figure.unit().matches("[num]?s|x") ? " was " : " came to "))
+            + basis.text(shown);
+    String sample = basis.sample(figure);
+
+    boolean hasSample = figure.value() != null && !figure.note().contains(sample);
+    List<String> details =
+        phrases(
+            List.of(
+                figure.likeControl() ? "the same gap occurs without a fault" : "",
+                sentences.length > 1 ? sentences[1] : "",
+                figure.note()));
+    // The sample is never shortened, unlike a phrase.
+    if (hasSample) {
+      details.add(0, shown.labelledInterval() + ", " + sample);
+    }
+    List<String> cell =
+        Stream.of(oneLine(basis.cell(figure))).filter(text -> !text.isEmpty()).toList();
+    List<String> conditions = phrases(basis.conditions(figure));
+    List<String> caveats = phrases(basis.caveats(figure));
+    boolean isUnaffected = caveats.isEmpty() && figure.marks().isEmpty() && figure.value() != null;
+    boolean isLimited = List.of(Validity.DEGRADED, Validity.PREVIEW).contains(bundle.validity());
+    String validity =
+        "; bundle " + validity(bundle) + (isUnaffected && isLimited ? " by other figures" : "");
+    String superseded = superseded(bundle);
+    String standing = validity(bundle);
+    return fit(
+        () ->
+            (value + " (" + String.join("; ", details) + ")")
+                + list(" for ", ", ", Stream.concat(cell.stream(), conditions.stream()).toList())
+                + validity
+                + reasons(standing, ", ", caveats)
+                + superseded,
+        List.of(conditions, caveats),
+        lengthMax);
+  }
+
+  private static String validity(Bundle bundle) throws BundleException {
+    return MeaningFiles.standing(bundle)
+        + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
+  }
+
+  /** The reason for a preview begins with that word, which the validity has just said. */
+  private static String reasons(String validity, String separator, List<String> caveats) {
+    return list(": ", separator, caveats).replace(" " + validity + ", ", " ");
+  }
+
+  private static String superseded(Bundle bundle) throws BundleException {
+    return bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
+  }
+
+  /** Removes phrases from the ends of the lists, in their order, until the text fits. */
+  private static String fit(Supplier<String> text, List<List<String>> optional, int lengthMax) {
+    String suffix = "";
+    for (List<String> phrases : optional) {
+      while (!phrases.isEmpty() && text.get().length() + suffix.length() > lengthMax) {
+        phrases.remove(phrases.size() - 1);
+        suffix = OMITTED;
+      }
+    }
+    return text.get() + suffix;
+  }
+
+  private static List<String> phrases(List<String> texts) {
+    return texts.stream()
+        .filter(text -> !text.isBlank())
+        .map(CitationText::oneLine)
+        .map(text -> text.length() > PHRASE_MAX ? text.substring(0, PHRASE_MAX) + "..." : text)
+        .distinct()
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static String oneLine(String text) {
+    return text.replaceAll("[\\s\\p{Cntrl}]+", " ");
+  }
+
+  private static String list(String prefix, String separator, List<String> phrases) {
+    return phrases.isEmpty() ? "" : prefix + String.join(separator, phrases);
+  }
+}

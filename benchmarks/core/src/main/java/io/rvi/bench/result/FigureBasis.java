@@ -1,0 +1,106 @@
+package io.rvi.bench.result;
+
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.legacy.LegacyBases;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Implementations;
+import io.rvi.bench.internal.stored.meaning.Meanings;
+import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.spi.ParityItem;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The sample, conditions and caveats behind each figure of a bundle. It reads only stored formats,
+ * so a figure can be cited without the backend or experiment that produced it.
+ */
+public final class FigureBasis {
+  private static final String PARITY = "config/parity.json";
+
+  /** JMH's units for the failures survived. */
+  private static final Map<String, String> PLAIN_UNITS =
+      Map.of("kills", "crashes", "losses", "disk losses");
+
+  private final Bundle bundle;
+  private final Meanings meanings;
+  private final JsonNode parity;
+
+  /** Reads what the bundle stores about its figures. */
+  public FigureBasis(Bundle bundle) throws BundleException {
+    this.bundle = bundle;
+    meanings = MeaningFiles.of(bundle);
+    parity = bundle.has(PARITY) ? Json.parse(bundle.read(PARITY)) : Json.object();
+  }
+
+  /** Its citation as text. Unlike {@link Citation}, this does not read the bases again. */
+  public String citation(CitedFigure figure) throws BundleException {
+    return new Citation(bundle).of(Citation.Style.TEXT, figure, this);
+  }
+
+  /** What the figure is, in one sentence; empty in bundles that store none. */
+  public String meaning(CitedFigure figure) {
+    return meanings.basis(figure).meaning();
+  }
+
+  /** The value with three digits and its unit in words, such as {@code 1 disk loss}. */
+  public String text(CitedFigure figure) {
+    return figure
+        .shortText(PLAIN_UNITS.getOrDefault(unit(figure), unit(figure)))
+        .replaceFirst(
+            "^(1 (crash|(disk )?loss|record|trial|replica|change|kill))e?s\\b(?!/)", "$1");
+  }
+
+  /** The unit in words. The stored unit of disk losses is {@code crashes}. */
+  public String unit(CitedFigure figure) {
+    return Objects.requireNonNullElseGet(
+        meanings.basis(figure).unit(), () -> LegacyBases.unit(figure));
+  }
+
+  /** Such as {@code 30 trials on 5 clusters}. Trials on one cluster are not independent. */
+  public String sample(CitedFigure figure) {
+    Sample sample = meanings.basis(figure).sample();
+    return figure.value() == null ? "no value" : sample == null ? "not measured" : sample.words();
+  }
+
+  /**
+   * The cell in words, with its backend's implementation; empty if the plan has no such cell, as
+   * for some theoretical figures.
+   */
+  String cell(CitedFigure figure) {
+    Basis basis = meanings.basis(figure);
+    String backend = basis.cell().split(",", 2)[0];
+    String name = Implementations.name(backend, stated(ParityItem.IMPLEMENTATION, backend));
+    if (backend.equals("kafka")
+        && !name.isEmpty()
+        && basis.subject().traits().contains(Basis.Trait.SPEED)) {
+      // A broker serves a connection's requests in turn, so the producer can decide the latency.
+      name +=
+          "; producer linger "
+              + stated(ParityItem.LINGER, backend)
+              + ", requests in flight "
+              + stated(ParityItem.IN_FLIGHT, backend);
+    }
+    // A baseline runs none of the backend's code.
+    return name.isEmpty() || basis.subject().cells().isEmpty()
+        ? basis.cell()
+        : backend + " (" + name + ")" + basis.cell().substring(backend.length());
+  }
+
+  private String stated(ParityItem item, String backend) {
+    return parity.path(item.key()).path(backend).asString("");
+  }
+
+  /** The load, topology and settings that the figure depends on, the most important first. */
+  public List<String> conditions(CitedFigure figure) {
+    return meanings.basis(figure).conditions();
+  }
+
+  /**
+   * What limits this figure besides its own marks, such as the reasons for the bundle's validity.
+   */
+  public List<String> caveats(CitedFigure figure) throws BundleException {
+    return meanings.caveats(figure);
+  }
+}

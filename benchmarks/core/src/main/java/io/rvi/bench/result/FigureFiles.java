@@ -1,0 +1,176 @@
+package io.rvi.bench.result;
+
+import io.rvi.bench.internal.stored.csv.Csv;
+import io.rvi.bench.stats.IntervalKind;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Stores a run's figures as JSON and as CSV. The CSV follows RFC 4180, with a header line, one row
+ * per figure and decimal points in every locale. The files hold no result ids, because a result id
+ * is just the bundle digest combined with the figure's id.
+ */
+public final class FigureFiles {
+  /** The path of the JSON file in a bundle. */
+  public static final String JSON_PATH = "derived/figures.json";
+
+  /** The path of the CSV file in a bundle. */
+  public static final String CSV_PATH = "derived/figures.csv";
+
+  /** The path of the figures that charts are drawn from, which supplement the main figures. */
+  public static final String CURVES_JSON_PATH = "derived/curves.json";
+
+  /** The path of the chart figures as CSV. */
+  public static final String CURVES_CSV_PATH = "derived/curves.csv";
+
+  /** Every file of figures that a bundle may have; no id is in two of them. */
+  public static final List<String> JSON_PATHS = List.of(JSON_PATH, CURVES_JSON_PATH);
+
+  private FigureFiles() {}
+
+  /**
+   * Writes the JSON and CSV files.
+   *
+   * @param figures all figures, with unique ids
+   * @throws BundleException if a file cannot be written
+   */
+  public static void write(List<CitedFigure> figures, BundleWriter writer) throws BundleException {
+    write(JSON_PATH, json(figures), writer);
+    write(CSV_PATH, csv(figures), writer);
+  }
+
+  /**
+   * Writes the chart figures as JSON and CSV.
+   *
+   * @param figures all chart figures, with unique ids that none of the main figures has
+   * @throws BundleException if a file cannot be written
+   */
+  public static void writeCurves(List<CitedFigure> figures, BundleWriter writer)
+      throws BundleException {
+    write(CURVES_JSON_PATH, json(figures), writer);
+    write(CURVES_CSV_PATH, csv(figures), writer);
+  }
+
+  private static void write(String path, String text, BundleWriter writer) throws BundleException {
+    writer.add(Section.DERIVED, path.substring(Section.DERIVED.directory().length() + 1), text);
+  }
+
+  /**
+   * The figures as JSON text.
+   *
+   * @throws IllegalArgumentException if two figures have the same id
+   */
+  public static String json(List<CitedFigure> figures) {
+    refuseTwins(figures);
+    ObjectNode root = Json.object();
+    root.put("schema", "rvi-figures");
+    root.put("version", BundleLayout.SCHEMA_VERSION);
+    ArrayNode nodes = root.putArray("figures");
+    figures.forEach(figure -> nodes.add(figure.json()));
+    return Json.text(root);
+  }
+
+  /**
+   * The figures as CSV text.
+   *
+   * @throws IllegalArgumentException if two figures have the same id
+   */
+  public static String csv(List<CitedFigure> figures) {
+    refuseTwins(figures);
+    return withKinds(columns()).text(figures);
+  }
+
+  /** The figures as CSV text with a column that names the bundle, for an exported file. */
+  public static String csv(List<CitedFigure> figures, String bundle) {
+    refuseTwins(figures);
+    return withKinds(columns().column("bundle", one -> bundle)).text(figures);
+  }
+
+  /** These columns come last, so that the released ones keep their positions. */
+  private static Csv<CitedFigure> withKinds(Csv<CitedFigure> csv) {
+    return csv.column(
+            "intervalKind",
+            one -> one.intervalKind() == IntervalKind.CONFIDENCE ? "" : one.intervalKind().name())
+        .column("likeControl", one -> one.likeControl() ? "true" : "");
+  }
+
+  private static Csv<CitedFigure> columns() {
+    return new Csv<CitedFigure>()
+        .column("experiment", one -> one.id().experiment())
+        .column("cell", one -> one.id().cell())
+        .column("metric", one -> one.id().metric())
+        .column("value", one -> plain(one.value()))
+        .column("low", one -> plain(one.low()))
+        .column("high", one -> plain(one.high()))
+        .column("atLeast", CitedFigure::atLeast)
+        .column("forks", CitedFigure::forks)
+        .column("unit", CitedFigure::unit)
+        .column("note", CitedFigure::note)
+        .column("marks", one -> String.join(" ", one.marks().stream().map(Mark::name).toList()));
+  }
+
+  /**
+   * Parses text that {@link #json} wrote.
+   *
+   * @throws IllegalArgumentException if the text is malformed
+   */
+  public static List<CitedFigure> parse(String text) {
+    return of(Json.parse(text));
+  }
+
+  static List<CitedFigure> of(JsonNode root) {
+    JsonNode nodes = root.path("figures");
+    if (!nodes.isArray()) {
+      throw new IllegalArgumentException("field figures is missing");
+    }
+    List<CitedFigure> figures = new ArrayList<>();
+    for (JsonNode node : nodes) {
+      figures.add(
+          new CitedFigure(
+              FigureId.parse(node.path("id").asString("")),
+              number(node, "value"),
+              number(node, "low"),
+              number(node, "high"),
+              node.path("atLeast").asBoolean(false),
+              node.path("forks").asInt(0),
+              node.path("unit").asString(""),
+              node.path("note").asString(""),
+              node.path("marks").valueStream().map(mark -> Mark.valueOf(mark.asString())).toList(),
+              IntervalKind.valueOf(
+                  node.path("intervalKind").asString(IntervalKind.CONFIDENCE.name())),
+              node.path("likeControl").asBoolean(false)));
+    }
+    return List.copyOf(figures);
+  }
+
+  private static void refuseTwins(List<CitedFigure> figures) {
+    Set<FigureId> seen = new HashSet<>();
+    for (CitedFigure figure : figures) {
+      if (!seen.add(figure.id())) {
+        throw new IllegalArgumentException("two figures are named " + figure.id());
+      }
+    }
+  }
+
+  private static @Nullable Double number(JsonNode node, String name) {
+    return node.path(name).isNumber() ? node.path(name).asDouble() : null;
+  }
+
+  private static String plain(@Nullable Double value) {
+    return value == null ? "" : CitedFigure.plain(value);
+  }
+
+  /**
+   * Quotes a CSV field if necessary, and escapes it if a spreadsheet would read it as a formula.
+   */
+  public static String quoted(String text) {
+    return Csv.quoted(text);
+  }
+}

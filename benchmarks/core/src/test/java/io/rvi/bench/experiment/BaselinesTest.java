@@ -1,0 +1,70 @@
+package io.rvi.bench.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.trial.Baselines;
+import io.rvi.bench.lab.Topology;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The only times asserted here are injected delays, which no machine can undercut. */
+@Tag("slow")
+final class BaselinesTest {
+  private static final Cell ISR =
+      new Cell("isr", 3, Flush.NONE, 100, Topology.PROCESSES, Map.of(), false);
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final List<SlowLevel> LEVELS =
+      List.of(
+          new SlowLevel(SlowLevel.Kind.DELAY, 100, 1),
+          new SlowLevel(SlowLevel.Kind.LINK_CUT, 1_000, 1),
+          new SlowLevel(SlowLevel.Kind.PAUSES, 300, 1));
+
+  @TempDir private Path base;
+
+  @Test
+  void shouldTakeEnoughSamplesForAMedianOverDelayedLinks() throws Exception {
+    Shape shape =
+        new Shape(30, MINUTE, MINUTE, Duration.ZERO, MINUTE, null, "100ms")
+            .with(new Workload(Workload.Kind.APPEND, Workload.Rhythm.POISSON));
+
+    FloorFinding found =
+        new Baselines(base).measure(new Step.FloorStep(Floors.under(ISR), 0), shape, 1);
+
+    assertThat(found.failure()).isNull();
+    assertThat(found.floor()).isEqualTo("floor-n3-a2-none-100-delayed");
+    assertThat(found.pacedOperations()).isEqualTo(50);
+    assertThat(found.pacedP50Ns()).isGreaterThanOrEqualTo(200_000_000);
+  }
+
+  @Test
+  void shouldMeasureEachLevelExceptACutLinkAndLeaveNothingBehind() throws Exception {
+    List<FloorFinding> found = slow(base);
+
+    assertThat(found)
+        .allSatisfy(level -> assertThat(level.pacedOperations()).isEqualTo(100))
+        .extracting(FloorFinding::floor)
+        .containsExactly("floor-n3-a2-none-100-delay-100ms", "floor-n3-a2-none-100-pauses-300ms");
+    assertThat(found.get(0).pacedP50Ns()).isGreaterThanOrEqualTo(200_000_000);
+    assertThat(base).isEmptyDirectory();
+    assertThat(ProcessHandle.current().descendants()).noneMatch(ProcessHandle::isAlive);
+  }
+
+  @Test
+  void shouldRecordAFailureForEachLevel() throws Exception {
+    assertThat(slow(base.resolve("absent")))
+        .hasSize(2)
+        .allSatisfy(level -> assertThat(level.failure()).contains("absent"));
+  }
+
+  private static List<FloorFinding> slow(Path directory) throws InterruptedException {
+    SlowPlan plan = new SlowPlan(List.of(ISR), LEVELS, Duration.ofSeconds(1), 1, 100);
+    return new Baselines(directory).measure(new Step.SlowStep(ISR, 0, LEVELS), plan, 1);
+  }
+}

@@ -1,0 +1,56 @@
+package io.rvi.bench.internal.documents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** The outputs of one column declaration. */
+final class ColumnsTest {
+  private record Trial(String cell, Figure time, @Nullable Integer lost) {}
+
+  private static final List<Trial> ROWS =
+      List.of(
+          new Trial("a", Figure.of(1.5, "ms", 3).withMarks(List.of(Mark.NOT_STEADY)), 7),
+          new Trial("b", Figure.missing("ms", "void"), null));
+
+  @Test
+  void shouldDeriveDisplayCsvAndFiguresFromOneDeclaration() {
+    Columns<Trial> c = new Columns<>(row -> "x/" + row.cell() + "/");
+    c.show("cell", Trial::cell).csv("cell");
+    c.show("time", Trial::time).csv("time_ms").cite("p50");
+    c.csv("lost", Trial::lost).cite("lost", "records");
+
+    assertThat(c.csvText(ROWS)).isEqualTo("cell,time_ms,lost\r\na,1.500,7\r\nb,,\r\n");
+    assertThat(c.figures(ROWS))
+        .extracting(figure -> figure.id() + " " + figure.text())
+        .containsExactly("x/a/p50 1.5 ms [NOT STEADY]", "x/a/lost 7 records", "x/b/p50 n/a");
+    assertThat(TextRenderer.render(c.section("Title", "", ROWS, List.of()).blocks(), 80))
+        .containsExactly(
+            "cell         time", "a     1.50 ms [n]", "b             n/a", "- [n] NOT STEADY");
+  }
+
+  @Test
+  void shouldQuoteCsvTextAndDisarmFormulasButNotNegativeNumbers() {
+    Columns<Object> c = new Columns<>();
+    c.csv("value", row -> row);
+
+    assertThat(c.csvText(List.of("a,\"b\"", "two\nlines", "=1+1", "-1+1", -1.5)).split("\r\n", -1))
+        .containsExactly(
+            "value", "\"a,\"\"b\"\"\"", "\"two\nlines\"", "'=1+1", "'-1+1", "-1.500", "");
+  }
+
+  @Test
+  void shouldRefuseTwoCsvColumnsOfOneName() {
+    Columns<Trial> c = new Columns<>();
+    c.csv("cell", Trial::cell);
+    c.csv("cell", Trial::lost);
+
+    assertThatThrownBy(() -> c.csvText(ROWS)).hasMessage("two CSV columns are named cell");
+  }
+}

@@ -1,0 +1,36 @@
+package io.rvi.bench.internal.stored.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.lab.Topology;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** How many appends of a high rate are timed together. */
+final class RateGroupsTest {
+  private static Plan sweep(Duration length) {
+    Cell cell = new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
+    Shape shape = new Shape(200, length, Duration.ZERO, Duration.ZERO, length, 0);
+    RatePlan rate = new RatePlan(List.of(cell), List.of(2_000), length, length, length, 0, 1);
+    return Plan.ofAll("test", 1, 1, shape, List.of(), new Plan.Trials(null, null, null, rate));
+  }
+
+  @Test
+  void shouldGroupHighRatesOnlyAsFarAsTheP99Allows() {
+    Plan brief = sweep(Duration.ofSeconds(3));
+
+    assertThat(RateGroups.size(brief, 10_000)).isEqualTo(1);
+    assertThat(RateGroups.size(brief, 12_000)).as("24,000 appends in 3,000 groups").isEqualTo(8);
+    assertThat(RateGroups.size(brief.withRules(8), 12_000)).isEqualTo(1);
+    assertThat(RateGroups.size(sweep(Duration.ofMinutes(1)), 60_000))
+        .as("1,200 groups per second")
+        .isEqualTo(50);
+  }
+}

@@ -1,0 +1,280 @@
+package io.rvi.bench.config;
+
+import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.Input;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.HostLimits;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.backend.BackendPath;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
+import io.rvi.spi.Settings;
+import io.rvi.spi.server.ServerBackend;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Builds a {@link RunConfig} from its sources, or lists what is wrong with them. */
+public final class RunConfigReader {
+  private final List<LogBackend> given;
+
+  /** Creates a reader. */
+  public RunConfigReader(Collection<LogBackend> backends) {
+    this.given = List.copyOf(backends);
+  }
+
+  /**
+   * Reads and checks a configuration. Its {@code backendPath} applies to this process until the
+   * next configuration is read.
+   *
+   * @throws ConfigException naming key, origin and what to do
+   */
+  public RunConfig read(ConfigSources sources) {
+    return read(sources, sources.readFile(), note -> {});
+  }
+
+  /**
+   * The same for a caller that has read the sources' file already.
+   *
+   * @param notes told of the keys, variables and workload fields that are not honoured
+   */
+  public RunConfig read(ConfigSources sources, @Nullable ConfigFile file, Consumer<String> notes) {
+    Problems problems = new Problems();
+    ConfigLayers layers = new ConfigLayers(given, sources, file, Map.of(), problems);
+    layers.checkBackends(problems);
+    FaultSchedule faults = ReleasedFields.faults(layers, problems);
+    // Combinations are checked only once every value is valid by itself.
+    problems.throwIfAny();
+    List<Deviation> deviations = new ArrayList<>(layers.deviations());
+    int hosts = hosts(layers, deviations);
+    Grid grid = grid(layers, hosts, deviations);
+    if (!layers.isUsers(Experiments.KEY)) {
+      ReleasedFields.followGrid(layers, grid.replicas());
+    }
+    deviations.addAll(UnusedKeys.of(layers, selected(grid)));
+    RunConfig config =
+        new RunConfig(
+            layers.value(RunKeys.PRESET),
+            grid,
+            allowed(layers),
+            ReleasedFields.load(layers),
+            ReleasedFields.experiments(layers, grid.replicas()),
+            layers.value(RunKeys.TOPOLOGY),
+            layers.value(RunKeys.ZOOKEEPER),
+            (int) Math.min(Integer.MAX_VALUE, layers.value(RunKeys.NODE_HEAP)),
+            layers.value(RunKeys.OPTIMIZING_COMPILER),
+            layers.value(RunKeys.JMH),
+            faults,
+            layers.value(RunKeys.REPETITIONS),
+            layers.value(RunKeys.SEED),
+            settings(layers, grid),
+            Path.of(layers.expand(layers.value(RunKeys.OUTPUT))),
+            Path.of(layers.expand(layers.value(RunKeys.WORK))),
+            layers.assignments(grid.backends()),
+            deviations);
+    checkCombinations(layers, config, problems);
+    ParitySheet.of(config, given).refuseUnless(config.allowed());
+    if (config.topology().isRemote()) {
+      HostLimits.check(config, hosts);
+    }
+    Deviation.notes(deviations).forEach(notes);
+    return config;
+  }
+
+  /**
+   * The keys that the user set, for a command that starts no cluster. Each value is valid by
+   * itself, but their combinations are not checked.
+   *
+   * @param weakest keys that all the sources override
+   */
+  public List<Assignment> readGiven(
+      ConfigSources sources, List<Input> weakest, Consumer<Deviation> deviations) {
+    Problems problems = new Problems();
+    ConfigLayers layers =
+        new ConfigLayers(given, sources, sources.readFile(), weakest, Map.of(), problems);
+    problems.throwIfAny();
+    layers.deviations().forEach(deviations);
+    return layers.assignments(layers.backends()).stream()
+        .filter(one -> one.origin().isUsers())
+        .toList();
+  }
+
+  /** How many replicas can have a machine to run on. */
+  private static int hosts(ConfigLayers layers, List<Deviation> deviations) {
+    Topology topology = layers.value(RunKeys.TOPOLOGY);
+    for (Setting<?> key : HostKeys.ALL) {
+      if (!layers.isUsers(key) || HostKeys.of(topology).contains(key)) {
+        continue;
+      }
+      String needed = HostKeys.topologyOf(key);
+      if (!layers.isUsers(RunKeys.TOPOLOGY)) {
+        throw new ConfigException(
+            layers.at(key) + "applies only to topology " + needed + "; set topology=" + needed);
+      }
+      deviations.add(
+          Deviation.unused(key.key(), layers.origin(key.key()), "the topology is not " + needed));
+    }
+    if (!topology.isRemote()) {
+      return Integer.MAX_VALUE;
+    }
+    Set<Deviation> partial = new LinkedHashSet<>();
+    List<HostSpec> hosts =
+        HostKeys.hosts(
+            topology,
+            layers,
+            (key, reason) ->
+                partial.add(
+                    new Deviation(
+                        key.key(), layers.origin(key.key()), Deviations.Kind.UNSUPPORTED, reason)));
+    deviations.addAll(partial);
+    return hosts.size();
+  }
+
+  private static List<String> allowed(ConfigLayers layers) {
+    List<String> items = layers.value(RunKeys.ALLOW).stream().map(String::strip).toList();
+    return items.equals(List.of(RunKeys.NOTHING)) ? List.of() : items;
+  }
+
+  /**
+   * Setting {@code flush} alone runs every class at every count. A preset's {@code flushReplicas}
+   * apply only if they are among {@code replicas}.
+   */
+  private Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
+    List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
+    int minInSync = layers.usersMinInSync(layers.value(RunKeys.BACKEND));
+    List<Integer> fitting = replicas.stream().filter(n -> n >= minInSync && n <= hosts).toList();
+    if (!layers.isUsers(RunKeys.REPLICAS) && !fitting.isEmpty() && !fitting.equals(replicas)) {
+      String key = RunKeys.REPLICAS.key();
+      StringJoiner reason = new StringJoiner("; those ", "the preset's replica counts ", "");
+      if (Collections.min(replicas) < minInSync) {
+        reason.add("below " + minInSync + " are left out: they cannot reach your min ISR");
+      }
+      if (Collections.max(replicas) > hosts) {
+        reason.add("above " + hosts + " are left out: each replica needs a host");
+      }
+      deviations.add(
+          new Deviation(key, layers.origin(key), Deviations.Kind.REDUCED, reason.toString()));
+      replicas = fitting;
+    }
+
+    List<Integer> further =
+        layers.isUsers(RunKeys.FLUSH) && !layers.isUsers(RunKeys.FLUSH_REPLICAS)
+            ? replicas
+            : replicas.stream().filter(layers.value(RunKeys.FLUSH_REPLICAS)::contains).toList();
+    return new Grid(backends(layers, deviations), replicas, layers.value(RunKeys.FLUSH), further);
+  }
+
+  private List<String> backends(ConfigLayers layers, List<Deviation> deviations) {
+    List<String> names = new ArrayList<>(layers.value(RunKeys.BACKEND));
+    String key = RunKeys.BACKEND.key();
+    for (LogBackend backend : given) {
+      String name = backend.name();
+      if (!layers.isUsers(RunKeys.BACKEND)
+          && names.contains(name)
+          && backend instanceof ServerBackend servers) {
+        Optional<String> why =
+            servers.leftOutOfPresets(Settings.resolve(backend.settings(), layers.textsOf(name)));
+        if (why.isPresent()) {
+          names.remove(name);
+          String reason = name + " is left out: " + why.get();
+          deviations.add(new Deviation(key, layers.origin(key), Deviations.Kind.REDUCED, reason));
+        }
+      }
+    }
+    return names;
+  }
+
+  private List<LogBackend> selected(Grid grid) {
+    return BackendPath.addTo(given).stream()
+        .filter(backend -> grid.backends().contains(backend.name()))
+        .toList();
+  }
+
+  private Map<String, Settings> settings(ConfigLayers layers, Grid grid) {
+    Map<String, Settings> settings = new LinkedHashMap<>();
+    for (LogBackend backend : selected(grid)) {
+      String name = backend.name();
+      settings.put(name, Settings.resolve(backend.settings(), layers.textsOf(name)));
+    }
+    return settings;
+  }
+
+  private void checkCombinations(ConfigLayers layers, RunConfig config, Problems problems) {
+    List<Integer> further = config.value(RunKeys.FLUSH_REPLICAS);
+    problems.check(() -> KeyChecks.requireAmongReplicas(config, RunKeys.FLUSH_REPLICAS, further));
+    Duration load = config.load().warmup().plus(config.load().duration());
+    problems.check(() -> KeyChecks.limitAppends(config, RunKeys.DURATION, load));
+    problems.check(() -> WorkloadKeys.layout(config));
+    problems.check(() -> checkFsyncDelay(config));
+    Experiments.all().forEach(experiment -> problems.check(() -> experiment.check(config)));
+    for (LogBackend backend : selected(config.grid())) {
+      String name = backend.name();
+      try {
+        for (Grid.Point point : config.grid().points()) {
+          if (new BackendSupport(backend).lacks(point.flush()).isPresent()) {
+            continue;
+          }
+
+          Settings settings = config.settingsOf(name).with(CommonSettings.FLUSH, point.flush());
+          KeyChecks.checkCluster(backend, settings, point.replicas(), config.load().recordBytes());
+        }
+      } catch (SettingException e) {
+        String own = name + "." + e.key();
+        boolean shared = layers.origin(e.key()).isUsers() && !layers.origin(own).isUsers();
+        boolean ofRun = e.key().equals(RunKeys.RECORD_BYTES.key());
+        String key = shared || ofRun ? e.key() : own;
+        problems.add(typedCause(layers, name, key, e.complaint()) + layers.at(key) + e.complaint());
+      }
+    }
+    problems.throwIfAny();
+  }
+
+  private void checkFsyncDelay(RunConfig config) {
+    if (!FsyncDelay.delays(config.value(FsyncDelay.KEY))) {
+      return;
+    }
+    if (config.value(OneJvm.KEY)) {
+      throw config.refusal(FsyncDelay.KEY, "needs a JVM for each node; set latencyInOneJvm=false");
+    }
+    for (LogBackend backend : selected(config.grid())) {
+      Optional<String> why = new BackendSupport(backend).lacksFsyncDelay(config.topology());
+      if (why.isPresent()) {
+        throw config.refusal(FsyncDelay.KEY, why.get());
+      }
+    }
+  }
+
+  /** A default has no line to show, so a complaint about one starts at the key that it names. */
+  private static String typedCause(
+      ConfigLayers layers, String backend, String key, String complaint) {
+    return layers.keysOf(backend).stream()
+        .filter(other -> !layers.origin(key).isUsers() && layers.origin(other).isUsers())
+        .filter(other -> complaint.contains(other.substring(backend.length() + 1)))
+        .findFirst()
+        .map(other -> layers.at(other) + "conflicts with ")
+        .orElse("");
+  }
+}

@@ -1,0 +1,83 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.experiment.DurabilityEvent.Promise;
+import io.rvi.bench.internal.experiments.durability.DurabilityTables;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data lost to power losses and unsafe settings, compared with the guarantees. It is derived
+ * only from the plan and the findings.
+ *
+ * @param rows by cell, in the plan's order, then by event
+ */
+public record DurabilityTable(List<Row> rows) {
+  public DurabilityTable {
+    rows = List.copyOf(rows);
+  }
+
+  /**
+   * One event in one cell, over its trials.
+   *
+   * @param trials completed trials
+   * @param voids trials that did not complete
+   * @param acked records acknowledged before the fault, in all trials
+   * @param lost how many of them the checker found lost
+   * @param lostMost the largest loss in one trial
+   * @param losing trials that lost a record
+   * @param countedLost lost records as counted by comparing payloads
+   * @param nodesCountLost a lower bound from the truncations that nodes reported; null without
+   *     reports
+   * @param nodesCountCut the corresponding upper bound
+   * @param disagreeing trials in which the counts differ
+   * @param unavailable records that ended up neither readable nor known to be lost
+   * @param served trials in which the log was read to its end once all had come back
+   * @param resumed trials in which an append was acknowledged afterwards
+   * @param servedWithoutRest trials in which writes resumed before the last replicas came back
+   * @param triedWithoutRest trials in which that was tried
+   * @param outageMs the median time to the first acknowledgement; null when there was none
+   * @param broken trials that violated the guarantee
+   * @param losingShareMax95 if nothing was lost, the upper 95% bound on the share of trials that
+   *     lose records
+   */
+  public record Row(
+      String cell,
+      String backend,
+      String flush,
+      DurabilityEvent event,
+      Promise promise,
+      int trials,
+      int voids,
+      long acked,
+      long lost,
+      long lostMost,
+      int losing,
+      long countedLost,
+      @Nullable Long nodesCountLost,
+      @Nullable Long nodesCountCut,
+      int disagreeing,
+      long unavailable,
+      int served,
+      int resumed,
+      int servedWithoutRest,
+      int triedWithoutRest,
+      @Nullable Double outageMs,
+      int broken,
+      @Nullable Double losingShareMax95) {
+    /** Whether the checker, the payload comparison and the nodes agree in every trial. */
+    public boolean countsAgree() {
+      return disagreeing == 0;
+    }
+  }
+
+  /**
+   * The table of a run.
+   *
+   * @deprecated use {@code Derived.of}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  public static DurabilityTable of(Plan plan, Findings findings) {
+    return DurabilityTables.of(plan, findings);
+  }
+}

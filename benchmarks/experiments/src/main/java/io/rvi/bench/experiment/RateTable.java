@@ -1,0 +1,98 @@
+package io.rvi.bench.experiment;
+
+import io.rvi.bench.internal.experiments.rate.RateTables;
+import io.rvi.bench.load.Outcome;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Latency by offered rate, and the highest sustained rate, over all clusters of a cell. It is
+ * derived only from the plan and the findings.
+ *
+ * @param latencyMaxMs the highest p99 at which a rate counts as sustained
+ * @param rows by cell, in the plan's order, then by rate; it has every planned rate, even if not
+ *     offered, and every intermediate rate that was offered
+ * @param sustained one for each cell, in the plan's order
+ */
+public record RateTable(double latencyMaxMs, List<Row> rows, List<Sustained> sustained) {
+
+  public RateTable {
+    rows = List.copyOf(rows);
+    sustained = List.copyOf(sustained);
+  }
+
+  /**
+   * One rate in one cell, over its clusters. Times are medians in milliseconds, from the intended
+   * start of an append to its acknowledgement, over every intended append.
+   *
+   * @param rate the offered appends per second
+   * @param step whether it lies between planned rates
+   * @param trials clusters that it was offered to
+   * @param held how many of them sustained it
+   * @param missed how many missed the rate; the remainder exceeded the latency limit
+   * @param achieved appends per second that were acknowledged
+   * @param p50 the median response time; missing if a cluster missed the rate
+   * @param p99 also missing if there are too few appends
+   * @param latenessP99 how late the sender was
+   * @param outcomes appends by outcome, of all clusters
+   * @param marks warnings about the conditions
+   * @param remark why some clusters were not offered this rate; otherwise empty
+   */
+  public record Row(
+      String cell,
+      int rate,
+      boolean step,
+      int trials,
+      int held,
+      int missed,
+      Figure achieved,
+      Figure p50,
+      Figure p99,
+      Figure p999,
+      Figure latenessP99,
+      Map<Outcome, Long> outcomes,
+      List<String> marks,
+      String remark) {
+    /** Copies the collections, the map in the order of the outcomes. */
+    public Row {
+      outcomes = Collections.unmodifiableMap(new TreeMap<>(outcomes));
+      marks = List.copyOf(marks);
+    }
+
+    /** The number of appends that did not commit. */
+    public long failures() {
+      return outcomes.entrySet().stream()
+          .filter(entry -> entry.getKey() != Outcome.COMMITTED)
+          .mapToLong(Map.Entry::getValue)
+          .sum();
+    }
+  }
+
+  /**
+   * The highest rate that a cell sustained in every repetition. Each cluster either sustained this
+   * rate, or was not offered it and sustained a higher one.
+   *
+   * @param rate missing if no rate was sustained or it has too few appends for a p99; a lower bound
+   *     if no higher rate failed
+   * @param next the next higher rate that was tried, which a cluster did not hold
+   * @param marks warnings about the conditions of any load
+   */
+  public record Sustained(String cell, Figure rate, Figure next, List<String> marks) {
+    public Sustained {
+      marks = List.copyOf(marks);
+    }
+  }
+
+  /**
+   * The table of a run.
+   *
+   * @deprecated use {@code Derived.of}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  public static RateTable of(Plan plan, Findings findings) {
+    return RateTables.of(plan, findings);
+  }
+}

@@ -1,0 +1,296 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+
+/** A topic with spread leaders in three zones: latency, traffic, pauses and failures. */
+public final class DeploymentExperiment implements Experiment {
+  private static final Setting<Duration> PAUSE =
+      new Setting<>(
+          "deploymentPause",
+          SettingType.DURATION,
+          "100ms",
+          "How long the deployment experiment pauses a node in every second. 0ms skips the"
+              + " pauses.",
+          value ->
+              value.toMillis() > 400 || (value.toMillis() == 0 && !value.isZero())
+                  ? "must be 0ms, or 1ms to 400ms"
+                  : "");
+
+  private static final Setting<Integer> TRIALS =
+      KeyChecks.range(
+          "deploymentTrials",
+          3,
+          0,
+          30,
+          "The number of zone losses in each repetition of the deployment experiment. There are"
+              + " equally many node kills.");
+
+  /** Several for each partition of a usual deployment. */
+  private static final int SLICE_APPENDS = 60;
+
+  private static final int SLICES_MAX = 30;
+
+  /** A warm-up with several partitions takes this share longer than one with a single leader. */
+  private static final double SPREAD_WARM_UP = 0.5;
+
+  /** Creating a partition, placing its leader and reading it back. */
+  private static final double PARTITION_S = 0.75;
+
+  @Override
+  public String name() {
+    return DeploymentPlan.NAME;
+  }
+
+  @Override
+  public boolean hasOwnLoads() {
+    return true;
+  }
+
+  @Override
+  public String summary() {
+    return "three zones, spread leaders";
+  }
+
+  @Override
+  public boolean spansZones() {
+    return true;
+  }
+
+  @Override
+  public int coordinators(Trial trial) {
+    return Layouts.zooKeeperServers(trial.cells().get(0).replicas());
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(FlushChoices.KEY, PAUSE, TRIALS);
+  }
+
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of("linkDelay");
+  }
+
+  @Override
+  public boolean delaysLinks() {
+    return true;
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    FlushChoices.check(config);
+    if (config.value(Experiments.KEY).contains(name()) && config.value(TRIALS) > 0) {
+      config.grid().backends().forEach(backend -> checkResolution(config, backend));
+    }
+  }
+
+  /** A stall goes unseen unless an append is due early in it. */
+  private static void checkResolution(RunConfig config, String backend) {
+    Duration detection = config.settingsOf(backend).get(CommonSettings.FAILURE_DETECTION);
+    double least = 2 * config.value(WorkloadKeys.PARTITIONS) / Estimates.seconds(detection);
+    if (config.load().ratePerSecond() < least) {
+      throw config.refusal(
+          WorkloadKeys.PARTITIONS,
+          "to see a stall, each partition needs two appends per failureDetection; raise ratePerSecond to "
+              + (long) Math.ceil(least)
+              + ", raise failureDetection, or use fewer partitions");
+    }
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    DeploymentPlan plan = parameters(draft);
+    Shape shape = sliced(draft.shape(config.load().duration()));
+    draft.parameters(RunFiles.write(plan));
+    List<Cell> cells = cells(draft);
+    Random order = new Random(config.seed());
+    String size = plan.failures() + " failures" + (cells.size() > 1 ? " each" : "");
+    double seconds = cells.stream().mapToDouble(cell -> seconds(cell, shape, plan)).sum();
+    for (int fork = 0; fork < config.repetitions() && !cells.isEmpty(); fork++) {
+      Collections.shuffle(cells, order);
+      double scalable =
+          fork == 0
+              ? 0
+              : cells.stream()
+                  .mapToDouble(
+                      cell ->
+                          Estimates.scalableWarmUp(shape, cell) + longerWarmUp(cell, shape, plan))
+                  .sum();
+      draft.trial(
+          cells,
+          fork,
+          places -> new Task(size, seconds, scalable, trial -> run(trial, places, shape, plan)));
+    }
+  }
+
+  @Override
+  public List<List<MemoryBudget.Need>> pairedSets(
+      Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
+    return List.of(
+        trial.cells().stream()
+            .map(
+                cell ->
+                    MemoryBudget.Need.of(ZonedCluster.spec(specs.apply(cell), plan.shape()), cell))
+            .toList());
+  }
+
+  private static Shape sliced(Shape shape) {
+    double appends = shape.ratePerSecond() * Estimates.seconds(shape.measured());
+    return Loads.withRounds(
+        shape, (int) Math.max(Loads.rounds(shape), Math.min(SLICES_MAX, appends / SLICE_APPENDS)));
+  }
+
+  private static DeploymentPlan parameters(PlanDraft draft) {
+    RunConfig config = draft.config();
+    boolean canPause = config.topology() != Topology.EMBEDDED;
+    if (!canPause) {
+      draft.note("deployment skips pauses and zone loss: they need topology processes");
+    } else if (!config.ownsZooKeeper()) {
+      draft.note("deployment leaves the external ZooKeeper out of its zones, delays and traffic");
+    }
+    if (config.topology().isRemote() && config.load().linkDelay().isEmpty()) {
+      draft.note(
+          "deployment does not count traffic over real links: its proxies would add latency");
+    }
+    return new DeploymentPlan(
+        config.value(WorkloadKeys.PARTITIONS),
+        config.value(WorkloadKeys.PRODUCERS),
+        canPause ? config.value(PAUSE).toMillis() : 0,
+        canPause ? List.of(Event.values()) : List.of(Event.NODE_KILL),
+        config.value(TRIALS));
+  }
+
+  private static List<Cell> cells(PlanDraft draft) {
+    List<Grid.Point> points =
+        draft.points().stream()
+            .filter(
+                point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.LINK_FAULTS))
+            .filter(point -> !draft.skips(point.backend(), DeploymentPlan.NAME, Feature.PLACEMENT))
+            .toList();
+    List<Cell> cells = new ArrayList<>();
+    for (Grid.Point point : FlushChoices.among(draft.config(), points)) {
+      if (point.replicas() == 1) {
+        draft.note("deployment skips one replica: it has no zones to compare");
+      } else {
+        Cell cell = draft.cell(point, Map.of());
+        cells.add(cell);
+        if (cell.has(Cell.Trait.CONTROLLERS)) {
+          draft.note(
+              "deployment leaves the controllers of "
+                  + cell.backend()
+                  + " out of its zones, delays and traffic");
+        }
+      }
+    }
+    return cells;
+  }
+
+  /** One repetition of a cell: its warm cluster, and the one that fails. */
+  private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
+    double watched =
+        DeploymentFaults.DETECTIONS_WATCHED
+            * Estimates.seconds(CellSettings.failureDetection(cell));
+    double cluster =
+        Estimates.start(cell, Layouts.zooKeeperServers(cell.replicas()))
+            + plan.partitions() * PARTITION_S
+            + Estimates.READ_BACK_S;
+    double warmUp =
+        Estimates.warmUp(shape, cell)
+            + longerWarmUp(cell, shape, plan)
+            + Estimates.furtherWarmUp(shape);
+    double measured = Estimates.seconds(shape.measured());
+    double pauses = plan.pauseMs() > 0 ? 2 * watched + measured : 0;
+    double failures =
+        plan.failures() > 0
+            ? cluster + plan.failures() * (3 * watched + Estimates.restart(cell))
+            : 0;
+    return cluster
+        + warmUp
+        + measured
+        + Loads.rounds(shape) * Estimates.SLICE_S
+        + pauses
+        + failures;
+  }
+
+  private static double longerWarmUp(Cell cell, Shape shape, DeploymentPlan plan) {
+    double room = Estimates.seconds(shape.warmUpLimits().max()) - Estimates.warmUp(shape, cell);
+    return plan.partitions() > 1
+        ? Math.min(room, SPREAD_WARM_UP * Estimates.scalableWarmUp(shape, cell))
+        : 0;
+  }
+
+  /** The warm clusters are closed before the first failure, so that only one cluster runs then. */
+  private static String run(
+      TrialContext trial, List<Plan.Extra> places, Shape shape, DeploymentPlan plan)
+      throws InterruptedException {
+    List<DeploymentFinding> warm =
+        DeploymentRun.run(
+            places.stream().map(place -> new DeploymentRun(trial, place, shape, plan)).toList(),
+            MemoryBudget.here(),
+            new Random(trial.seed()));
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < places.size(); i++) {
+      DeploymentFinding found =
+          plan.failures() > 0
+              ? new FailureRun(trial, places.get(i), shape, plan).addTo(warm.get(i))
+              : warm.get(i);
+      trial.store(places.get(i), found);
+      lines.add((places.size() > 1 ? found.cell() + " " : "") + progress(found));
+    }
+    return String.join("; ", lines);
+  }
+
+  private static String progress(DeploymentFinding found) {
+    LoadFinding load = found.load();
+    if (load == null || found.failure() != null) {
+      return "FAILED: " + found.failure();
+    }
+    return String.format(
+        Locale.ROOT,
+        "p50 %s%s; %d of %d acked records lost in %d failures",
+        load.p50().text(),
+        Mark.suffix(load.marks(load.p50())),
+        found.allAudits().mapToLong(AckAudit::lost).sum(),
+        found.allAudits().mapToLong(AckAudit::atRisk).sum(),
+        found.trials().size());
+  }
+}

@@ -1,0 +1,194 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.api.NodeId;
+import io.rvi.api.TopicDescription;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Pauses;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Trial;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Victim;
+import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
+import io.rvi.bench.internal.trial.BacklogCheck;
+import io.rvi.bench.internal.trial.BoundedWait;
+import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
+import io.rvi.bench.internal.trial.recovery.Recovery;
+import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
+import io.rvi.bench.lab.ZooKeeperEnsemble;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.spi.StartException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Pauses and failures of one node or zone at a time, each starting from spread leaders and full
+ * ISRs.
+ */
+record DeploymentFaults(
+    ZonedCluster zoned,
+    CheckedLoad load,
+    PartitionAvailability serving,
+    BacklogCheck pace,
+    Duration detection,
+    Random random) {
+  private static final String REMEDY = "lower ratePerSecond or deploymentTrials";
+
+  /** A stall can begin late, when the failure is detected. */
+  static final int DETECTIONS_WATCHED = 2;
+
+  /** Some backends never return to their preferred leaders. A trial records the actual ones. */
+  private static final Duration PREFERRED_LEADERS_MAX = Duration.ofSeconds(20);
+
+  private static final long PAUSE_EVERY_NS = 1_000_000_000L;
+
+  /** Pauses a node once in every second, at a random time so as not to lock onto any timer. */
+  Pauses pauses(NodeId node, Duration pause, Duration length)
+      throws StartException, TrialException, InterruptedException {
+    TopicDescription before = settle("before the pauses");
+    long fromNs = load.loop().elapsedNs();
+    long untilNs = fromNs + length.toNanos();
+    for (long secondNs = fromNs; secondNs < untilNs; secondNs += PAUSE_EVERY_NS) {
+      // The second half stays free, so that two pauses never merge into a longer one.
+      waitUntil(secondNs + random.nextLong(PAUSE_EVERY_NS / 2));
+      // Timed from request to request, so that the trips to a remote host do not lengthen it.
+      long pausedNs = load.loop().elapsedNs();
+      Injected paused = Harm.pause(zoned.cluster(), List.of(node));
+      waitUntil(pausedNs + pause.toNanos() / 2);
+      Clusters.evidence(paused);
+      waitUntil(pausedNs + pause.toNanos());
+      paused.heal();
+    }
+    waitUntil(untilNs);
+    load.requireRunning(REMEDY);
+    return new Pauses(
+        victim(before, List.of(node)), fromNs, untilNs, !epochs(describe()).equals(epochs(before)));
+  }
+
+  /**
+   * Injects a failure, and heals it when all partitions serve again or there is evidence that they
+   * will not.
+   */
+  Trial failure(Event event, List<NodeId> nodes, RecoveryWatch watch, boolean isStopPredicted)
+      throws StartException, TrialException, InterruptedException {
+    Victim victim = victim(settle("before " + event.label()), nodes);
+    long fromNs = load.loop().elapsedNs();
+    waitUntil(fromNs + random.nextLong(detection.toNanos()));
+    load.faultBegins();
+    long injectedNs = load.loop().elapsedNs();
+    Injected fault =
+        event == Event.ZONE_LOSS ? zoned.zones().lose(nodes) : Harm.kill(zoned.cluster(), nodes);
+    long watchedNs = injectedNs + DETECTIONS_WATCHED * detection.toNanos();
+    waitUntil(watchedNs);
+    Recovery recovery =
+        watch.await(
+            () -> allServedSince(watchedNs),
+            StopTheory.predicted(isStopPredicted),
+            Set.copyOf(nodes));
+    long healedNs = load.loop().elapsedNs();
+    String evidence = Clusters.evidence(fault);
+    fault.heal();
+    load.requireRunning(REMEDY);
+    if (recovery == Recovery.UNDECIDED) {
+      throw new TrialException("after " + event.label() + ", " + RecoveryWatch.TOO_SLOW, null);
+    }
+    return new Trial(event, victim, fromNs, injectedNs, healedNs, evidence);
+  }
+
+  /**
+   * Waits until nothing of the start or of the previous fault is left: no leader or epoch has
+   * changed for as long as a failure is watched, every partition serves, and the cluster keeps up
+   * with its load.
+   */
+  private TopicDescription settle(String when)
+      throws StartException, TrialException, InterruptedException {
+    long startNs = load.loop().elapsedNs();
+    String complaint = "";
+    while (load.loop().elapsedNs() - startNs < LoadedCluster.LEVEL_MAX.toNanos()) {
+      load.requireRunning(REMEDY);
+      zoned.level(when);
+      awaitZooKeeper();
+      TopicDescription first = describe();
+      long quietNs = load.loop().elapsedNs() + DETECTIONS_WATCHED * detection.toNanos();
+      waitUntil(quietNs);
+      if (!BoundedWait.until(() -> allServedSince(quietNs), LoadedCluster.SERVING_MAX)) {
+        complaint = "some partitions did not accept writes promptly";
+        continue;
+      }
+      TopicDescription second = describe();
+      long nowNs = load.loop().elapsedNs();
+      if (!pace.isKept(load.loop().operations(), nowNs)) {
+        complaint = "it did not keep up with its load";
+      } else if (!epochs(second).equals(epochs(first))
+          || !second.partitions().stream().allMatch(DeploymentFaults::isWhole)) {
+        complaint = "leaders or in-sync replicas kept changing";
+      } else if (second.partitions().stream().allMatch(DeploymentFaults::hasPreferredLeader)
+          || nowNs - startNs > PREFERRED_LEADERS_MAX.toNanos()) {
+        return second;
+      }
+    }
+    throw new TrialException(
+        "the cluster did not settle "
+            + when
+            + ": "
+            + complaint
+            + "; raise failureDetection or lower ratePerSecond",
+        null);
+  }
+
+  /** Losing a zone before the last one's server has rejoined would cost ZooKeeper its quorum. */
+  private void awaitZooKeeper() throws StartException {
+    Optional<ZooKeeperEnsemble> ensemble = zoned.cluster().zooKeeper();
+    if (ensemble.isPresent()) {
+      ensemble.get().awaitServers();
+    }
+  }
+
+  private boolean allServedSince(long timeNs) {
+    return serving.allServedSince(timeNs, DeploymentPlan.stallThreshold(detection));
+  }
+
+  private static boolean isWhole(TopicDescription.Partition partition) {
+    return partition.leader().isPresent() && partition.inSync().containsAll(partition.replicas());
+  }
+
+  private static boolean hasPreferredLeader(TopicDescription.Partition partition) {
+    return partition.leader().equals(Optional.of(partition.replicas().get(0)));
+  }
+
+  private static List<Long> epochs(TopicDescription topic) {
+    return topic.partitions().stream().map(TopicDescription.Partition::epoch).toList();
+  }
+
+  private TopicDescription describe() throws TrialException {
+    return zoned
+        .cluster()
+        .describe(zoned.clients().topic())
+        .orElseThrow(() -> new TrialException("the topic cannot be described", null));
+  }
+
+  private static Victim victim(TopicDescription topic, List<NodeId> nodes) {
+    Map<Boolean, List<Integer>> leads =
+        topic.partitions().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    one -> one.leader().filter(nodes::contains).isPresent(),
+                    Collectors.mapping(
+                        TopicDescription.Partition::partition, Collectors.toList())));
+    return new Victim(
+        nodes.get(0).value(),
+        leads.getOrDefault(true, List.of()),
+        leads.getOrDefault(false, List.of()));
+  }
+
+  private void waitUntil(long timeNs) throws InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(timeNs - load.loop().elapsedNs());
+  }
+}

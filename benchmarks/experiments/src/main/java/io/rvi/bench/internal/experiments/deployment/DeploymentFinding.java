@@ -1,0 +1,89 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.LoadFinding;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one repetition of a cell recorded. Parts that it did not reach are null or empty. Latencies
+ * under pauses and stalls are derived from the operations of a {@link Disturbance}, whose clock the
+ * times here refer to.
+ *
+ * @param pauseAudits of the load under pauses, by partition; empty if the failures shared that load
+ * @param audits of the load under failures, by partition
+ */
+public record DeploymentFinding(
+    String cell,
+    int fork,
+    @Nullable LoadFinding load,
+    @Nullable CrossZoneBytes bytes,
+    @Nullable Pauses pauses,
+    List<AckAudit> pauseAudits,
+    List<Trial> trials,
+    List<AckAudit> audits,
+    @Nullable String failure) {
+  /** The name of the files of operations without a fault. */
+  public static final String STEADY = "deployment-steady";
+
+  public DeploymentFinding {
+    pauseAudits = pauseAudits == null ? List.of() : pauseAudits; // Absent before rules version 11.
+  }
+
+  /** The audits under pauses and under failures. */
+  public Stream<AckAudit> allAudits() {
+    return Stream.concat(pauseAudits.stream(), audits.stream());
+  }
+
+  /** The loads under faults, and their files. */
+  public enum Disturbance {
+    PAUSES("deployment-pauses", "deployment-pauses-"),
+    /** Before rules version 11, this load began with the pauses. */
+    FAILURES("deployment-disturbed", "deployment-");
+
+    private final String load;
+    private final String historyPrefix;
+
+    Disturbance(String load, String historyPrefix) {
+      this.load = load;
+      this.historyPrefix = historyPrefix;
+    }
+
+    /** The name of its file of operations, without the extension. */
+    public String load() {
+      return load;
+    }
+
+    /** The file of a partition's history. */
+    public String history(int partition) {
+      return historyPrefix + partition + ".history";
+    }
+  }
+
+  /** The bytes sent between zones, in both directions, while the payload bytes were appended. */
+  public record CrossZoneBytes(long servers, long clients, long payload) {}
+
+  /**
+   * The partitions that a node led and followed just before its fault. In a zone loss, the node
+   * stands for its whole zone.
+   */
+  public record Victim(int node, List<Integer> led, List<Integer> followed) {
+    /** All partitions, since every node holds a replica of each. */
+    public List<Integer> partitions() {
+      return Stream.concat(led.stream(), followed.stream()).toList();
+    }
+  }
+
+  /** A period in which one node was paused repeatedly. */
+  public record Pauses(Victim victim, long fromNs, long untilNs, boolean leaderMoved) {}
+
+  /** One failure, which took effect at {@code injectedNs} and lasted until {@code healedNs}. */
+  public record Trial(
+      DeploymentPlan.Event event,
+      Victim victim,
+      long fromNs,
+      long injectedNs,
+      long healedNs,
+      String evidence) {}
+}

@@ -1,0 +1,170 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.CrossZoneBytes;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Disturbance;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.PairedGroup;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.DirtyPages;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/** One fresh cluster whose latency is measured: warm-up, steady load, then pauses. */
+final class DeploymentRun implements PairedGroup.Member {
+  private final TrialContext context;
+  private final Plan.Extra place;
+  private final Cell cell;
+  private final Shape shape;
+  private final DeploymentPlan plan;
+
+  private final OpenResources held = new OpenResources();
+  private @Nullable Started started;
+  private @Nullable WarmUpCurve curve;
+  private long serverBytes;
+  private long clientBytes;
+  private @Nullable LoadFinding steady;
+  private @Nullable CrossZoneBytes bytes;
+  private DeploymentFinding.@Nullable Pauses pauses;
+  private List<AckAudit> pauseAudits = List.of();
+
+  private record Started(ZonedCluster zoned, LoadTrial trial, ClusterWarmUp warmUp) {}
+
+  DeploymentRun(TrialContext context, Plan.Extra place, Shape shape, DeploymentPlan plan) {
+    this.context = context;
+    this.place = place;
+    this.cell = place.cell();
+    this.shape = shape;
+    this.plan = plan;
+  }
+
+  /**
+   * Runs the clusters of one repetition. They are alive together and take their steady loads in
+   * turn; then each is paused while the others are idle. A failure keeps what was measured before
+   * it.
+   */
+  static List<DeploymentFinding> run(List<DeploymentRun> runs, MemoryBudget memory, Random order)
+      throws InterruptedException {
+    Map<DeploymentRun, String> failures =
+        PairedGroup.runInTurn(
+            memory.split(
+                runs,
+                run ->
+                    MemoryBudget.Need.of(
+                        ZonedCluster.spec(run.context.spec(run.cell), run.shape), run.cell),
+                List.of(run -> run.cell.replicas())),
+            order,
+            number ->
+                together -> {
+                  together.each(run -> run.start(number));
+                  together.each(DeploymentRun::settle);
+                  together.inRounds(Loads.rounds(runs.get(0).shape), run -> List.of(run::slice));
+                  together.each(DeploymentRun::finishSteady);
+                  together.each(DeploymentRun::pause);
+                });
+    return runs.stream().map(run -> run.finding(failures.get(run))).toList();
+  }
+
+  private DeploymentFinding finding(@Nullable String failure) {
+    return new DeploymentFinding(
+        cell.name(),
+        place.fork(),
+        steady,
+        bytes,
+        pauses,
+        pauseAudits,
+        List.of(),
+        List.of(),
+        failure);
+  }
+
+  private Started started() {
+    return Objects.requireNonNull(started);
+  }
+
+  private void start(int set) throws StartException, TrialException, InterruptedException {
+    ZonedCluster zoned = ZonedCluster.start(context, context.steadySpec(cell), cell, shape, held);
+    Cluster cluster = zoned.cluster();
+    TopicClients clients = zoned.clients();
+    LoadTrial trial = held.add(new LoadTrial(cluster, clients, cell, shape, context.seed()));
+    trial.joinSet(set);
+    trial.keepSlowest();
+    ClusterWarmUp warmUp = new ClusterWarmUp(cluster, shape.warmUpLimits(), clients.partitions());
+    started = new Started(zoned, trial, warmUp);
+    warmUp.prepare(trial.openLoop(), trial.closedLoop());
+  }
+
+  private void settle() throws TrialException, IOException, InterruptedException {
+    Started own = started();
+    Loads.delay(shape, cell).ifPresent(own.zoned().zones()::delay);
+    own.zoned().level("after priming");
+    curve = own.warmUp().apply(own.trial().openLoop());
+    own.zoned().level("after the warm-up");
+    DirtyPages.writeBack(own.zoned().cluster());
+  }
+
+  /**
+   * Traffic is counted only during the cluster's own slices, or the others' would add heartbeats.
+   */
+  private void slice() throws TrialException, IOException, InterruptedException {
+    Zones zones = started().zoned().zones();
+    serverBytes -= zones.serverBytes();
+    clientBytes -= zones.clientBytes();
+    var unused = started().trial().latencyRound();
+    serverBytes += zones.serverBytes();
+    clientBytes += zones.clientBytes();
+  }
+
+  private void finishSteady() throws TrialException, IOException, InterruptedException {
+    LoadTrial trial = started().trial();
+    if (started().zoned().cluster().links().isPresent()) {
+      bytes = new CrossZoneBytes(serverBytes, clientBytes, trial.sent() * cell.recordBytes());
+    }
+    steady =
+        trial.finish(
+            context.raw(),
+            new Step.CellStep(cell, place.fork()),
+            DeploymentFinding.STEADY,
+            name -> context.file(place, DeploymentFinding.STEADY + "." + name),
+            Objects.requireNonNull(curve),
+            null,
+            null);
+  }
+
+  private void pause() throws StartException, TrialException, IOException, InterruptedException {
+    if (plan.pauseMs() > 0) {
+      Duration pause = Duration.ofMillis(plan.pauseMs());
+      pauseAudits =
+          new DisturbedLoad(context, place, shape, plan)
+              .run(
+                  started().zoned(),
+                  Disturbance.PAUSES,
+                  (faults, victims) ->
+                      pauses = faults.pauses(victims.get(0), pause, shape.measured()));
+    }
+  }
+
+  @Override
+  public void close() {
+    held.close();
+  }
+}

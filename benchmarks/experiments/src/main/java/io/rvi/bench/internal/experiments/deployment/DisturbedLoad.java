@@ -1,0 +1,111 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.api.Consistency;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Disturbance;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.trial.BacklogCheck;
+import io.rvi.bench.internal.trial.BoundedWait;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.OperationsFile;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+/** Keeps a cluster under a load whose every append is checked, while its nodes are disturbed. */
+record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, DeploymentPlan plan) {
+  /** An append's round trip, a fetch that it just missed, and the fetch that carries it. */
+  private static final int CROSSINGS_PER_APPEND = 6;
+
+  /** What happens to the cluster while the load runs. */
+  @FunctionalInterface
+  interface Script {
+    void run(DeploymentFaults faults, List<NodeId> victims)
+        throws StartException, TrialException, InterruptedException;
+  }
+
+  /** Returns the audit of each partition. The operations are stored even if the script fails. */
+  List<AckAudit> run(ZonedCluster zoned, Disturbance kind, Script script)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Cell cell = place.cell();
+    // Each node in turn across repetitions, so that the controller and ZooKeeper's leader are hit.
+    List<NodeId> victims = new ArrayList<>(zoned.cluster().nodes());
+    Collections.rotate(victims, -place.fork() * (kind == Disturbance.PAUSES ? 1 : plan.trials()));
+    List<CheckedLoad.Partition> logs = suffixes(zoned.clients(), kind);
+    try (CheckedLoad load =
+        new CheckedLoad(
+            zoned.cluster(),
+            cell.recordBytes(),
+            logs,
+            new CheckedLoad.Schedule(shape.ratePerSecond(), lengthMax()))) {
+      try {
+        script.run(
+            new DeploymentFaults(
+                zoned,
+                load,
+                new PartitionAvailability(load.loop(), plan),
+                pace(cell, shape),
+                CellSettings.failureDetection(cell),
+                new Random(context.seed())),
+            victims);
+      } finally {
+        OperationsFile.write(
+            load.stop().operations(), context.file(place, kind.load() + ".csv.gz"));
+      }
+      LoadedCluster.awaitLevel(zoned.cluster(), zoned.clients().topic(), "after the last fault");
+      return load.audit(logs.stream().map(log -> log.producers().get(0)).toList());
+    }
+  }
+
+  /** The time that an append spends between zones is no backlog. */
+  static BacklogCheck pace(Cell cell, Shape shape) {
+    double oneWayNs = Loads.delay(shape, cell).map(Delay::meanNs).orElse(0.0);
+    return new BacklogCheck(
+        BacklogCheck.of(cell).medianMax().plusNanos(Math.round(CROSSINGS_PER_APPEND * oneWayNs)));
+  }
+
+  /** Each partition from its present end on. No append may be in flight. */
+  private List<CheckedLoad.Partition> suffixes(TopicClients clients, Disturbance kind)
+      throws TrialException, InterruptedException {
+    List<CheckedLoad.Partition> suffixes = new ArrayList<>();
+    for (ReplicatedLog log : clients.partitions()) {
+      long start =
+          BoundedWait.result(
+              log.highWatermark(Consistency.COMMITTED),
+              CheckedLoad.READ_BACK_MAX,
+              "finding a log's end");
+      suffixes.add(
+          new CheckedLoad.Partition(
+              context.file(place, kind.history(log.partition())),
+              IntStream.range(0, plan.producers())
+                  .<ReplicatedLog>mapToObj(i -> new LogSuffix(clients, i, log.partition(), start))
+                  .toList()));
+    }
+    return suffixes;
+  }
+
+  /** The load is stopped after the last trial; this only bounds its memory. */
+  private Duration lengthMax() {
+    Duration each = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(shape.resumeMax());
+    long seconds = each.multipliedBy(2L + plan.failures()).plus(shape.measured()).toSeconds();
+    double fitting = OpenLoopPlan.OPERATIONS_MAX / 2.0 / shape.ratePerSecond();
+    return Duration.ofSeconds(Math.min(seconds, (long) fitting));
+  }
+}

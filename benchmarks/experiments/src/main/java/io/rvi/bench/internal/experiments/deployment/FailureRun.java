@@ -1,0 +1,112 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.experiments.deployment.DeploymentFinding.Disturbance;
+import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.Predictions;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fresh cluster that loses zones and nodes. It runs without C2, because a failure makes warm
+ * nodes recompile their network code, and on shared cores that stalls partitions that the protocol
+ * would keep serving.
+ */
+final class FailureRun {
+  private final TrialContext context;
+  private final Plan.Extra place;
+  private final Cell cell;
+  private final Shape shape;
+  private final DeploymentPlan plan;
+
+  private final List<DeploymentFinding.Trial> trials = new ArrayList<>();
+  private List<AckAudit> audits = List.of();
+
+  FailureRun(TrialContext context, Plan.Extra place, Shape shape, DeploymentPlan plan) {
+    this.context = context;
+    this.place = place;
+    this.cell = place.cell();
+    this.shape = shape;
+    this.plan = plan;
+  }
+
+  /** Runs the trials, and adds them to the finding of the cell's warm cluster. */
+  DeploymentFinding addTo(DeploymentFinding warm) throws InterruptedException {
+    OpenResources held = new OpenResources();
+    String failure;
+    String unclosed;
+    try {
+      failure = StepWork.failure(() -> run(held));
+    } finally {
+      unclosed = StepWork.failure(held::close);
+    }
+    return new DeploymentFinding(
+        warm.cell(),
+        warm.fork(),
+        warm.load(),
+        warm.bytes(),
+        warm.pauses(),
+        warm.pauseAudits(),
+        trials,
+        audits,
+        both(warm.failure(), both(failure, unclosed)));
+  }
+
+  private static @Nullable String both(@Nullable String first, @Nullable String second) {
+    if (first == null || second == null) {
+      return first == null ? second : first;
+    }
+    return first + "; " + second;
+  }
+
+  /**
+   * The cluster to start. Every failure must meet evenly spread leaders, so a backend whose leaders
+   * the harness cannot move is told to move them back itself.
+   */
+  static ClusterSpec spec(ClusterSpec own) {
+    return Topics.withOwnBalancing(own, Duration.ofSeconds(1)).startingOften();
+  }
+
+  private void run(OpenResources held)
+      throws StartException, TrialException, IOException, InterruptedException {
+    ZonedCluster zoned = ZonedCluster.start(context, spec(context.spec(cell)), cell, shape, held);
+    Loads.delay(shape, cell).ifPresent(zoned.zones()::delay);
+    zoned.level("after the start");
+    RecoveryWatch watch =
+        new RecoveryWatch(zoned.cluster(), zoned.clients().topic(), shape.resumeMax());
+    audits =
+        new DisturbedLoad(context, place, shape, plan)
+            .run(zoned, Disturbance.FAILURES, (faults, victims) -> inject(faults, victims, watch));
+  }
+
+  private void inject(DeploymentFaults faults, List<NodeId> victims, RecoveryWatch watch)
+      throws StartException, TrialException, InterruptedException {
+    int tolerated = Predictions.tolerance(cell).writesResume();
+    for (Event event : plan.events()) {
+      List<List<NodeId>> targets =
+          event == Event.ZONE_LOSS
+              ? Zones.fullest(victims)
+              : victims.stream().map(List::of).toList();
+      for (int i = 0; i < plan.trials(); i++) {
+        List<NodeId> nodes = targets.get(i % targets.size());
+        trials.add(faults.failure(event, nodes, watch, nodes.size() > tolerated));
+      }
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.api.LogClient;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.spi.StartException;
+import java.util.Map;
+
+/** A running cluster with its topic, and with its servers and clients placed in zones. */
+record ZonedCluster(Cluster cluster, TopicClients clients, Zones zones) {
+
+  /** A cell's own cluster, as this experiment needs it. Real links get no proxies. */
+  static ClusterSpec spec(ClusterSpec own, Shape shape) {
+    boolean isReal = own.topology().isRemote() && Loads.delay(shape).isEmpty();
+    return own.withWiring(isReal ? own.wiring() : Wiring.PROXIED)
+        .withServices(own.services().withServers(Layouts.zooKeeperServers(own.nodes())));
+  }
+
+  /**
+   * Starts a cluster whose links are not delayed yet.
+   *
+   * @param held receives everything that must be closed, even if the start fails
+   */
+  static ZonedCluster start(
+      TrialContext context, ClusterSpec own, Cell cell, Shape shape, OpenResources held)
+      throws StartException, TrialException, InterruptedException {
+    Workload.Layout layout = Layouts.of(shape);
+    Cluster cluster = held.add(context.lab().start(spec(own, shape)));
+    LogClient first = held.add(cluster.connect("load", Map.of()));
+    Topics.create(first, LoadTrial.TOPIC, layout.partitions(), cell.replicas());
+    TopicClients clients =
+        held.add(
+            new TopicClients(
+                cluster, first, LoadTrial.TOPIC, layout, cell.recordBytes(), context.seed()));
+    return new ZonedCluster(cluster, clients, new Zones(cluster));
+  }
+
+  /** Waits until all replicas are in sync, and then evens out the leaders. */
+  void level(String when) throws TrialException, InterruptedException {
+    LoadedCluster.awaitLevel(cluster, clients.topic(), when);
+    clients.spreadLeaders();
+  }
+}

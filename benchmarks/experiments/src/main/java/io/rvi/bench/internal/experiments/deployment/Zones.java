@@ -1,0 +1,134 @@
+package io.rvi.bench.internal.experiments.deployment;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.Links;
+import io.rvi.bench.lab.Party;
+import io.rvi.bench.lab.ZooKeeperEnsemble;
+import io.rvi.bench.lab.fault.Combined;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.fault.Proof;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.lab.link.LinkShape;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Places the parties of a cluster in three zones. Nodes, ZooKeeper servers, producers and consumers
+ * each take the zones in turn. Without proxies, no traffic is delayed or counted.
+ */
+final class Zones {
+  private final Cluster cluster;
+  private final Map<Party, Integer> zones = new LinkedHashMap<>();
+
+  Zones(Cluster cluster) {
+    this.cluster = cluster;
+    cluster.nodes().forEach(node -> zones.put(Party.node(node), Layouts.zone(node.value())));
+    int servers = cluster.zooKeeper().map(ZooKeeperEnsemble::servers).orElse(0);
+    IntStream.rangeClosed(1, servers)
+        .forEach(id -> zones.put(Party.zooKeeper(id), Layouts.zone(id)));
+    List<Party> clients =
+        cluster.links().stream()
+            .flatMap(links -> links.parties().stream())
+            .filter(party -> party.kind() == Party.Kind.CLIENT)
+            .toList();
+    spread(clients.stream().filter(one -> TopicClients.isConsumer(one.name())).toList());
+    spread(clients.stream().filter(one -> !TopicClients.isConsumer(one.name())).toList());
+  }
+
+  private void spread(List<Party> clients) {
+    for (int i = 0; i < clients.size(); i++) {
+      zones.put(clients.get(i), i % Math.min(Layouts.ZONES, cluster.nodes().size()) + 1);
+    }
+  }
+
+  /** Delays everything that crosses a zone boundary. */
+  void delay(Delay oneWay) {
+    Links links = cluster.links().orElseThrow();
+    crossings().forEach(way -> links.shape(way.from, way.to, LinkShape.delayed(oneWay)));
+  }
+
+  /** The bytes that have crossed a boundary between servers. */
+  long serverBytes() {
+    return bytes(way -> !way.hasClient());
+  }
+
+  /** The bytes that have crossed a boundary between clients and nodes. */
+  long clientBytes() {
+    return bytes(Way::hasClient);
+  }
+
+  private long bytes(Predicate<Way> which) {
+    return crossings()
+        .filter(which)
+        .mapToLong(
+            way ->
+                cluster
+                    .links()
+                    .map(links -> links.traffic(way.from, way.to).passedBytes())
+                    .orElse(0L))
+        .sum();
+  }
+
+  private Stream<Way> crossings() {
+    return zones.keySet().stream()
+        .flatMap(from -> zones.keySet().stream().map(to -> new Way(from, to)))
+        .filter(way -> !Objects.equals(zones.get(way.from), zones.get(way.to)));
+  }
+
+  /** The nodes of each zone that has the most, in the order of the given nodes. */
+  static List<List<NodeId>> fullest(List<NodeId> nodes) {
+    List<List<NodeId>> all = Groups.by(nodes, node -> Layouts.zone(node.value()));
+    int most = all.stream().mapToInt(List::size).max().orElse(0);
+    return all.stream().filter(zone -> zone.size() == most).toList();
+  }
+
+  /**
+   * Silences the nodes of a zone and the ZooKeeper servers beside them. They are paused rather than
+   * cut off, because ZooKeeper's servers reach each other without proxies.
+   */
+  Injected lose(List<NodeId> zone) {
+    Injected silent = Harm.pause(cluster, zone);
+    for (NodeId node : zone) {
+      if (zones.containsKey(Party.zooKeeper(node.value()))) {
+        silent = new Combined(silent, pause(cluster.zooKeeper().orElseThrow(), node.value()));
+      }
+    }
+    return silent;
+  }
+
+  private static Injected pause(ZooKeeperEnsemble ensemble, int server) {
+    ensemble.pause(server);
+    return new Injected() {
+      @Override
+      public String what() {
+        return "pause " + Party.zooKeeper(server);
+      }
+
+      @Override
+      public Proof landed() {
+        return new Proof(ensemble.isPaused(server), "checked the process state of zk" + server);
+      }
+
+      @Override
+      public void heal() {
+        ensemble.resume(server);
+      }
+    };
+  }
+
+  private record Way(Party from, Party to) {
+    boolean hasClient() {
+      return from.kind() == Party.Kind.CLIENT || to.kind() == Party.Kind.CLIENT;
+    }
+  }
+}

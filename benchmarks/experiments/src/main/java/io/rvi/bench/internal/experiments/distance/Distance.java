@@ -1,0 +1,110 @@
+package io.rvi.bench.internal.experiments.distance;
+
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.floor.FloorSpec;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A round trip that is added to links between nodes, half of it in each direction. */
+public record Distance(long roundTripMicros, Links links) {
+  /** The experiment's name in keys, files and result ids. */
+  public static final String NAME = "distance";
+
+  /** The configuration key of the round trips between all nodes. */
+  public static final String KEY = "roundTrips";
+
+  /** The configuration key of the round trip to one follower. */
+  public static final String FOLLOWER_KEY = "distanceFollower";
+
+  /** Distances between all nodes come first, and shorter ones before longer ones. */
+  static final Comparator<Distance> ORDER =
+      Comparator.comparing(Distance::links).thenComparingLong(Distance::roundTripMicros);
+
+  /** The sigma of the lognormal one-way delay: one delay in twenty exceeds 1.6 times the median. */
+  static final double SIGMA = 0.3;
+
+  /** Which links are delayed. */
+  public enum Links {
+    /** All links. The round trip is a median, and each direction varies independently. */
+    ALL,
+    /** The links of one follower, without jitter, as in the slow experiment. */
+    ONE_FOLLOWER
+  }
+
+  /** Older findings do not name the links, and delayed them all. */
+  public Distance {
+    links = links == null ? Links.ALL : links;
+  }
+
+  /** A distance between all nodes, rounded down to microseconds. */
+  public static Distance of(Duration roundTrip) {
+    return new Distance(roundTrip.toNanos() / 1_000, Links.ALL);
+  }
+
+  /** A distance between one follower and the other nodes, rounded down to microseconds. */
+  public static Distance ofFollower(Duration roundTrip) {
+    return new Distance(roundTrip.toNanos() / 1_000, Links.ONE_FOLLOWER);
+  }
+
+  /** The distances that the two keys select, those between all nodes first and shortest first. */
+  public static List<Distance> selected(List<Duration> roundTrips, Duration follower) {
+    return Stream.concat(
+            roundTrips.stream().map(Distance::of),
+            Stream.of(follower).filter(trip -> !trip.isZero()).map(Distance::ofFollower))
+        .sorted(ORDER)
+        .toList();
+  }
+
+  /** Whether all links are delayed. Only such a distance has baselines. */
+  public boolean delaysAll() {
+    return links == Links.ALL;
+  }
+
+  /** The round trip in milliseconds. */
+  public double millis() {
+    return roundTripMicros / 1e3;
+  }
+
+  /** Its name in ids, such as {@code 0.5ms} or {@code follower-40ms}. */
+  public String label() {
+    return prefix() + Figures.plain(millis()) + "ms";
+  }
+
+  /** Such as {@code 20 ms}, or {@code 40 ms to one follower}. */
+  public String added() {
+    return Figures.plain(millis()) + (delaysAll() ? " ms" : " ms to one follower");
+  }
+
+  /** Such as {@code 20 ms added to a round trip}. */
+  public String words() {
+    return Figures.plain(millis())
+        + (delaysAll() ? " ms added to a round trip" : " ms added to one follower's round trip");
+  }
+
+  /** The one-way delay, as key {@code linkDelay} would give it. */
+  public String linkDelay() {
+    String half = Figures.plain(millis() / 2) + "ms";
+    return delaysAll() ? "lognormal(" + half + ", " + SIGMA + ")" : half;
+  }
+
+  public Delay delay() {
+    return Delay.parse(linkDelay());
+  }
+
+  /** The name of a baseline's findings at this distance. */
+  public String baseline(FloorSpec spec) {
+    return spec.name() + "-" + NAME + "-" + label();
+  }
+
+  /** The name of a load's raw files, without their extensions. */
+  public String file(Windows windows) {
+    return NAME + "-" + prefix() + roundTripMicros + "us" + windows.suffix();
+  }
+
+  private String prefix() {
+    return delaysAll() ? "" : "follower-";
+  }
+}

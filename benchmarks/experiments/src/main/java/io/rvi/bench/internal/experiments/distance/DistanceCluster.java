@@ -1,0 +1,259 @@
+package io.rvi.bench.internal.experiments.distance;
+
+import io.rvi.api.Flush;
+import io.rvi.api.LogClient;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.LoadTarget;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.MatchedWindows;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.DirtyPages;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.fault.FaultKind;
+import io.rvi.bench.lab.fault.FaultSpec;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One fresh cluster with a topic for each distance and a common leader. Its links have a topic's
+ * delay only during that topic's slices.
+ */
+final class DistanceCluster implements LoadTarget {
+  private final TrialContext context;
+  private final Contender contender;
+  private final List<Flush> flushes;
+  private final Random followers;
+  private final Map<Distance, Shape> shapes;
+  private final OpenResources held = new OpenResources();
+  private final List<Topic> topics = new ArrayList<>();
+  private final List<DistanceFinding.Load> loads = new ArrayList<>();
+  private @Nullable Started started;
+  private @Nullable WarmUpCurve curve;
+
+  private record Started(Cluster cluster, LogClient client, ClusterWarmUp warmUp) {}
+
+  private record Topic(Distance distance, TopicClients clients, LoadTrial trial) {}
+
+  /**
+   * Starts nothing yet.
+   *
+   * @param shapes the shortest distance between all nodes first
+   * @param flushes the flush classes of all clusters of the trial
+   */
+  DistanceCluster(
+      TrialContext context, Contender contender, Map<Distance, Shape> shapes, List<Flush> flushes) {
+    this.context = context;
+    this.contender = contender;
+    this.shapes = shapes;
+    this.flushes = flushes;
+    this.followers = new Random(context.seed());
+  }
+
+  /** A cell's own cluster, as this experiment needs it. */
+  static ClusterSpec spec(ClusterSpec own) {
+    return own.withWiring(Wiring.PROXIED);
+  }
+
+  private Started started() {
+    return Objects.requireNonNull(started);
+  }
+
+  @Override
+  public String name() {
+    return Design.of(contender.cell(), contender.windows()).name();
+  }
+
+  @Override
+  public Flush flush() {
+    return contender.cell().flush();
+  }
+
+  @Override
+  public int replicas() {
+    return contender.cell().replicas();
+  }
+
+  @Override
+  public MemoryBudget.Need need() {
+    return MemoryBudget.Need.of(spec(context.spec(contender.cell())), contender.cell());
+  }
+
+  @Override
+  public void start(int set) throws StartException, TrialException, InterruptedException {
+    Cell cell = contender.cell();
+
+    Cluster cluster = held.add(context.lab().start(spec(context.steadySpec(cell))));
+    LogClient client = held.add(cluster.connect("load", Map.of()));
+    for (Map.Entry<Distance, Shape> one : shapes.entrySet()) {
+      String name = LoadTrial.TOPIC + "-" + topics.size();
+      if (topics.isEmpty()) {
+        Topics.create(client, name, cell.replicas());
+      } else {
+        Topics.createBeside(
+            cluster, client, name, cell.replicas(), topics.get(0).clients().topic());
+      }
+      TopicClients clients =
+          held.add(
+              new TopicClients(
+                  cluster,
+                  client,
+                  name,
+                  Workload.Layout.SINGLE,
+                  cell.recordBytes(),
+                  context.seed()));
+      LoadTrial trial =
+          held.add(new LoadTrial(cluster, clients, cell, one.getValue(), context.seed()));
+      trial.joinSet(set);
+      trial.keepSlowest();
+      topics.add(new Topic(one.getKey(), clients, trial));
+    }
+    ClusterWarmUp warmUp =
+        new ClusterWarmUp(
+            cluster,
+            shapes.values().iterator().next().warmUpLimits(),
+            topics.stream().map(topic -> topic.clients().partitions().get(0)).toList());
+    started = new Started(cluster, client, warmUp);
+    warmUp.prepare(onAllTopics(LoadTrial::openLoop), onAllTopics(LoadTrial::closedLoop));
+  }
+
+  private WarmUpLoad onAllTopics(Function<LoadTrial, WarmUpLoad> load) {
+    return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial())).toList());
+  }
+
+  /** At the shortest distance, where a delay hides the least of an unfinished warm-up. */
+  @Override
+  public void settle() throws StartException, TrialException, IOException, InterruptedException {
+    level();
+    Injected delayed = delayLinks(topics.get(0));
+    curve = started().warmUp().apply(onAllTopics(LoadTrial::openLoop));
+    delayed.heal();
+  }
+
+  @Override
+  public void level() throws TrialException, IOException, InterruptedException {
+    for (Topic topic : topics) {
+      LoadedCluster.awaitLevel(started().cluster(), topic.clients().topic(), "after the warm-up");
+      Topics.spreadLeaders(started().cluster(), started().client(), topic.clients().topic());
+    }
+    DirtyPages.writeBack(started().cluster());
+  }
+
+  @Override
+  public List<StepWork> latencySlices() {
+    return topics.stream().<StepWork>map(topic -> () -> slice(topic)).toList();
+  }
+
+  private void slice(Topic topic)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Injected delayed = delayLinks(topic);
+    var unused = topic.trial().latencyRound();
+    Clusters.evidence(delayed);
+    delayed.heal();
+    // A follower that is still catching up would work during the next turn.
+    LoadedCluster.awaitLevel(started().cluster(), topic.clients().topic(), "after a slice");
+  }
+
+  /** The slow follower is drawn for each slice, from the followers of that topic's leader. */
+  private Injected delayLinks(Topic topic) {
+    Distance distance = topic.distance();
+    Cluster cluster = started().cluster();
+    return distance.delaysAll()
+        ? Harm.delayLinks(cluster, distance.delay())
+        : FaultKind.fault(
+                new FaultSpec(
+                    "slow-link", Map.of("aim", "follower", "delay", distance.linkDelay())))
+            .inject(new Scene(cluster, topic.clients().topic(), 0, followers));
+  }
+
+  @Override
+  public void finish() throws TrialException, IOException, InterruptedException {
+    Plan.Extra place = contender.place();
+    for (Topic topic : topics) {
+      String file = topic.distance().file(contender.windows());
+      LoadFinding found =
+          topic
+              .trial()
+              .finish(
+                  context.raw(),
+                  new Step.CellStep(place.cell(), place.fork()),
+                  file,
+                  name -> context.file(place, file + "." + name),
+                  Objects.requireNonNull(curve),
+                  null,
+                  null);
+      loads.add(new DistanceFinding.Load(topic.distance(), found));
+    }
+  }
+
+  @Override
+  public void close() {
+    held.close();
+  }
+
+  @Override
+  public void record(FindingsLog found, @Nullable String failure) {
+    // A later failure must not hide a violated guarantee.
+    loads.removeIf(load -> failure != null && !AuditMarks.hasLoss(load.found()));
+    Plan.Extra place = contender.place();
+    Map<String, String> matched =
+        contender.windows() == Windows.MATCHED
+            ? MatchedWindows.settingsOf(contender.cell())
+            : Map.of();
+    DistanceFinding finding =
+        new DistanceFinding(place.cell().name(), place.fork(), loads, failure, flushes, matched);
+    try {
+      // Full indentation would more than double the largest files of the bundle.
+      Files.writeString(
+          context.file(place, DistanceFinding.file(contender.windows())),
+          RunFiles.writeCompact(finding));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Its part of the progress line. */
+  String progress(@Nullable String failure) {
+    return name()
+        + (failure != null
+            ? " FAILED: " + failure
+            : loads.stream()
+                .map(DistanceFinding.Load::found)
+                .map(load -> load.p50().text() + Mark.suffix(load.marks(load.p50())))
+                .collect(Collectors.joining(", ", " p50 ", "")));
+  }
+}

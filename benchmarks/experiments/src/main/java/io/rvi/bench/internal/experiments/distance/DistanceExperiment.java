@@ -1,0 +1,274 @@
+package io.rvi.bench.internal.experiments.distance;
+
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.MatchedWindows;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.Slicing;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
+import io.rvi.spi.ReplicationProtocol;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Append latency of the backends and both baseline rules as the round trip between nodes grows. */
+public final class DistanceExperiment implements Experiment {
+  /** The key of the distances. */
+  public static final Setting<List<Duration>> ROUND_TRIPS =
+      new Setting<>(
+          Distance.KEY,
+          KeyChecks.listOf(SettingType.DURATION),
+          "0.5ms, 2ms, 20ms",
+          "The median round-trip times that the distance experiment adds between nodes, with"
+              + " jitter.",
+          DistanceExperiment::validateRoundTrips);
+
+  private static final Setting<Duration> FOLLOWER =
+      new Setting<>(
+          Distance.FOLLOWER_KEY,
+          SettingType.DURATION,
+          "0ms",
+          "A round-trip time that the distance experiment adds to only one follower's links, as a"
+              + " further case. 0ms skips that case.",
+          trip -> trip.isZero() ? "" : validateRoundTrips(List.of(trip)));
+
+  private static final Setting<Boolean> MATCHED =
+      Setting.of(
+          "distanceMatchedWindows",
+          SettingType.BOOLEAN,
+          "false",
+          "Whether the distance experiment also measures a backend with matched windows, if its"
+              + " own windows are narrower.");
+
+  private static final long ROUND_TRIP_MIN_NS = 100_000;
+
+  /** Failure detection must cover this many round trips, or slow links look like failures. */
+  private static final int TRIPS_A_DETECTION = 5;
+
+  private static final int ROUNDS_MAX = 20;
+
+  /**
+   * Latency is steady only once the client's window has filled. Kafka serves its five requests one
+   * at a time, and each takes up to two round trips.
+   */
+  private static final int TRIPS_TO_FILL_WINDOW = 10;
+
+  @Override
+  public String name() {
+    return Distance.NAME;
+  }
+
+  @Override
+  public boolean hasOwnLoads() {
+    return true;
+  }
+
+  @Override
+  public String summary() {
+    return "latency by round trip";
+  }
+
+  @Override
+  public boolean addsDistance(RunConfig config) {
+    return true;
+  }
+
+  /** It models a network, which real hosts already have. */
+  @Override
+  public boolean runsOnHosts() {
+    return false;
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(ROUND_TRIPS, FOLLOWER, MATCHED);
+  }
+
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of(FlushChoices.KEY.key());
+  }
+
+  private static String validateRoundTrips(List<Duration> trips) {
+    return Collections.max(trips).toMinutes() > 0
+            || Collections.min(trips).toNanos() < ROUND_TRIP_MIN_NS
+        ? "must be from 0.1ms and below 1min"
+        : KeyChecks.validateList(trips.stream().map(trip -> Distance.of(trip).label()).toList());
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    if (!config.value(Experiments.KEY).contains(name())) {
+      return;
+    }
+    checkDetection(config, ROUND_TRIPS, Collections.max(config.value(ROUND_TRIPS)));
+    checkDetection(config, FOLLOWER, config.value(FOLLOWER));
+  }
+
+  private static void checkDetection(RunConfig config, Setting<?> key, Duration longest) {
+    for (String backend : config.grid().backends()) {
+      Duration detection = config.settingsOf(backend).get(CommonSettings.FAILURE_DETECTION);
+      if (longest.multipliedBy(TRIPS_A_DETECTION).compareTo(detection) > 0) {
+        throw config.refusal(
+            key,
+            Distance.of(longest).label()
+                + " exceeds a fifth of failureDetection of "
+                + backend
+                + "; lower this or raise that");
+      }
+    }
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    List<Cell> cells = new ArrayList<>();
+    for (Grid.Point point : draft.deployedPoints()) {
+      if (point.replicas() == 1) {
+        draft.note("distance skips one replica: it has no links");
+      } else if (!draft.skips(point.backend(), name(), Feature.LINK_FAULTS)) {
+        cells.add(draft.cell(point, Map.of()));
+      }
+    }
+    List<Distance> distances = Distance.selected(config.value(ROUND_TRIPS), config.value(FOLLOWER));
+    Map<Distance, Shape> shapes = shapes(distances, cells, draft.shape(config.load().duration()));
+    Random order = new Random(config.seed());
+    for (int fork = 0; fork < config.repetitions(); fork++) {
+      for (List<Cell> group : Groups.by(cells, Cell::replicas)) {
+        Collections.shuffle(group, order);
+        draft.trial(
+            group,
+            fork,
+            places -> task(new DistanceRun(contenders(draft, places, distances), shapes)));
+      }
+    }
+  }
+
+  private static List<Contender> contenders(
+      PlanDraft draft, List<Plan.Extra> places, List<Distance> distances) {
+    List<Contender> all = new ArrayList<>();
+    for (Plan.Extra place : places) {
+      all.add(new Contender(place, place.cell(), Windows.CONFIGURED));
+      if (draft.config().value(MATCHED)) {
+        matched(draft, place.cell(), distances)
+            .ifPresent(cell -> all.add(new Contender(place, cell, Windows.MATCHED)));
+      }
+    }
+    return all;
+  }
+
+  /** A cell with matched windows; empty, with a note, if they would change nothing. */
+  private static Optional<Cell> matched(PlanDraft draft, Cell cell, List<Distance> distances) {
+    if (!MatchedWindows.statesWindow(cell)) {
+      draft.note(MatchedWindows.skipped(cell));
+      return Optional.empty();
+    }
+    boolean hidesOneFollower =
+        cell.declaration().protocol() == ReplicationProtocol.MAJORITY && cell.replicas() > 2;
+    double awaitedMs =
+        longestMs(distances.stream().filter(one -> one.delaysAll() || !hidesOneFollower).toList());
+    double rate = draft.config().load().ratePerSecond();
+    Cell matched = MatchedWindows.of(cell, MatchedWindows.inFlight(List.of(cell), rate, awaitedMs));
+    if (MatchedWindows.haveSameWindows(cell, matched)) {
+      draft.note(cell.backend() + " skips matched windows: its own are already as wide");
+      return Optional.empty();
+    }
+    return Optional.of(matched);
+  }
+
+  private static double longestMs(List<Distance> distances) {
+    return distances.stream().mapToDouble(Distance::millis).max().orElse(0);
+  }
+
+  private static Task task(DistanceRun run) {
+    String matched =
+        run.contenders().stream()
+            .filter(one -> one.windows() == Windows.MATCHED)
+            .map(one -> ", " + one.cell().name() + " also with matched windows")
+            .collect(Collectors.joining());
+    return new Task(
+        run.shapes().size() + " round trips" + matched,
+        run.seconds(),
+        run.scalableSeconds(),
+        new Measurement(run));
+  }
+
+  /** Keeps the run within reach of {@link #pairedSets}, because a plan holds no distances. */
+  private record Measurement(DistanceRun run) implements Task.Work {
+    @Override
+    public String run(TrialContext trial) throws InterruptedException {
+      return run.run(trial, MemoryBudget.here());
+    }
+  }
+
+  /** One producer's load at each distance, in the rounds that the longest allows. */
+  private static Map<Distance, Shape> shapes(
+      List<Distance> distances, List<Cell> cells, Shape run) {
+    Distance longest = Collections.max(distances, Comparator.comparingDouble(Distance::millis));
+    boolean fillsWindow =
+        !distances.stream().allMatch(Distance::delaysAll)
+            || cells.stream().anyMatch(cell -> cell.has(Cell.Trait.EXTERNAL));
+    double withFullWindow = run.warmUp().toMillis() / (TRIPS_TO_FILL_WINDOW * longest.millis());
+    int rounds =
+        Slicing.rounds(
+            fillsWindow ? (int) Math.min(ROUNDS_MAX, withFullWindow) : ROUNDS_MAX,
+            run.ratePerSecond() * Estimates.seconds(run.measured()),
+            run.warmUp(),
+            Optional.of(longest.delay()));
+    Map<Distance, Shape> shapes = new LinkedHashMap<>();
+    for (Distance one : distances) {
+      shapes.put(
+          one,
+          new Shape(
+              run.ratePerSecond(),
+              run.warmUp(),
+              run.measured(),
+              Duration.ZERO,
+              run.resumeMax(),
+              0,
+              one.linkDelay(),
+              run.warmUpMax(),
+              null,
+              rounds));
+    }
+    return shapes;
+  }
+
+  @Override
+  public List<List<MemoryBudget.Need>> pairedSets(
+      Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
+    DistanceRun run = ((Measurement) trial.task().work()).run();
+    List<MemoryBudget.Need> needs = new ArrayList<>();
+    run.contenders()
+        .forEach(one -> needs.add(MemoryBudget.Need.of(specs.apply(one.cell()), one.cell())));
+    run.baselines(0)
+        .forEach(one -> needs.add(MemoryBudget.Need.ofBaseline(one.widest().replicas())));
+    return List.of(needs);
+  }
+}

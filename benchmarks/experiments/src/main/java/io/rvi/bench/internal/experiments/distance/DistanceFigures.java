@@ -1,0 +1,133 @@
+package io.rvi.bench.internal.experiments.distance;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.PairedRatio;
+import io.rvi.bench.internal.figures.PairedRatio.Series;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.load.floor.FloorSpec;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One design at one distance, with its load in each repetition.
+ *
+ * @param cell with the matched windows among its settings, if the design has them
+ * @param flushes see {@link DistanceFinding#flushes}
+ */
+public record DistanceFigures(
+    RunData run,
+    Cell cell,
+    Windows windows,
+    Distance distance,
+    List<Flush> flushes,
+    SortedMap<Integer, LoadFinding> byFork) {
+  private record All(List<DistanceFigures> rows) {}
+
+  /** The rows of a run, by design and then distance; none if it lacks the experiment. */
+  public static List<DistanceFigures> of(RunData run) {
+    return run.derived(All.class, (plan, findings) -> new All(read(run))).rows();
+  }
+
+  private static List<DistanceFigures> read(RunData run) {
+    Map<List<Object>, DistanceFigures> rows = new HashMap<>();
+    for (DistanceFinding found : DistanceFinding.of(run)) {
+      Cell cell = cell(run.plan(), found);
+      for (DistanceFinding.Load load : found.loads()) {
+        rows.computeIfAbsent(
+                List.of(found.cell(), found.windows(), load.distance()),
+                absent ->
+                    new DistanceFigures(
+                        run,
+                        cell,
+                        found.windows(),
+                        load.distance(),
+                        found.flushes(),
+                        new TreeMap<>()))
+            .byFork()
+            .put(found.fork(), load.found());
+      }
+    }
+    return rows.values().stream()
+        .sorted(
+            Comparator.comparing(DistanceFigures::design, Design.ORDER)
+                .thenComparing(DistanceFigures::distance, Distance.ORDER))
+        .toList();
+  }
+
+  private static Cell cell(Plan plan, DistanceFinding found) {
+    Cell planned =
+        plan.extras().stream()
+            .filter(trial -> trial.experiment().equals(Distance.NAME))
+            .map(Plan.Extra::cell)
+            .filter(one -> one.name().equals(found.cell()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException("no distances were planned for " + found.cell()));
+    Map<String, String> settings = new HashMap<>(planned.settings());
+    settings.putAll(found.matched());
+    return new Cell(
+        planned.backend(),
+        planned.replicas(),
+        planned.flush(),
+        planned.recordBytes(),
+        planned.topology(),
+        settings,
+        planned.crashes(),
+        planned.declaration());
+  }
+
+  public Design design() {
+    return Design.of(cell, windows);
+  }
+
+  List<LoadFinding> loads() {
+    return List.copyOf(byFork.values());
+  }
+
+  /** The median append latency. */
+  public Figure p50() {
+    return new LoadFigures(run.plan()).percentile(loads(), LoadFinding::p50);
+  }
+
+  Figure p99() {
+    return new LoadFigures(run.plan()).p99(loads());
+  }
+
+  /** The medians of its slices, by repetition. */
+  List<Series> medians() {
+    return byFork.entrySet().stream()
+        .flatMap(one -> Series.of(one.getKey(), one.getValue().slices()))
+        .toList();
+  }
+
+  /** The repetitions of a baseline at its distance, failed ones included. */
+  public List<FloorFinding> baseline(FloorSpec rule) {
+    return run.findings().floors().stream()
+        .filter(found -> found.floor().equals(distance.baseline(rule)))
+        .toList();
+  }
+
+  /** Whether it is another design of the same trials, at the same distance. */
+  boolean isCounterpart(DistanceFigures other) {
+    return distance.equals(other.distance)
+        && !design().equals(other.design())
+        && cell.replicas() == other.cell.replicas()
+        && (cell.flush() == other.cell.flush() || flushes.contains(other.cell.flush()));
+  }
+
+  /** Whether a counterpart was not alive together with it. */
+  public boolean wasApartFrom(DistanceFigures other) {
+    return isCounterpart(other) && PairedRatio.wereApart(medians(), other.medians());
+  }
+}

@@ -1,0 +1,63 @@
+package io.rvi.bench.internal.experiments.distance;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.judgements.RawCheck;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one cluster recorded.
+ *
+ * @param loads empty after a failure, unless they show a loss
+ * @param flushes the flush classes that took turns in its trial; empty in older bundles, in which
+ *     each class had trials of its own
+ * @param matched the settings that matched its windows; empty if it ran as its cell is configured
+ */
+public record DistanceFinding(
+    String cell,
+    int fork,
+    List<Load> loads,
+    @Nullable String failure,
+    List<Flush> flushes,
+    Map<String, String> matched) {
+  /** The load at one distance. */
+  public record Load(Distance distance, LoadFinding found) {}
+
+  /** Copies the collections, the last two of which older bundles lack. */
+  public DistanceFinding {
+    loads = List.copyOf(loads);
+    flushes = flushes == null ? List.of() : List.copyOf(flushes);
+    matched = matched == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(matched));
+  }
+
+  /** The findings of a run, in plan order. */
+  static List<DistanceFinding> of(RunData run) {
+    return run.plan().extras().stream()
+        .filter(trial -> trial.experiment().equals(Distance.NAME))
+        .map(trial -> RawCheck.directory(trial.cell().name(), trial.fork()))
+        .flatMap(directory -> Stream.of(Windows.values()).map(one -> directory + file(one)))
+        .flatMap(path -> run.read(path, DistanceFinding.class).stream())
+        .toList();
+  }
+
+  /** Its name in the directory of its cell's repetition, which both kinds of windows share. */
+  public static String file(Windows windows) {
+    return Distance.NAME + windows.suffix() + ".json";
+  }
+
+  /** Such as {@code isr-n3-none-1024, matched windows}. */
+  public String name() {
+    return ConditionsText.join(cell, windows().words());
+  }
+
+  Windows windows() {
+    return matched.isEmpty() ? Windows.CONFIGURED : Windows.MATCHED;
+  }
+}

@@ -1,0 +1,319 @@
+package io.rvi.bench.internal.experiments.distance;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.RatioTable;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.PairedRatio.Series;
+import io.rvi.bench.internal.figures.PooledPercentile;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.ExportedLoad;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.load.floor.FloorSpec;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports latency at each distance, and the ratios between designs and between baseline rules. */
+public final class DistanceReporter implements ExperimentReport {
+  static final String AGAINST_MAJORITY = ".p50.against-majority";
+
+  static final String JITTER = Floors.CHOSEN_JITTER + " (sigma " + Distance.SIGMA + ")";
+
+  private static final String NAME = Distance.NAME;
+  private static final double NS_PER_MS = 1e6;
+
+  private static final String LEGEND =
+      "added: the median round trip added between nodes, with lognormal jitter on each way. The proxies add some more. Clients and ZooKeeper are not delayed.";
+
+  private static final String FOLLOWER_LEGEND =
+      "to one follower: only the links of one follower are delayed, without jitter.";
+
+  private static final String SHARE_LEGEND =
+      "A lead is the difference between two medians within a round. It is listed only if it was at least 10 % overall and in every repetition. Above 100 %, the design with matched windows is the faster one.";
+
+  /** A baseline under one rule; {@code beside} is a backend that took turns with it. */
+  private record Rule(FloorSpec spec, DistanceFigures beside) {
+    List<FloorFinding> found() {
+      return beside.baseline(spec).stream().filter(one -> one.failure() == null).toList();
+    }
+
+    Figure p50() {
+      return new LoadFigures(beside.run().plan())
+          .median(found(), one -> one.pacedP50Ns() / NS_PER_MS, "ms");
+    }
+
+    List<Series> medians() {
+      return found().stream().flatMap(one -> Series.of(one.fork(), one.slices())).toList();
+    }
+
+    String waitsFor() {
+      return spec.acks() == spec.replicas() - 1 ? "all" : "a majority";
+    }
+
+    Measurement how(long forks) {
+      return DistanceReporter.how(spec.name(), beside, forks).asBaseline();
+    }
+  }
+
+  private static String prefix(String subject, DistanceFigures row) {
+    return NAME + "/" + subject + "/" + row.distance().label();
+  }
+
+  private static Measurement how(String subject, DistanceFigures row, long forks) {
+    Distance distance = row.distance();
+    return Measurement.ofLoads(NAME, subject, forks)
+        .atRate(row.run().plan().shape().ratePerSecond())
+        .with(Basis.Trait.OWN_MARKS)
+        .part(distance.label())
+        .without(Measurement.Condition.WORKLOAD, Measurement.Condition.LINK_DELAY)
+        .under(
+            (distance.delaysAll() ? "links" : "one follower's links")
+                + " delayed by "
+                + distance.linkDelay()
+                + " each way");
+  }
+
+  private static Measurement how(DistanceFigures row, long forks) {
+    return how(row.cell().name(), row, forks)
+        .part(row.design().part(row.distance()))
+        .on(row.cell());
+  }
+
+  private static String words(DistanceFigures row) {
+    return ConditionsText.join(row.distance().words(), row.windows().words());
+  }
+
+  private static Columns<DistanceFigures> backends() {
+    Columns<DistanceFigures> c =
+        new Columns<>(
+            row -> NAME + "/" + row.cell().name() + "/" + row.design().part(row.distance()) + ".");
+    c.about(DistanceReporter::words);
+    c.show("cell", row -> row.design().name());
+    c.show("added", row -> row.distance().added()).number();
+    c.show("p50", DistanceFigures::p50).cite("p50").means("Median append latency.");
+    c.show("p99", DistanceFigures::p99)
+        .cite("p99")
+        .means("The p99 of append latency.")
+        .measured((row, how) -> how.pooledOver(PooledPercentile.operations(0.99, row.loads())));
+    return c;
+  }
+
+  private static Columns<Rule> baselines() {
+    Columns<Rule> c = new Columns<>(rule -> prefix(rule.spec().name(), rule.beside()) + ".");
+    c.about(rule -> "waiting for " + rule.waitsFor() + ", " + rule.beside().distance().words());
+    c.show("baseline", rule -> rule.spec().name());
+    c.show("waits for", Rule::waitsFor);
+    c.show("added", rule -> rule.beside().distance().added()).number();
+    c.show("p50", Rule::p50).cite("p50").means("Median latency of the baseline.");
+    return c;
+  }
+
+  /**
+   * The one or two rules of each replica count, flush class and distance, waiting for all first.
+   */
+  private static List<List<Rule>> rules(RunData run) {
+    return Groups.by(
+            DistanceFigures.of(run), row -> List.of(Floors.rules(row.cell()), row.distance()))
+        .stream()
+        .map(rows -> rows.get(0))
+        .filter(row -> row.distance().delaysAll())
+        .map(row -> Floors.rules(row.cell()).stream().map(spec -> new Rule(spec, row)).toList())
+        .toList();
+  }
+
+  private static List<Rule> eachRule(RunData run) {
+    return rules(run).stream().flatMap(List::stream).toList();
+  }
+
+  private static RatioTable ruleRatios(RunData run) {
+    RatioTable table = new RatioTable();
+    for (List<Rule> both : rules(run)) {
+      Rule all = both.get(0);
+      if (both.size() > 1) {
+        table.add(
+            new RatioTable.Terms(
+                prefix(all.spec().name(), all.beside()) + AGAINST_MAJORITY,
+                all.spec().name() + ", " + all.beside().distance().added(),
+                "a majority",
+                "Median latency of the baseline when it waits for all followers, over that for a majority; "
+                    + Floors.CHOSEN_JITTER
+                    + ".",
+                List.of()),
+            all.medians(),
+            both.get(1).medians(),
+            all::how);
+      }
+    }
+    return table;
+  }
+
+  private static RatioTable designRatios(RunData run) {
+    RatioTable table = new RatioTable();
+    List<DistanceFigures> rows =
+        DistanceFigures.of(run).stream().filter(row -> row.p50().value() != null).toList();
+    for (DistanceFigures row : rows) {
+      rows.stream()
+          .takeWhile(other -> !other.design().equals(row.design()))
+          .filter(row::isCounterpart)
+          .forEach(other -> addDesigns(table, row, other));
+    }
+    return table;
+  }
+
+  private static void addDesigns(RatioTable table, DistanceFigures row, DistanceFigures other) {
+    table.add(
+        new RatioTable.Terms(
+            row.design().ratio(row.distance(), other.design()).toString(),
+            row.design().name() + ", " + row.distance().label(),
+            other.design().name(),
+            "Median append latency ("
+                + words(row)
+                + ") over that of "
+                + other.design().name()
+                + ", in slices that took turns.",
+            Mark.union(row.p50().marks(), other.p50().marks())),
+        row.medians(),
+        other.medians(),
+        forks -> how(row, forks).comparing(List.of(other.cell().name())));
+  }
+
+  private static CitedFigure cited(WindowShare share) {
+    DistanceFigures behind = share.behind();
+    FigureId id = behind.design().windowShare(behind.distance(), share.ahead().design());
+    return Figures.cite(id.toString(), share.figure());
+  }
+
+  private static DescribedFigure described(WindowShare share) {
+    String ahead = share.ahead().cell().name();
+    return how(share.behind(), share.figure().forks())
+        .comparing(List.of(ahead))
+        .statistic(
+            cited(share),
+            "The share of the lead of "
+                + ahead
+                + " in median append latency that matched windows remove ("
+                + words(share.behind())
+                + ").");
+  }
+
+  private static List<Section> shareSections(RunData run) {
+    Columns<WindowShare> c = new Columns<>();
+    c.show("lead of", share -> share.ahead().cell().name());
+    c.show("over", share -> share.behind().cell().name());
+    c.show("added", share -> share.behind().distance().added()).number();
+    c.show("share", WindowShare::figure).links(share -> List.of(cited(share)));
+    c.show("interval", share -> cited(share).shortInterval());
+    List<WindowShare> shares = WindowShare.of(DistanceFigures.of(run));
+    String finding = "The share of a lead in median latency that matched windows remove";
+    return shares.isEmpty()
+        ? List.of()
+        : List.of(c.section("Leads and windows", finding, shares, List.of(SHARE_LEGEND)));
+  }
+
+  @Override
+  public List<DescribedFigure> figures(RunData run) {
+    List<DistanceFigures> rows = DistanceFigures.of(run);
+    return Stream.of(
+            backends().described(rows, row -> how(row, row.loads().size())),
+            baselines().described(eachRule(run), rule -> rule.how(rule.found().size())),
+            ruleRatios(run).figures(),
+            designRatios(run).figures(),
+            WindowShare.of(rows).stream().map(DistanceReporter::described).toList())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<DistanceFinding> found = DistanceFinding.of(run);
+    if (found.isEmpty()) {
+      return List.of();
+    }
+    List<DistanceFigures> rows = DistanceFigures.of(run);
+    List<Section> sections = new ArrayList<>();
+    sections.add(
+        backends().section("Network distance", "Append latency", rows, notes(found, rows)));
+    sections.addAll(
+        designRatios(run).sections("Distances in pairs", "Median latency, one over the other"));
+    sections.addAll(shareSections(run));
+    sections.add(
+        baselines()
+            .section(
+                "Baselines by distance",
+                "The same processes under both acknowledgement rules",
+                eachRule(run),
+                List.of()));
+    sections.addAll(
+        ruleRatios(run)
+            .sections(
+                "All against majority by distance",
+                "The baseline's median latency under one rule over the other; " + JITTER));
+    return sections;
+  }
+
+  private static List<String> notes(List<DistanceFinding> found, List<DistanceFigures> rows) {
+    List<String> notes = new ArrayList<>();
+    found.forEach(
+        one -> notes.addAll(Figures.note(one.name(), one.fork(), "FAILED", one.failure())));
+    notes.add(LEGEND);
+    if (!rows.stream().allMatch(row -> row.distance().delaysAll())) {
+      notes.add(FOLLOWER_LEGEND);
+    }
+    found.stream()
+        .filter(one -> one.windows() == Windows.MATCHED)
+        .map(
+            one ->
+                one.matched().entrySet().stream()
+                    .map(setting -> setting.getKey() + "=" + setting.getValue())
+                    .collect(Collectors.joining(" and ", one.name() + ": ", ".")))
+        .distinct()
+        .forEach(notes::add);
+    return notes;
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    long warmUpNs = run.plan().shape().warmUp().toNanos();
+    for (DistanceFinding found : DistanceFinding.of(run)) {
+      for (DistanceFinding.Load load : found.loads()) {
+        String name =
+            RawCheck.directory(found.cell(), found.fork()) + load.distance().file(found.windows());
+        check.load(name, load.found(), warmUpNs);
+      }
+    }
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    return id.experiment().equals(NAME)
+        ? List.of(RawCheck.files(id.cell(), NAME + "-.*"))
+        : List.of();
+  }
+
+  @Override
+  public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    return name.matches(NAME + "-(follower-)?\\d+us(-matched)?")
+        ? Optional.of(
+            new ExportedLoad(plan.shape().warmUp(), Duration.ZERO, Workload.Layout.SINGLE, false))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,108 @@
+package io.rvi.bench.internal.experiments.distance;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.PairedRatio.Series;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
+
+/**
+ * The share of a faster backend's lead that disappears when the slower design gets matched windows.
+ * Nothing else differs between that design's two clusters, so the share has one cause. The rest of
+ * the lead has as many as the backends have differences.
+ *
+ * @param figure in percent; above 100 if the design overtakes the faster one
+ */
+record WindowShare(DistanceFigures behind, DistanceFigures ahead, Figure figure) {
+  /** A share of a smaller lead would mostly be noise. */
+  private static final double LEAD_MIN = 0.1;
+
+  /** One for each design with matched windows, and each backend that led it in every repetition. */
+  static List<WindowShare> of(List<DistanceFigures> rows) {
+    List<DistanceFigures> measured =
+        rows.stream().filter(row -> row.p50().value() != null).toList();
+    List<WindowShare> shares = new ArrayList<>();
+    for (DistanceFigures matched : measured) {
+      List<DistanceFigures> configured =
+          measured.stream()
+              .filter(row -> row.windows() == Windows.CONFIGURED && matched.isCounterpart(row))
+              .toList();
+      for (DistanceFigures behind : configured) {
+        if (behind.design().with(Windows.MATCHED).equals(matched.design())) {
+          configured.stream()
+              .filter(ahead -> !ahead.cell().backend().equals(behind.cell().backend()))
+              .forEach(ahead -> of(behind, matched, ahead).ifPresent(shares::add));
+        }
+      }
+    }
+    return shares;
+  }
+
+  private static Optional<WindowShare> of(
+      DistanceFigures behind, DistanceFigures matched, DistanceFigures ahead) {
+    List<Repetition> repetitions = new ArrayList<>();
+    for (Series own : behind.medians()) {
+      for (Series wide : beside(own, matched)) {
+        beside(own, ahead).forEach(other -> repetitions.add(new Repetition(own, wide, other)));
+      }
+    }
+    // A lead that shows only within the rounds would contradict the medians printed beside it.
+    boolean leadsOverall = ms(behind) - ms(ahead) >= LEAD_MIN * ms(ahead);
+    if (!leadsOverall
+        || repetitions.isEmpty()
+        || !repetitions.stream().allMatch(Repetition::showsLead)) {
+      return Optional.empty();
+    }
+    Figure figure =
+        new LoadFigures(behind.run().plan())
+            .median(repetitions, Repetition::percent, "%")
+            .withMarks(
+                Stream.of(behind, matched, ahead)
+                    .flatMap(row -> row.p50().marks().stream())
+                    .distinct()
+                    .toList());
+    return Optional.of(new WindowShare(behind, ahead, figure));
+  }
+
+  private static double ms(DistanceFigures row) {
+    return Objects.requireNonNull(row.p50().value());
+  }
+
+  private static List<Series> beside(Series own, DistanceFigures row) {
+    return row.medians().stream()
+        .filter(one -> one.fork() == own.fork() && one.set() == own.set())
+        .toList();
+  }
+
+  /**
+   * Differences are taken within each round, where all three loads see the same host conditions.
+   */
+  private record Repetition(Series behind, Series matched, Series ahead) {
+    boolean showsLead() {
+      boolean hasEveryMedian =
+          Stream.of(behind, matched, ahead)
+              .flatMap(series -> series.values().stream())
+              .allMatch(ns -> ns > 0 && Double.isFinite(ns));
+      return hasEveryMedian && gap(ahead) >= LEAD_MIN * median(ahead.values()::get);
+    }
+
+    double percent() {
+      return 100 * gap(matched) / gap(ahead);
+    }
+
+    private double gap(Series other) {
+      return median(round -> behind.values().get(round) - other.values().get(round));
+    }
+
+    private double median(IntToDoubleFunction ofRound) {
+      return StatUtils.percentile(
+          IntStream.range(0, behind.values().size()).mapToDouble(ofRound).toArray(), 50);
+    }
+  }
+}

@@ -1,0 +1,289 @@
+package io.rvi.bench.internal.experiments.durability;
+
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent.Promise;
+import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityFinding.Trial;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
+import io.rvi.bench.experiment.DurabilityTable.Row;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.documents.Column;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.csv.Csv;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.internal.stored.plan.Scenarios;
+import java.util.Collection;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of the durability tables. */
+final class DurabilityColumns {
+  private DurabilityColumns() {}
+
+  /** One row per cell and event. */
+  static Columns<Row> events(RunData run) {
+    Columns<Row> c =
+        new Columns<>(row -> "durability/" + row.cell() + "/" + row.event().label() + ".");
+    c.about(row -> scenario(run, row));
+    c.show("cell", Row::cell).csv("cell");
+    c.show("event", row -> row.event().label()).csv("event");
+    c.show("promised", Row::promise).csv("promise").text(DurabilityColumns::promise);
+    c.show("trials", Row::trials)
+        .csv("trials")
+        .cite("trials", "trials")
+        .means("Trials of this event that were carried through.")
+        .text(row -> Figures.trials(row.trials(), row.voids()));
+    c.csv("voids", Row::voids);
+    c.show("acked", Row::acked)
+        .csv("acked")
+        .cite("acked", "records")
+        .means("Records acknowledged before the fault.");
+    c.show("lost", Row::lost)
+        .csv("lost")
+        .cite("lost", "records")
+        .means("Acknowledged records that the checker found missing or replaced.");
+
+    seconds(c, run, "mean", DoubleSummaryStatistics::getAverage).wide();
+    seconds(c, run, "max", DoubleSummaryStatistics::getMax);
+    c.csv("lost_most", Row::lostMost);
+    c.csv("losing_trials", Row::losing)
+        .cite("losing", "trials")
+        .means("Trials that lost an acknowledged record.");
+    c.show("by payload", Row::countedLost)
+        .csv("counted_lost")
+        .cite("lost.by-payload", "records")
+        .means("Acknowledged records lost, counted independently by their payloads.");
+    c.show("by nodes", Row::nodesCountLost)
+        .csv("nodes_count_lost")
+        .cite("lost.by-nodes", "records")
+        .means("Committed records that replicas reported truncating.")
+        .text(
+            row ->
+                row.nodesCountLost() == null
+                    ? "-"
+                    : row.nodesCountLost() + " to " + row.nodesCountCut())
+        .wide();
+    c.csv("nodes_count_cut", Row::nodesCountCut);
+    addRecovery(c);
+    if (Rules.of(run.plan()).observesRecovery()) {
+      addErasure(c, run);
+      addResumption(c, run);
+    }
+    c.show("verdict", Row::broken).csv("broken_trials").text(DurabilityColumns::verdict);
+    c.csv("losing_share_max95", Row::losingShareMax95);
+    return c;
+  }
+
+  /** Whether the log was served and written again after the fault. */
+  private static void addRecovery(Columns<Row> c) {
+    c.show("unavailable", Row::unavailable)
+        .csv("unavailable")
+        .cite("unavailable", "records")
+        .means("Acknowledged records that were on a disk but not served.");
+    c.show("served", Row::served)
+        .csv("served")
+        .cite("served", "trials")
+        .means("Trials in which the whole log was readable afterwards.")
+        .text(row -> row.served() + " of " + row.trials());
+    c.show("appends again", Row::resumed)
+        .csv("resumed")
+        .cite("resumed", "trials")
+        .means("Trials in which appends were acknowledged again.")
+        .text(row -> row.resumed() + " of " + row.trials())
+        .wide();
+    c.csv("served_without_rest", Row::servedWithoutRest);
+    c.csv("tried_without_rest", Row::triedWithoutRest);
+    c.show("ms until then", Row::outageMs)
+        .csv("outage_p50_ms")
+        .cite("outage.p50", "ms")
+        .means(
+            "Median time from the fault until appends were acknowledged again, including the time"
+                + " for which the trial kept replicas down.")
+        .text(row -> row.outageMs() == null ? "-" : Long.toString(Math.round(row.outageMs())))
+        .wide();
+  }
+
+  /** The evidence that a power loss took effect on its victims' disks. */
+  private static void addErasure(Columns<Row> c, RunData run) {
+    c.show("erased", row -> overErased(run, row, LongStream::sum))
+        .csv("erased")
+        .cite("erased", "records")
+        .means(
+            "Acknowledged records that the power loss erased from its victims' disks, at least.");
+    c.csv("erasing_trials", row -> overErased(run, row, all -> all.filter(n -> n > 0).count()))
+        .cite("erasing", "trials")
+        .means("Trials in which the power loss erased acknowledged records from a victim's disk.");
+  }
+
+  private static @Nullable Long overErased(RunData run, Row row, ToLongFunction<LongStream> total) {
+    long[] erased =
+        trials(run, row)
+            .flatMap(trial -> Stream.ofNullable(erased(trial)))
+            .mapToLong(Long::longValue)
+            .toArray();
+    return erased.length == 0 ? null : (Long) total.applyAsLong(LongStream.of(erased));
+  }
+
+  /** Null unless the log of some victim is known both before and after the power loss. */
+  private static @Nullable Long erased(Trial trial) {
+    return trial.heldBefore().entrySet().stream()
+        .flatMap(
+            before ->
+                Stream.ofNullable(trial.heldByVictims().get(before.getKey()))
+                    .filter(after -> after >= 0)
+                    .map(after -> Math.max(0, before.getValue() - after)))
+        .reduce(Long::sum)
+        .orElse(null);
+  }
+
+  /** Which restart let writes resume, and how soon. */
+  private static void addResumption(Columns<Row> c, RunData run) {
+    c.show("without intact", row -> ifTried(row, row.servedWithoutRest()))
+        .cite("resumed.without-intact", "trials")
+        .means("Trials in which writes resumed while the intact replicas were still down.")
+        .wide();
+    c.csv("resumed_with_intact", row -> ifTried(row, row.resumed() - row.servedWithoutRest()))
+        .cite("resumed.with-intact", "trials")
+        .means("Trials in which writes stopped until the intact replicas were back.");
+    c.show("after restart", row -> afterRestart(run, row))
+        .csv("after_restart_p50_ms")
+        .cite("resumed.after-restart.p50")
+        .means(
+            "Median time from restarting the replicas that writes needed to the first"
+                + " acknowledgement, including the start of their processes.")
+        .wide();
+  }
+
+  private static @Nullable Integer ifTried(Row row, int trials) {
+    return row.triedWithoutRest() == 0 ? null : (Integer) trials;
+  }
+
+  private static @Nullable Figure afterRestart(RunData run, Row row) {
+    List<Long> times =
+        trials(run, row).flatMap(trial -> Stream.ofNullable(trial.resumedMs())).toList();
+    return times.isEmpty()
+        ? null
+        : new LoadFigures(run.plan()).median(times, Long::doubleValue, "ms");
+  }
+
+  /** A row's event in words. */
+  static String scenario(RunData run, Row row) {
+    Cell cell = DurabilityTables.cell(run.plan(), row);
+    return Scenarios.describe(row.event(), cell.replicas(), cell.minInSync(), Rules.of(run.plan()));
+  }
+
+  private static Stream<Trial> trials(RunData run, Row row) {
+    return run.findings().durability().stream()
+        .filter(found -> found.cell().equals(row.cell()) && found.event() == row.event())
+        .flatMap(found -> Stream.ofNullable(found.trial()));
+  }
+
+  /** A statistic of the seconds of writes that each trial of a row lost. */
+  private static Column<Row> seconds(
+      Columns<Row> c,
+      RunData run,
+      String name,
+      ToDoubleFunction<DoubleSummaryStatistics> statistic) {
+    return c.show("s lost, " + name, row -> seconds(run, row, statistic))
+        .csv("lost_s_" + name)
+        .cite("lost-seconds." + name)
+        .means(
+            "Time from sending the first lost record to acknowledging the last ("
+                + name
+                + " over trials).");
+  }
+
+  private static @Nullable Figure seconds(
+      RunData run, Row row, ToDoubleFunction<DoubleSummaryStatistics> statistic) {
+    DoubleSummaryStatistics lost =
+        trials(run, row)
+            .flatMap(trial -> Stream.ofNullable(trial.lostSeconds()))
+            .mapToDouble(Double::doubleValue)
+            .summaryStatistics();
+    WriteBack writeBack = Objects.requireNonNull(run.plan().durability()).writeBack();
+    String remark =
+        writeBack != null && row.promise() == Promise.MAY_BE_LOST
+            ? DurabilityTables.writeBackInWords(writeBack)
+            : "";
+    return lost.getCount() == 0
+        ? null
+        : Figure.of(statistic.applyAsDouble(lost), "s", (int) lost.getCount()).withRemark(remark);
+  }
+
+  private static String promise(Row row) {
+    return switch (row.promise()) {
+      case KEPT -> "none lost";
+      case MAY_BE_LOST -> "may lose";
+      case LOST -> "loses";
+    };
+  }
+
+  /** One row per trial. */
+  static Csv<DurabilityFinding> trials() {
+    return new Csv<DurabilityFinding>()
+        .column("cell", DurabilityFinding::cell)
+        .column("event", row -> row.event().label())
+        .column("trial", DurabilityFinding::fork)
+        .column("seed", DurabilityFinding::seed)
+        .column("acknowledging", ifRun(trial -> words(trial.acknowledging())))
+        .column("victims", ifRun(trial -> words(trial.victims())))
+        .column("acked", ifRun(Trial::acked))
+        .column(
+            "held_by_victims",
+            ifRun(trial -> words(new TreeMap<>(trial.heldByVictims()).entrySet())))
+        .column("lost", ifRun(trial -> trial.audit().lost()))
+        .column("counted_lost", ifRun(Trial::countedLost))
+        .column("nodes_count_lost", ifRun(Trial::nodesCountLost))
+        .column("nodes_count_cut", ifRun(Trial::nodesCountCut))
+        .column("unavailable", ifRun(trial -> trial.audit().unavailable()))
+        .column("served_without_rest", ifRun(Trial::servedWithoutRest))
+        .column("served", ifRun(Trial::served))
+        .column("outage_ms", ifRun(Trial::outageMs))
+        .column("verdict", row -> row.trial() == null ? "VOID" : verdict(row.trial().audit()))
+        .column("proof", ifRun(trial -> String.join("; ", trial.proofs())))
+        .column("failure", DurabilityFinding::failure)
+        .column(
+            "raw", row -> RawCheck.directory(row.directory(), row.fork()) + "durability.history")
+        .column(
+            "at_risk",
+            ifRun(
+                trial -> trial.audit().lastFault() == null ? null : (Long) trial.audit().atRisk()))
+        .column("lost_s", ifRun(Trial::lostSeconds))
+        .column("held_before", ifRun(trial -> words(new TreeMap<>(trial.heldBefore()).entrySet())))
+        .column("erased", ifRun(DurabilityColumns::erased))
+        .column("after_restart_ms", ifRun(Trial::resumedMs));
+  }
+
+  private static Csv.Field<DurabilityFinding> ifRun(Csv.Field<Trial> field) {
+    return row -> row.trial() == null ? null : field.of(row.trial());
+  }
+
+  private static String verdict(Row row) {
+    if (row.broken() > 0) {
+      return "PROMISE BROKEN";
+    }
+    return !row.countsAgree()
+        ? "COUNTS DIFFER"
+        : row.trials() == 0 ? "VOID" : row.lost() > 0 ? "lost, as may be" : "kept";
+  }
+
+  private static String verdict(AckAudit audit) {
+    return audit.clean() ? "SAFE" : audit.violations().isEmpty() ? "UNAVAILABLE" : "VIOLATED";
+  }
+
+  private static String words(Collection<?> items) {
+    return String.join(" ", items.stream().map(Object::toString).toList());
+  }
+}

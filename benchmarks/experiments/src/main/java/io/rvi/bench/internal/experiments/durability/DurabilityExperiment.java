@@ -1,0 +1,308 @@
+package io.rvi.bench.internal.experiments.durability;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.internal.stored.plan.Scenarios;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.recovery.StopTheory;
+import io.rvi.bench.lab.LoopVolume;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Cuts power or applies an unsafe setting, and counts the acknowledged records lost. */
+public final class DurabilityExperiment implements Experiment {
+  public static final Setting<Integer> TRIALS =
+      KeyChecks.range(
+          "durabilityTrials",
+          3,
+          1,
+          1_000,
+          "The number of trials for each durability event, flush class and backend.");
+
+  public static final Setting<List<Integer>> REPLICAS =
+      KeyChecks.counts("durabilityReplicas", "3", "Replica counts for durability trials.");
+
+  public static final Setting<List<Flush>> FLUSH =
+      new Setting<>(
+          "durabilityFlush",
+          KeyChecks.listOf(SettingType.oneOf(Flush.class)),
+          "none, group, each",
+          "Flush classes for durability trials.",
+          KeyChecks::validateList);
+
+  public static final Setting<List<String>> EVENTS =
+      new Setting<>(
+          "durabilityEvents",
+          KeyChecks.listOf(SettingType.NAME),
+          ExperimentChoice.EVERY_EVENT,
+          "The durability events to run: every, or any of follower, leader, ack-set, all,"
+              + " acker-with-laggards, acker-last, last-standing, unclean-election and truncation.",
+          KeyChecks::validateList);
+
+  private static final String KERNEL = "kernel";
+
+  public static final Setting<Optional<Duration>> WRITE_BACK =
+      new Setting<>(
+          "writeBack",
+          new SettingType<>(
+              KERNEL + ", or " + SettingType.DURATION.expected(),
+              text ->
+                  text.equalsIgnoreCase(KERNEL)
+                      ? Optional.empty()
+                      : Optional.of(SettingType.DURATION.parse(text)),
+              value -> value.map(SettingType.DURATION.writer()).orElse(KERNEL)),
+          KERNEL,
+          "The period in which the page cache is written to disk during power-loss trials without"
+              + " fsync. With kernel, a trial waits for the kernel's own write-back. With a"
+              + " duration, rvi simulates that period by flushing the disks itself.",
+          value ->
+              value
+                      .filter(
+                          period ->
+                              period.toMillis() < 1 || period.compareTo(Duration.ofHours(1)) > 0)
+                      .isPresent()
+                  ? "must be 1ms to 1h"
+                  : "");
+
+  /** The records that all replicas acknowledge. The acknowledging set then gets as many again. */
+  private static final int DURABILITY_RECORDS = 100;
+
+  /** The estimated time to create and mount a volume. */
+  private static final double VOLUME_S = 0.3;
+
+  @Override
+  public String name() {
+    return DurabilityAnalysis.NAME;
+  }
+
+  @Override
+  public String summary() {
+    return "power loss; needs root";
+  }
+
+  /** Power losses need loop devices on the harness's machine. */
+  @Override
+  public boolean runsOnHosts() {
+    return false;
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(TRIALS, REPLICAS, FLUSH, EVENTS, WRITE_BACK);
+  }
+
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of("minInSync");
+  }
+
+  @Override
+  public Map<String, String> replacedKeys() {
+    return Map.of("replicas", REPLICAS.key(), "flush", FLUSH.key());
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    ExperimentChoice.Durability chosen = draft.config().experiments().durability();
+    List<DurabilityEvent> events = events(draft);
+    if (events.isEmpty()) {
+      return;
+    }
+    List<Cell> cells = new ArrayList<>();
+    chosen.flushes().forEach(flush -> cells.addAll(draft.designs(chosen.replicas(), flush)));
+    cells.removeIf(
+        cell -> draft.skips(cell.backend(), name(), BackendSupport::lacksOfflineReading));
+    for (Cell cell : cells) {
+      if (!cell.declaresProtocol()) {
+        draft.note(cell.backend() + " skips durability: it needs a declared protocol");
+      } else if (events.stream().anyMatch(event -> event.takesPower() && event.appliesTo(cell))) {
+        draft.needsVolumes();
+      }
+    }
+    cells.removeIf(cell -> !cell.declaresProtocol());
+    cells.stream()
+        .filter(cell -> cell.has(Cell.Trait.EXTERNAL))
+        .forEach(cell -> noteSkipped(draft, cell.backend(), events));
+    boolean waits =
+        cells.stream()
+            .anyMatch(
+                cell ->
+                    events.stream()
+                        .anyMatch(
+                            event -> event.appliesTo(cell) && WriteBacks.matter(cell, event)));
+    DurabilityPlan own =
+        new DurabilityPlan(
+            cells, events, chosen.trials(), DURABILITY_RECORDS, waits ? writeBack(draft) : null);
+    draft.trials(all -> new Plan.Trials(all.outages(), own, all.slow(), all.rate()));
+  }
+
+  private static void noteSkipped(PlanDraft draft, String backend, List<DurabilityEvent> events) {
+    String unsafe =
+        Sentence.names(
+            events.stream().filter(event -> !event.takesPower()).map(DurabilityEvent::label));
+    if (!unsafe.isEmpty()) {
+      draft.note(
+          backend + " skips " + unsafe + ": the trials need the unsafe settings of backend isr");
+    }
+  }
+
+  /**
+   * A preset skips power loss if it is impossible. An explicit request is kept and fails preflight.
+   */
+  private static List<DurabilityEvent> events(PlanDraft draft) {
+    RunConfig config = draft.config();
+    List<DurabilityEvent> chosen =
+        KeyChecks.named(
+            EVENTS.key(),
+            config.experiments().durability().events(),
+            List.of(DurabilityEvent.values()),
+            DurabilityEvent::label);
+    if (config.origin(Experiments.KEY).isUsers() || config.origin(EVENTS).isUsers()) {
+      return chosen;
+    }
+    Optional<String> obstacle = LoopVolume.unavailable(BundleWriter.nearestExisting(config.work()));
+    obstacle.ifPresent(
+        why ->
+            draft.note("durability skips power loss, which needs root and loop devices: " + why));
+    return chosen.stream().filter(event -> obstacle.isEmpty() || !event.takesPower()).toList();
+  }
+
+  private static WriteBack writeBack(PlanDraft draft) {
+    Optional<Duration> kernel = WriteBacks.ofKernel();
+    Optional<Duration> given = draft.config().value(WRITE_BACK);
+    Duration period = given.or(() -> kernel).orElse(WriteBacks.LINUX_DEFAULT);
+    if (kernel.isEmpty() && given.isEmpty()) {
+      draft.note(
+          "the kernel reports no write-back period: power-loss trials simulate Linux's default, 35 s");
+    } else if (kernel.isPresent() && period.compareTo(kernel.get()) > 0) {
+      if (!draft.config().origin(WRITE_BACK).isUsers()) {
+        return new WriteBack(kernel.get(), false);
+      }
+      throw draft
+          .config()
+          .refusal(
+              WRITE_BACK,
+              "exceeds the kernel's write-back period, "
+                  + kernel.get().toMillis()
+                  + "ms; lower it or use kernel");
+    } else if (given.isEmpty() && period.compareTo(WriteBacks.LINUX_DEFAULT) > 0) {
+      draft.note(
+          "power-loss trials without fsync outlast this kernel's write-back period of "
+              + period.toSeconds()
+              + " s; writeBack=30s simulates a default kernel");
+    }
+    return new WriteBack(period, given.isPresent() || kernel.isEmpty());
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    if (!(step instanceof Step.DurabilityStep own)) {
+      return Optional.empty();
+    }
+    DurabilityPlan durability = Objects.requireNonNull(plan.durability());
+    Task.Work work =
+        trial -> {
+          DurabilityFinding found =
+              new DurabilityRun(trial, own, durability, plan.shape().resumeMax()).run();
+          trial.found().durability.add(found);
+          return progress(found);
+        };
+    double seconds = seconds(plan.shape(), own.cell(), own.event());
+    WriteBack writeBack = durability.writeBack();
+    // The other events' labels say what happens.
+    String scenario =
+        Scenarios.mixesFailures(own.event())
+            ? Scenarios.describe(
+                own.event(), own.cell().replicas(), own.cell().minInSync(), Rules.of(plan))
+            : "";
+    if (writeBack == null || !WriteBacks.matter(own.cell(), own.event(), own.fork())) {
+      return Optional.of(new Task(scenario, seconds, work));
+    }
+    // The phase is half a period on average.
+    double writing =
+        Estimates.seconds(WriteBacks.untilFirst(writeBack))
+            + Estimates.seconds(writeBack.period()) / 2;
+    String size = ConditionsText.join(scenario, DurabilityTables.writeBackInWords(writeBack));
+    return Optional.of(new Task(size, seconds + writing, work));
+  }
+
+  private static double seconds(Shape shape, Cell cell, DurabilityEvent event) {
+    boolean shrinks = Scenarios.acknowledging(event, cell) < cell.replicas();
+    boolean mayEnd =
+        event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
+            && Replication.of(cell) == Replication.IN_SYNC_SET
+            && !cell.has(Cell.Trait.ELECTS_LAST_LEADER);
+    // In these events, some replicas restart while an electable one is still down.
+    boolean isPartial = event == DurabilityEvent.UNCLEAN_ELECTION || Scenarios.mixesFailures(event);
+    int recoveryWaits = mayEnd && event.takesPower() ? 2 : isPartial ? 1 : 0;
+    return Estimates.start(cell, 1)
+        + recoveryWaits * Estimates.seconds(CellSettings.recoveryWait(cell))
+        + (event.takesPower() ? VOLUME_S * cell.replicas() : 0)
+        + (shrinks ? Estimates.UNNOTICED_S : 0)
+        + (isPartial ? 2 : 1) * Estimates.restart(cell)
+        + (RestartProbe.withFirstBack(event, cell) == StopTheory.PREDICTED
+            ? Estimates.seconds(shape.resumeMax())
+            : 0)
+        + 2 * Estimates.READ_BACK_S
+        // If no replica can be elected, both the appends and the scan wait until they time out.
+        + (mayEnd ? 2 * Estimates.seconds(shape.resumeMax()) : 0);
+  }
+
+  private static String progress(DurabilityFinding finding) {
+    DurabilityFinding.Trial trial = finding.trial();
+    return trial == null
+        ? "FAILED: " + finding.failure()
+        : String.format(
+            Locale.ROOT,
+            "%d of %d acked records lost%s; %s; %d unavailable",
+            trial.audit().lost(),
+            trial.audit().atRisk(),
+            trial.lostSeconds() == null
+                ? ""
+                : String.format(Locale.ROOT, " (%.3f s)", trial.lostSeconds()),
+            resumption(trial),
+            trial.audit().unavailable());
+  }
+
+  private static String resumption(DurabilityFinding.Trial trial) {
+    if (trial.resumedMs() == null) {
+      return "no append acknowledged afterwards";
+    }
+    Boolean withoutRest = trial.servedWithoutRest();
+    String resumed = "appends again " + trial.resumedMs() + " ms after ";
+    if (withoutRest == null) {
+      return resumed + "the restart";
+    }
+    return resumed
+        + (withoutRest ? "the restart, without the old leader" : "the old leader's restart");
+  }
+}

@@ -1,0 +1,165 @@
+package io.rvi.bench.internal.experiments.durability;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityFinding;
+import io.rvi.bench.experiment.DurabilityPlan;
+import io.rvi.bench.experiment.DurabilityTable;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.internal.stored.plan.Scenarios;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.result.FigureId;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reports the acknowledged records that were lost to power losses and unsafe settings. */
+public final class DurabilityReporter implements ExperimentReport {
+  private static final List<String> LEGEND =
+      List.of(
+          "Each trial uses a fresh cluster. A power loss discards unflushed data and"
+              + " kills the processes; unclean-election and truncation only kill"
+              + " processes. ack-set: the majority that acknowledged while the others were"
+              + " down. last-standing: only the leader acknowledged.",
+          "lost: acknowledged records that the checker found missing or replaced. by"
+              + " payload: an independent count. by nodes: what replicas reported truncating,"
+              + " from committed records to all records. unavailable: on a disk but not"
+              + " served. served: trials in which the whole log was readable afterwards.");
+
+  private static List<DurabilityTable.Row> rows(RunData run) {
+    return run.derived(DurabilityTable.class, DurabilityTables::of).rows();
+  }
+
+  @Override
+  public List<DescribedFigure> figures(RunData run) {
+    return DurabilityColumns.events(run)
+        .described(
+            rows(run).stream().filter(row -> row.trials() > 0).toList(),
+            row ->
+                Measurement.ofTrials("durability", row.cell(), row.trials())
+                    .part(row.event().label())
+                    .under(Measurement.Condition.FAILURE_DETECTION));
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    List<DurabilityFinding> trials = run.findings().durability();
+    return trials.isEmpty()
+        ? Map.of()
+        : Map.of(
+            DerivedTables.DURABILITY, DurabilityColumns.events(run).csvText(rows(run)),
+            DerivedTables.DURABILITY_TRIALS, DurabilityColumns.trials().text(trials));
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<String> notes = new ArrayList<>();
+    for (DurabilityFinding one : run.findings().durability()) {
+      notes.addAll(Figures.note(one.directory(), one.fork(), "void", one.failure()));
+    }
+    notes.addAll(LEGEND);
+    List<DurabilityTable.Row> rows = rows(run);
+    DurabilityPlan plan = run.plan().durability();
+    rows.stream()
+        .filter(row -> Scenarios.mixesFailures(row.event()))
+        .map(
+            row ->
+                row.event().label()
+                    + ": "
+                    + DurabilityColumns.scenario(run, row)
+                    + ". The replicas that crashed are intact, and restart last.")
+        .distinct()
+        .forEach(notes::add);
+    if (Rules.of(run.plan()).observesRecovery()) {
+      notes.add(
+          "erased: acknowledged records that the victims held before the power loss, but not after"
+              + " it. without intact: trials in which writes resumed before the intact replicas"
+              + " returned. after restart: from the restart that writes needed to the first"
+              + " acknowledgement.");
+    }
+    if (Rules.of(run.plan()).countsRecordsAtRisk()) {
+      notes.add(
+          "acked: records acknowledged before the fault. s lost: from sending the first lost record to acknowledging the last.");
+    }
+    if (plan != null && plan.writeBack() != null) {
+      notes.add(
+          "Where a power loss may lose records, it came within the period after the first write-back ("
+              + DurabilityTables.writeBackInWords(plan.writeBack())
+              + ").");
+    }
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(
+            DurabilityColumns.events(run)
+                .section("Power loss", "Records lost, by event", rows, notes));
+  }
+
+  /** A reader would otherwise attribute the outage to ISR in general, and so to Kafka. */
+  @Override
+  public List<Block> summary(ReportData data) {
+    String policy =
+        "If all in-sync replicas lose records, rvi's ISR stays offline by its own policy, whereas Kafka would serve the shortened log. To accept the loss and resume, restart isr with unclean.leader.election.enable=true (docs/internals/isr-protocol.md).";
+    return data.cells().stream().anyMatch(cell -> stayedOfflineByPolicy(cell, data.book()))
+        ? List.of(new Block.Paragraph(policy))
+        : List.of();
+  }
+
+  /** Only these events can take acknowledged records from every in-sync replica. */
+  private static boolean stayedOfflineByPolicy(Cell cell, FigureIndex book) {
+    Function<String, Double> count =
+        metric ->
+            book.measured("durability", cell.name(), metric).map(Figures::value).orElse(Double.NaN);
+    return Replication.of(cell) == Replication.IN_SYNC_SET
+        && !cell.has(Cell.Trait.ELECTS_LAST_LEADER)
+        && cell.flush() == Flush.NONE
+        && Stream.of(DurabilityEvent.ACK_SET, DurabilityEvent.ALL, DurabilityEvent.LAST_STANDING)
+            .map(DurabilityEvent::label)
+            .anyMatch(id -> count.apply(id + ".served") < count.apply(id + ".trials"));
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    String step = "durability-" + id.cell() + "-" + id.metric().split("\\.", 2)[0];
+    return id.experiment().equals("durability")
+        ? List.of(RawCheck.files(step, "(durability|acked).*"))
+        : List.of();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    for (DurabilityFinding finding : run.findings().durability()) {
+      DurabilityFinding.Trial trial = finding.trial();
+      if (trial != null) {
+        String raw = RawCheck.directory(finding.directory(), finding.fork());
+        check.audit(raw + "durability.history", trial.audit());
+        check.file(
+            raw + "acked.csv", file -> RawCheck.lost(AckFile.lostOf(file), trial.countedLost()));
+        Double seconds = trial.lostSeconds();
+        if (seconds != null) {
+          Path history = run.path(raw + "durability.history");
+          check.file(
+              raw + "acked.csv",
+              file ->
+                  RawCheck.expect(
+                      AckFile.lostSeconds(file, history) == seconds,
+                      "does not show " + seconds + " s of writes lost"));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.rvi.bench.internal.experiments.durability;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.DurabilityPlan.WriteBack;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.stored.plan.Scenarios;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.internal.host.Linux;
+import io.rvi.spi.StartException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Places a power loss relative to the kernel's write-back, which decides what it destroys. */
+public final class WriteBacks {
+  /** The period under Linux's default settings. */
+  static final Duration LINUX_DEFAULT = Duration.ofSeconds(35);
+
+  private static final Duration BEFORE_SIMULATED_MAX = Duration.ofSeconds(2);
+
+  private static final Duration APPEND_INTERVAL_MIN = Duration.ofMillis(10);
+
+  /** A quarter of a loop volume. */
+  private static final long BYTES_MAX = 256 << 20;
+
+  private WriteBacks() {}
+
+  /**
+   * Whether the outcome depends on write-back. If nothing may be lost, an early power loss is the
+   * harder test, because it destroys everything that was not synced. The two events that mix
+   * failures tell the protocols apart, so without fsync every design must get them at the same
+   * moments.
+   */
+  public static boolean matter(Cell cell, DurabilityEvent event) {
+    return Scenarios.mixesFailures(event)
+        ? cell.flush() == Flush.NONE
+        : event.takesPower() && event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
+  }
+
+  /** The same for one trial. If no loss is allowed, the first trial is always the harder test. */
+  static boolean matter(Cell cell, DurabilityEvent event, int trial) {
+    return matter(cell, event)
+        && (trial > 0 || event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST);
+  }
+
+  /** This kernel's period; empty if it is unknown or periodic write-back is off. */
+  static Optional<Duration> ofKernel() {
+    return Linux.file("/proc/sys/vm").flatMap(WriteBacks::ofKernel);
+  }
+
+  /** Dirty data is written at the first wake-up of the flusher after it has expired. */
+  static Optional<Duration> ofKernel(Path settings) {
+    try {
+      Duration wakeUp = centiseconds(settings.resolve("dirty_writeback_centisecs"));
+      Duration expiry = centiseconds(settings.resolve("dirty_expire_centisecs"));
+      return wakeUp.isZero() ? Optional.empty() : Optional.of(expiry.plus(wakeUp));
+    } catch (IOException | NumberFormatException unknown) {
+      return Optional.empty();
+    }
+  }
+
+  private static Duration centiseconds(Path file) throws IOException {
+    // A sysctl file must be read in one call, which Files.readString does not do.
+    try (BufferedReader reader = Files.newBufferedReader(file)) {
+      return Duration.ofMillis(10 * Long.parseLong(String.valueOf(reader.readLine()).strip()));
+    }
+  }
+
+  /**
+   * How long to keep writing after the first period. The trials are spread evenly over a second
+   * period, so that their mean is that of a random moment, and every design gets the same moments.
+   */
+  static Duration phase(Duration period, int trial, int trials) {
+    return period.multipliedBy(2L * trial + 1).dividedBy(2L * trials);
+  }
+
+  /**
+   * How long a trial writes before the first write-back. Only what follows it can be lost, so the
+   * harness need not wait out a period that it ends itself.
+   */
+  static Duration untilFirst(WriteBack writeBack) {
+    return writeBack.simulated()
+        ? Collections.min(List.of(writeBack.period(), BEFORE_SIMULATED_MAX))
+        : writeBack.period();
+  }
+
+  /** Repeats an append until the first write-back, and then for the phase. */
+  static void outlast(
+      WriteBack writeBack, Duration phase, Cluster cluster, int recordBytes, StepWork append)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Duration interval = appendInterval(writeBack.period(), recordBytes);
+    repeat(append, interval, untilFirst(writeBack));
+    if (writeBack.simulated()) {
+      cluster.nodes().forEach(node -> cluster.volume(node).orElseThrow().writeBack());
+    }
+    repeat(append, interval, phase);
+  }
+
+  private static void repeat(StepWork append, Duration interval, Duration length)
+      throws StartException, TrialException, IOException, InterruptedException {
+    long endNs = System.nanoTime() + length.toNanos();
+    for (long nowNs = System.nanoTime(); nowNs < endNs; nowNs = System.nanoTime()) {
+      append.run();
+      TimeUnit.NANOSECONDS.sleep(Math.min(nowNs + interval.toNanos(), endNs) - System.nanoTime());
+    }
+  }
+
+  /** The time between appends, longer where two periods of them could fill the disk. */
+  static Duration appendInterval(Duration period, int recordBytes) {
+    Duration fitting = period.multipliedBy(2L * recordBytes).dividedBy(BYTES_MAX);
+    return fitting.compareTo(APPEND_INTERVAL_MIN) > 0 ? fitting : APPEND_INTERVAL_MIN;
+  }
+}

@@ -1,0 +1,47 @@
+package io.rvi.bench.internal.experiments.faults;
+
+import io.rvi.bench.campaign.FaultFinding;
+import io.rvi.bench.campaign.FaultRecord;
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.experiment.internal.audit.Audits;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.report.FaultFiles;
+import io.rvi.bench.result.Json;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** Reads the fault trials of a bundle. */
+public final class FaultTrials {
+  private FaultTrials() {}
+
+  /** Every trial in plan order, with the checker's verdict on its history. */
+  public static List<FaultFinding> judged(RunData run) {
+    List<FaultFinding> findings = new ArrayList<>();
+    // Older plans have no extras, but every version lists the trials in this file.
+    for (JsonNode trial :
+        run.read(FaultFiles.PLAN_PATH, JsonNode.class).orElseGet(Json::object).path("trials")) {
+      String place =
+          "raw/" + RunData.place(trial.path("cell").asString(), trial.path("fork").asInt());
+      FaultRecord found =
+          run.read(place + "faults.json", FaultRecord.class)
+              .orElseThrow(() -> new IllegalArgumentException(place + "faults.json: missing"));
+      String history = place + RunFiles.FAULT_HISTORY;
+      try {
+        boolean ran = found.failure() == null && run.has(history);
+        Long atRisk =
+            ran && Rules.of(run.plan()).countsRecordsAtRisk()
+                ? Audits.ackedBeforeLast(run.path(history), found.events())
+                : null;
+        findings.add(
+            new FaultFinding(found, ran ? Checker.check(run.path(history)) : null, atRisk));
+      } catch (IOException e) {
+        throw new IllegalArgumentException(history + ": cannot be judged: " + e.getMessage(), e);
+      }
+    }
+    return findings;
+  }
+}

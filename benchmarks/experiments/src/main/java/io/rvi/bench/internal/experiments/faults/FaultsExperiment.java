@@ -1,0 +1,142 @@
+package io.rvi.bench.internal.experiments.faults;
+
+import io.rvi.bench.campaign.FaultFinding;
+import io.rvi.bench.campaign.FaultRun;
+import io.rvi.bench.campaign.FaultStep;
+import io.rvi.bench.campaign.FaultTrialPlan;
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Volumes;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.bench.report.FaultFiles;
+import io.rvi.spi.Feature;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs each cell of the grid once more per repetition, under the schedule in key {@code faults}.
+ */
+public final class FaultsExperiment implements Experiment {
+  public static final Setting<String> FAULTS =
+      Setting.of(
+          "faults",
+          SettingType.TEXT,
+          "[]",
+          "Faults to inject under load, as a YAML list: [{fault: kill, at: 2s, for: 3s,"
+              + " aim: leader}].");
+
+  @Override
+  public String name() {
+    return FaultsAnalysis.NAME;
+  }
+
+  @Override
+  public String summary() {
+    return "a fault schedule";
+  }
+
+  /** Disk faults need loop devices on the harness's machine. */
+  @Override
+  public boolean runsOnHosts() {
+    return false;
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(FAULTS);
+  }
+
+  @Override
+  public boolean isSelectable() {
+    return false;
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    if (config.faultLoad().compareTo(config.load().duration()) > 0) {
+      KeyChecks.limitAppends(config, FAULTS, config.faultLoad());
+    }
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    if (config.faults().entries().isEmpty()) {
+      return;
+    }
+    List<FaultStep> steps = new ArrayList<>();
+    for (int fork = 0; fork < config.repetitions(); fork++) {
+      FaultSchedule faults = config.faults().withSeed(config.seed() + fork);
+      for (Cell cell : draft.grid().stream().filter(one -> supports(draft, one)).toList()) {
+        FaultStep step = new FaultStep(cell.name(), fork, faultTrial(config, cell, faults));
+        steps.add(step);
+        double seconds = Estimates.start(cell, 1) + Estimates.seconds(config.faultLoad());
+        draft.trial(cell, fork, extra -> new Task("", seconds, trial -> run(trial, extra, step)));
+      }
+    }
+    if (steps.isEmpty()) {
+      draft.note("faults are not injected: they need a cell of latency or tolerance");
+      return;
+    }
+    draft.parameters(FaultFiles.plan(steps));
+    if (config.faults().needsVolumes()) {
+      draft.needsVolumes();
+    }
+  }
+
+  private static boolean supports(PlanDraft draft, Cell cell) {
+    FaultSchedule faults = draft.config().faults();
+    ClusterSpec cluster = CellCluster.spec(cell).withVolumes(Volumes.LOOP_MOUNTS);
+    boolean needsLinks =
+        faults.unavailable(cluster.withWiring(Wiring.DIRECT)).isPresent()
+            && faults.unavailable(cluster.withWiring(Wiring.PROXIED)).isEmpty();
+    return draft.supports(cell.backend())
+        && !(needsLinks && draft.skips(cell.backend(), "faults", Feature.LINK_FAULTS));
+  }
+
+  private static FaultTrialPlan faultTrial(RunConfig config, Cell cell, FaultSchedule faults) {
+    ClusterSpec cluster =
+        PlannedRun.tune(config, CellCluster.spec(cell))
+            .withWiring(Wiring.PROXIED)
+            .withVolumes(faults.needsVolumes() ? Volumes.LOOP_MOUNTS : Volumes.DIRECTORIES);
+    faults
+        .unavailable(cluster)
+        .ifPresent(
+            why -> {
+              throw new ConfigException(
+                  why.key()
+                      + ": not possible in cell "
+                      + cell.name()
+                      + ": "
+                      + why.complaint()
+                      + "; change the fault or leave out that backend, replica count or topology");
+            });
+    return new FaultTrialPlan(
+        cluster,
+        faults,
+        config.faultLoad(),
+        config.load().ratePerSecond(),
+        config.load().recordBytes());
+  }
+
+  private static String run(TrialContext trial, Plan.Extra extra, FaultStep step)
+      throws InterruptedException {
+    FaultFinding found = new FaultRun(trial.lab()).run(step, trial.file(extra, FaultRun.HISTORY));
+    trial.store(extra, found.trial());
+    return found.trial().events().size() + " faults, " + found.lines().get(0);
+  }
+}

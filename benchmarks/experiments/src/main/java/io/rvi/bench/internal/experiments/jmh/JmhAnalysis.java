@@ -1,0 +1,144 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.documents.EndToEnd;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.judgements.CellVerdict;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.plan.Predictions;
+import io.rvi.bench.model.Tolerance;
+import io.rvi.bench.stats.Mark;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Judges the scores of JMH benchmarks. */
+public final class JmhAnalysis implements ExperimentAnalysis {
+  /** Not {@code jmh}, which is a command and a configuration key. */
+  public static final String NAME = "jmh-results";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    judge(
+        JmhResults.of(run),
+        run.read("raw/" + Losses.FILE, Losses.class).orElse(Losses.NONE),
+        verdict);
+  }
+
+  /** Whether JMH's results lack a planned fork, which makes a run INVALID. */
+  public static boolean lacksForks(RunData run) {
+    JmhResults results = JmhResults.of(run);
+    return results.planned().stream().anyMatch(one -> failedForks(results, one) > 0);
+  }
+
+  private static int failedForks(JmhResults results, Combination one) {
+    return one.forks()
+        - results.entriesOf(one).stream().mapToInt(JmhEntry::completeForks).min().orElse(0);
+  }
+
+  /** Adds the problems of a command's results to a verdict, whether or not it has a bundle. */
+  public static void judge(JmhResults results, Losses losses, RunVerdict verdict) {
+    Set<String> unplanned = new HashSet<>(losses.cells());
+    for (Combination one : results.planned()) {
+      List<JmhEntry> entries = results.entriesOf(one);
+      int failed = failedForks(results, one);
+      for (Cell cell : one.cells()) {
+        CellVerdict judged = of(verdict, cell, one.name() + results.variant(one));
+        judged.addIf(
+            failed > 0,
+            Severity.INVALID,
+            new Warning(
+                Mark.FAILED, failed + " of " + Figures.count(one.forks(), "fork", "forks")));
+        String name =
+            Losses.name(Combination.directory(one.benchmark(), one.params()), cell.name());
+        unplanned.remove(name);
+        // A loss that the disk-loss trial reported has its own, more exact mark.
+        judged.addIf(
+            losses.cells().contains(name)
+                && entries.stream().noneMatch(entry -> entry.isSet(Labels.UNEXPLAINED_LOSS)),
+            Severity.UNSAFE,
+            new Warning(Mark.PROMISE_BROKEN));
+      }
+    }
+    verdict.addIf(
+        !unplanned.isEmpty(), Severity.UNSAFE, "a warm-up benchmark lost acknowledged records");
+    results.entries().forEach(entry -> judge(entry, verdict));
+    results.scores().forEach(score -> judge(score, verdict));
+  }
+
+  private static void judge(JmhEntry entry, RunVerdict verdict) {
+    for (Cell measured : entry.combination().cells()) {
+      CellVerdict cell = of(verdict, measured, entry.name());
+      cell.addIf(entry.isSet(Labels.VIOLATIONS), Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
+      cell.addIf(
+          entry.isSet(Labels.UNEXPLAINED_LOSS),
+          Severity.UNSAFE,
+          new Warning(Mark.PROMISE_BROKEN_BY_LOSSES));
+      cell.addIf(
+          entry.isSet(Labels.UNAVAILABLE),
+          Severity.INVALID,
+          new Warning(Mark.FAILED, "acknowledged records could not be read back"));
+      cell.addIf(
+          entry.isSet(EndToEnd.UNRECEIVED), Severity.DEGRADED, "some records reached no consumer");
+      cell.addIfApart(entry.isSet(Labels.of(measured, Labels.UNPAIRED)));
+    }
+  }
+
+  private static boolean contradictsTheory(Score score) {
+    Tolerance theory = Predictions.tolerance(score.cell());
+    int expected =
+        Map.of(
+                MainFigure.CRASHES, theory.writesResume(),
+                MainFigure.DISK_LOSSES, theory.permanentLoss(),
+                MainFigure.DISK_LOSSES_IN_SYNC, theory.permanentLossFull())
+            .getOrDefault(score.main(), DecisionTable.Tolerance.NO_THEORY);
+    Double measured = score.figure().value();
+    return expected != DecisionTable.Tolerance.NO_THEORY
+        && measured != null
+        && measured != expected;
+  }
+
+  private static void judge(Score score, RunVerdict verdict) {
+    CellVerdict cell = of(verdict, score.cell(), score.entry().name());
+    MainFigure.Kind kind = score.main().kind();
+    if (kind != MainFigure.Kind.TAIL) {
+      cell.addMarks(score.figure().marks());
+    }
+    cell.addIf(
+        contradictsTheory(score),
+        Severity.CONTRADICTED,
+        "the failures survived contradict the declared protocol");
+    cell.addIf(score.entry().isUndecided(), Severity.DEGRADED, "crashes undecided");
+    cell.addIf(
+        score.main().equals(MainFigure.LOST) && Figures.value(score.cited()) > 0,
+        Severity.UNSAFE,
+        new Warning(Mark.PROMISE_BROKEN));
+    if (kind.isUnderLoad() && score.entry().forks() < JmhEntry.FORKS_FOR_INTERVAL) {
+      String text =
+          DecisionTable.PREVIEW + ", fewer than " + JmhEntry.FORKS_FOR_INTERVAL + " forks";
+      verdict.add(new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, text, text));
+    }
+  }
+
+  private static CellVerdict of(RunVerdict verdict, Cell cell, String benchmark) {
+    return verdict.cell(NAME, cell.name(), cell.name() + " under " + benchmark).part(benchmark);
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new JmhReporter();
+  }
+}

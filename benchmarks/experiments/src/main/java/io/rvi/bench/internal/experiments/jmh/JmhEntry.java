@@ -1,0 +1,246 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import static io.rvi.bench.internal.figures.PairedRatio.rounded;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.figures.CrashCounts;
+import io.rvi.bench.internal.figures.FewRepetitions;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * One entry of JMH's JSON: the result of a combination in one mode.
+ *
+ * @param variant the end of its ids, which tells it from the benchmark's other entries for the same
+ *     cell; may be empty
+ */
+record JmhEntry(Combination combination, JsonNode json, String variant) {
+
+  /** With two, Student's interval is too wide to say anything. */
+  static final int FORKS_FOR_INTERVAL = 3;
+
+  /** Names it among a bundle's entries for one cell. */
+  String name() {
+    return combination.name() + variant;
+  }
+
+  /** The forks that ended with a result. */
+  int forks() {
+    JsonNode primary = json.path("primaryMetric");
+    return Math.max(primary.path("rawData").size(), primary.path("rawDataHistogram").size());
+  }
+
+  /** With {@code -foe false}, JMH keeps the earlier iterations of a fork that failed. */
+  int completeForks() {
+    JsonNode primary = json.path("primaryMetric");
+    int iterations = json.path("measurementIterations").asInt(0);
+    return (int)
+        Stream.concat(
+                primary.path("rawData").valueStream(),
+                primary.path("rawDataHistogram").valueStream())
+            .filter(fork -> fork.size() >= iterations)
+            .count();
+  }
+
+  /** The trials in each iteration of a single-shot benchmark, which JMH averages. */
+  int batch() {
+    return Math.max(1, json.path("measurementBatchSize").asInt(1));
+  }
+
+  /** The trials that a single-shot benchmark measured. */
+  int trials() {
+    return batch() * values(json.path("primaryMetric")).stream().mapToInt(List::size).sum();
+  }
+
+  /** The values of a secondary result, in the order of forks and iterations. */
+  List<Double> reported(String label) {
+    return values(secondary(label)).stream().flatMap(List::stream).toList();
+  }
+
+  boolean hasCrashes() {
+    return !reported("kills").isEmpty();
+  }
+
+  /** Whether its benchmark runs trials that store their samples. */
+  boolean hasSamples() {
+    return combination.isPaired() || hasCrashes() || !reported("committed").isEmpty();
+  }
+
+  String unitOf(String label) {
+    return unit(secondary(label));
+  }
+
+  /**
+   * Whether a sampling mode's percentile has the right rank among the samples, give or take one.
+   */
+  boolean ranksRightly(double percent) {
+    JsonNode primary = json.path("primaryMetric");
+    double stated = primary.path("scorePercentiles").path(Double.toString(percent)).asDouble(0);
+    long all = 0;
+    long below = 0;
+    long notAbove = 0;
+    for (JsonNode fork : primary.path("rawDataHistogram")) {
+      for (JsonNode pair : fork.valueStream().flatMap(JsonNode::valueStream).toList()) {
+        long count = pair.path(1).asLong(0);
+        all += count;
+        below += rounded(pair.path(0).asDouble()) < rounded(stated) ? count : 0;
+        notAbove += rounded(pair.path(0).asDouble()) <= rounded(stated) ? count : 0;
+      }
+    }
+    double rank = percent / 100 * (all + 1);
+    return below <= rank + 1 && notAbove >= rank - 1;
+  }
+
+  boolean isUndecided() {
+    return isSet("undecided");
+  }
+
+  private JsonNode secondary(String label) {
+    return json.path("secondaryMetrics").path(label);
+  }
+
+  boolean isSet(String label) {
+    return secondary(label).path("score").asDouble(0) > 0
+        || reported(label).stream().anyMatch(value -> value > 0);
+  }
+
+  List<Score> scores() {
+    List<Score> scores = new ArrayList<>();
+    for (Cell cell : combination.cells()) {
+      Stream<MainFigure> ratios =
+          Labels.denominators(cell, combination.cells()).stream().map(MainFigure::against);
+      Stream.concat(MainFigure.SECONDARY.stream(), ratios)
+          .forEach(main -> fromSecondary(cell, main).ifPresent(scores::add));
+    }
+    // A trial's primary score is only its duration.
+    return scores.isEmpty() && !combination.isPaired() ? fromPrimary() : scores;
+  }
+
+  private String label(Cell cell, MainFigure main) {
+    return combination.isPaired() ? Labels.of(cell, main.name()) : main.name();
+  }
+
+  private Optional<Score> fromSecondary(Cell cell, MainFigure main) {
+    if (main.equals(MainFigure.CRASHES) && isUndecided()) {
+      // The undecided trial might have tolerated fewer crashes than the others.
+      Figure none = Figure.missing("kills", CrashCounts.UNDECIDED);
+      return Optional.of(new Score(this, cell, main, none, List.of(), "fewest in any trial"));
+    }
+    JsonNode metric = secondary(label(cell, main));
+    return score(cell, main, unit(metric), values(metric));
+  }
+
+  private List<Score> fromPrimary() {
+    Cell cell = combination.cells().get(0);
+    JsonNode primary = json.path("primaryMetric");
+    boolean isRate = json.path("mode").asString("").equals("thrpt");
+    List<Score> scores = new ArrayList<>();
+    if (primary.has("rawDataHistogram")) {
+      scores.add(pooled(cell, MainFigure.P50, "50.0"));
+      scores.add(pooled(cell, MainFigure.P99, "99.0"));
+    }
+    score(cell, isRate ? MainFigure.THROUGHPUT : MainFigure.MEAN, unit(primary), values(primary))
+        .ifPresent(scores::add);
+    if (isRate) {
+      fromSecondary(cell, MainFigure.RECORDS).ifPresent(scores::add);
+    }
+    return scores;
+  }
+
+  private Score pooled(Cell cell, MainFigure main, String percentile) {
+    JsonNode primary = json.path("primaryMetric");
+    double value = rounded(primary.path("scorePercentiles").path(percentile).asDouble());
+    return new Score(
+        this,
+        cell,
+        main,
+        Figure.of(value, unit(primary), forks()).withMarks(marks(cell, main)),
+        List.of(List.of(value)),
+        "one operation at a time per thread, all forks pooled");
+  }
+
+  private static String unit(JsonNode metric) {
+    return metric.path("scoreUnit").asString("").replaceFirst("/op$", "");
+  }
+
+  private static List<List<Double>> values(JsonNode metric) {
+    Stream<List<Double>> forks =
+        metric.has("rawDataHistogram")
+            ? metric
+                .path("rawDataHistogram")
+                .valueStream()
+                .map(fork -> List.of(meanOfSamples(fork)))
+            : metric
+                .path("rawData")
+                .valueStream()
+                .map(fork -> fork.valueStream().map(one -> one.asDouble(Double.NaN)).toList());
+    return forks
+        .map(fork -> fork.stream().filter(Double::isFinite).toList())
+        .filter(fork -> !fork.isEmpty())
+        .toList();
+  }
+
+  /** Each iteration of a sampling fork is a list of pairs: a value and its count. */
+  private static double meanOfSamples(JsonNode fork) {
+    List<JsonNode> pairs = fork.valueStream().flatMap(JsonNode::valueStream).toList();
+    return pairs.stream().mapToDouble(one -> one.path(0).asDouble() * one.path(1).asDouble()).sum()
+        / pairs.stream().mapToDouble(one -> one.path(1).asDouble()).sum();
+  }
+
+  private Optional<Score> score(
+      Cell cell, MainFigure main, String unit, List<List<Double>> values) {
+    if (values.isEmpty()) {
+      return Optional.empty();
+    }
+    DoubleSummaryStatistics all =
+        values.stream().flatMap(List::stream).mapToDouble(one -> one).summaryStatistics();
+    int trials = (int) all.getCount();
+    Map.Entry<Figure, String> found =
+        switch (main.kind()) {
+          case TOLERANCE -> Map.entry(Figure.of(all.getMin(), unit, trials), "fewest in any trial");
+          case TOTAL -> Map.entry(Figure.of(all.getSum(), unit, trials), "total of all trials");
+          case OUTAGE -> Map.entry(mean(values, unit, trials), "averaged over forks");
+          case LATENCY, TAIL, RATE ->
+              Map.entry(mean(values, unit, values.size()), "averaged over forks");
+        };
+    Figure marked = found.getKey().withMarks(marks(cell, main));
+    return Optional.of(new Score(this, cell, main, marked, values, found.getValue()));
+  }
+
+  /** Iterations share their fork's cluster, so only the spread across forks is an uncertainty. */
+  private static Figure mean(List<List<Double>> values, String unit, int sample) {
+    double[] forks =
+        values.stream()
+            .mapToDouble(fork -> fork.stream().mapToDouble(one -> one).sum() / fork.size())
+            .toArray();
+    double mean = StatUtils.mean(forks);
+    if (forks.length < FORKS_FOR_INTERVAL) {
+      return Figure.of(rounded(mean), unit, sample);
+    }
+    double margin =
+        FewRepetitions.student(forks.length - 1)
+            * Math.sqrt(StatUtils.variance(forks) / forks.length);
+    return new Figure(
+        rounded(mean),
+        unit,
+        rounded(Math.max(0, mean - margin)),
+        rounded(mean + margin),
+        false,
+        sample,
+        "");
+  }
+
+  private List<Mark> marks(Cell cell, MainFigure main) {
+    return Stream.of(Mark.values())
+        .filter(mark -> isSet(Labels.mark(mark)) || isSet(Labels.mark(label(cell, main), mark)))
+        .toList();
+  }
+}

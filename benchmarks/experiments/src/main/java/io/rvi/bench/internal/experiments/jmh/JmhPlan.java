@@ -1,0 +1,53 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import io.rvi.bench.internal.figures.RunData;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What a JMH command was asked to run. A bundle stores it, so that missing results show.
+ *
+ * @param conditions the options that a citation names, such as {@code -t 4}; none in version 1
+ * @param changedParameters the parameters that differ from their defaults; none in version 1
+ */
+public record JmhPlan(
+    int version,
+    List<Combination> combinations,
+    List<String> conditions,
+    List<String> changedParameters) {
+
+  public static final int VERSION = 3;
+
+  /** The name of this record's file in {@code config/}, and of JMH's results in {@code raw/}. */
+  public static final String FILE = "jmh.json";
+
+  /** Copies the lists, and refuses the format of a later release. */
+  public JmhPlan {
+    if (version < 1 || version > VERSION) {
+      throw new IllegalArgumentException(
+          FILE + " has version " + version + "; use the rvi release that wrote it");
+    }
+    combinations = List.copyOf(combinations);
+    conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
+    changedParameters = List.copyOf(Objects.requireNonNullElse(changedParameters, List.of()));
+  }
+
+  /** The plan in a bundle; it has no combinations if JMH did not drive the run. */
+  public static JmhPlan of(RunData run) {
+    return run.derived(
+        JmhPlan.class,
+        (plan, findings) ->
+            run.read("config/" + FILE, JmhPlan.class)
+                .orElseGet(() -> new JmhPlan(VERSION, List.of(), List.of(), List.of())));
+  }
+
+  /** In version 1, figures have the units in which JMH printed them. */
+  boolean fixesUnits() {
+    return version > 1;
+  }
+
+  /** From version 3 on, each trial stores its findings, and JMH has every result that they give. */
+  boolean storesFindings() {
+    return version > 2;
+  }
+}

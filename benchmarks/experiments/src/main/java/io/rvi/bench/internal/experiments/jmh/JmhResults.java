@@ -1,0 +1,157 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.report.Summary;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.Json;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/** JMH's JSON results, matched with the combinations that were asked for. */
+public final class JmhResults {
+
+  /** Parameters that a cell's name or a table's rows and columns show. */
+  private static final Set<String> OF_CELLS =
+      Set.of(
+          "backend",
+          "replicas",
+          "flush",
+          "recordBytes",
+          Combination.BACKENDS,
+          Combination.REPLICA_COUNTS);
+
+  /** These change what a figure means, so ids have them even if the command has one value. */
+  private static final Set<String> ALWAYS_IN_IDS = Set.of("consistency", "event", "operation");
+
+  /** Leaves room for the benchmark and the figure within the 100 characters of a metric. */
+  private static final int VARIANT_LENGTH_MAX = 50;
+
+  private final List<Combination> planned;
+  private final List<JmhEntry> entries = new ArrayList<>();
+
+  /** {@code json} is the array that JMH writes with {@code -rf json}. */
+  public JmhResults(List<Combination> planned, JsonNode json) {
+    this.planned = List.copyOf(planned);
+    for (Combination one : planned) {
+      List<JsonNode> modes = json.valueStream().filter(one::matches).toList();
+      for (JsonNode entry : modes) {
+        String mode = modes.size() > 1 ? "." + entry.path("mode").asString("") : "";
+        entries.add(new JmhEntry(one, entry, variant(one) + mode));
+      }
+    }
+  }
+
+  /** The results from which figures follow; empty for a run that JMH did not drive. */
+  static JmhResults of(RunData run) {
+    JmhPlan asked = JmhPlan.of(run);
+    return run.derived(
+        JmhResults.class,
+        (plan, findings) ->
+            new JmhResults(
+                asked.combinations(), asked.fixesUnits() ? Units.fixed(json(run)) : json(run)));
+  }
+
+  /** The results in the units that JMH printed. */
+  static JmhResults asPrinted(RunData run) {
+    return new JmhResults(JmhPlan.of(run).combinations(), json(run));
+  }
+
+  private static JsonNode json(RunData run) {
+    return run.read("raw/" + JmhPlan.FILE, JsonNode.class).orElseGet(Json::object);
+  }
+
+  String variant(Combination combination) {
+    StringBuilder variant = new StringBuilder();
+    combination
+        .params()
+        .forEach(
+            (name, value) -> {
+              if (!OF_CELLS.contains(name)
+                  && (ALWAYS_IN_IDS.contains(name) || varies(combination, name))) {
+                variant.append('.').append(name).append('=');
+                variant.append(value.matches("[\\w-]{0,24}") ? value : Combination.digest(value));
+              }
+            });
+    return variant.length() <= VARIANT_LENGTH_MAX
+        ? variant.toString()
+        : "." + Combination.digest(variant.toString());
+  }
+
+  boolean varies(Combination combination, String name) {
+    return planned.stream()
+        .filter(other -> other.benchmark().equals(combination.benchmark()))
+        .anyMatch(
+            other -> !Objects.equals(other.params().get(name), combination.params().get(name)));
+  }
+
+  List<Combination> planned() {
+    return planned;
+  }
+
+  List<JmhEntry> entries() {
+    return entries;
+  }
+
+  /** One entry for each mode that gave a result. */
+  List<JmhEntry> entriesOf(Combination combination) {
+    return entries.stream().filter(entry -> entry.combination().equals(combination)).toList();
+  }
+
+  List<Score> scores() {
+    return entries.stream().flatMap(entry -> entry.scores().stream()).toList();
+  }
+
+  /**
+   * The table, its notes and any lost records, for a command without a complete bundle.
+   *
+   * @param changed see {@link JmhPlan#changedParameters}
+   * @param isSound see {@link Summary#warnings}
+   */
+  public List<Block> summary(List<String> changed, boolean isSound) {
+    Summary summary =
+        Summary.of(
+                planned.stream().flatMap(one -> one.cells().stream()).toList(),
+                scores().stream().map(Score::cited).toList())
+            .ofEverySize();
+    List<Block> blocks = new ArrayList<>(summary.table());
+    blocks.addAll(notes(changed));
+    blocks.add(new Block.Items(summary.warnings(isSound)));
+    return blocks;
+  }
+
+  /** What the table cannot show: the parameters behind its rows, and why a value is missing. */
+  List<Block> notes(List<String> changed) {
+    Set<String> notes = new LinkedHashSet<>();
+    for (Combination one : planned) {
+      List<String> words = new ArrayList<>(List.of(ParameterWords.load(one)));
+      words.addAll(ParameterWords.conditions(one, changed));
+      words.add(one.params().getOrDefault("settings", ""));
+      words.add(
+          one.cells().get(0).topology() == Topology.EMBEDDED
+              ? "all nodes in one JVM (do not cite its times)"
+              : "");
+      words.removeIf(String::isEmpty);
+      notes.add(
+          one.name() + variant(one).replace('.', ' ') + ": " + String.join(", ", words) + ".");
+    }
+    for (JmhEntry entry : entries) {
+      if (entry.isUndecided()) {
+        notes.add(
+            "The crashes survived by "
+                + entry.combination().cells().get(0).name()
+                + " are undecided.");
+      }
+      if (entry.combination().params().containsKey("seconds")
+          && entry.combination().params().containsKey("ratePerSecond")
+          && entry.scores().stream().noneMatch(score -> score.main().equals(MainFigure.P99))) {
+        notes.add("There were too few operations for a p99; raise -p seconds.");
+      }
+    }
+    return notes.stream().<Block>map(Block.Paragraph::new).toList();
+  }
+}

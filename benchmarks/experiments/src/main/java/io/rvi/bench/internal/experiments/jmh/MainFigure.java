@@ -1,0 +1,83 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.EndToEnd;
+import java.util.List;
+
+/**
+ * A figure that a benchmark exists to measure.
+ *
+ * @param meaning the start of a sentence
+ */
+record MainFigure(String name, Kind kind, String meaning) {
+
+  /** How values combine, and which direction is better. */
+  enum Kind {
+    LATENCY,
+    /** A percentile that a few slow operations decide, so its marks do not degrade a bundle. */
+    TAIL,
+    RATE,
+    OUTAGE,
+    /** Holds only if it held in every trial. */
+    TOLERANCE,
+    TOTAL;
+
+    boolean isBetterIfHigher() {
+      return this == RATE || this == TOLERANCE;
+    }
+
+    boolean isUnderLoad() {
+      return this == LATENCY || this == TAIL || this == RATE;
+    }
+  }
+
+  static final MainFigure P50 = of("p50", Kind.LATENCY, "Median latency");
+  static final MainFigure P99 = of("p99", Kind.TAIL, "p99 latency");
+  static final MainFigure MEAN = of("mean", Kind.LATENCY, "Mean time of an operation");
+  static final MainFigure THROUGHPUT = of("throughput", Kind.RATE, "Throughput");
+  static final MainFigure RECORDS = of("records", Kind.RATE, "Records read");
+  static final MainFigure LOST = of("lost", Kind.TOTAL, "Acknowledged records lost");
+  static final MainFigure CRASHES = of("writesResumeAfter", Kind.TOLERANCE, "Crashes survived");
+
+  static final MainFigure DISK_LOSSES =
+      of(
+          "permanentLoss",
+          Kind.TOLERANCE,
+          "Disk losses survived by a record on the fewest replicas that acknowledge it");
+  static final MainFigure DISK_LOSSES_IN_SYNC =
+      of("permanentLossFull", Kind.TOLERANCE, "Disk losses survived by a record on all replicas");
+
+  /** Those that single-shot benchmarks report as secondary results. */
+  static final List<MainFigure> SECONDARY =
+      List.of(
+          P50,
+          P99,
+          of("p99.9", Kind.TAIL, "p99.9 latency"),
+          of(EndToEnd.P50, Kind.LATENCY, "Median time until a consumer had a record"),
+          of(EndToEnd.P99, Kind.TAIL, "p99 of the time until a consumer had a record"),
+          of("floor.p50", Kind.LATENCY, "Median latency of the baseline"),
+          of("floor.p99", Kind.TAIL, "p99 latency of the baseline"),
+          of("p50.ratio", Kind.LATENCY, "Median latency relative to the baseline"),
+          of("p99.ratio", Kind.TAIL, "p99 latency relative to the baseline"),
+          of("achieved", Kind.RATE, "Operations completed per second under the open loop"),
+          of("failed", Kind.TOTAL, "Operations that failed"),
+          of("rate", Kind.RATE, "Appends committed per second with a full pipeline"),
+          of("floor.rate", Kind.RATE, "Throughput of the baseline"),
+          of("rate.ratio", Kind.RATE, "Throughput relative to the baseline"),
+          CRASHES,
+          DISK_LOSSES,
+          DISK_LOSSES_IN_SYNC,
+          LOST,
+          of("duplicated", Kind.TOTAL, "Records stored more than once"),
+          of("outage", Kind.OUTAGE, "Write stall after the leader crash or other event"),
+          of("followerOutage", Kind.OUTAGE, "Write stall after a follower crash"));
+
+  private static MainFigure of(String name, Kind kind, String meaning) {
+    return new MainFigure(name, kind, meaning);
+  }
+
+  static MainFigure against(Cell other) {
+    return new MainFigure(
+        Labels.against(other), Kind.LATENCY, "Median latency relative to " + other.backend());
+  }
+}

@@ -1,0 +1,105 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import io.rvi.bench.internal.figures.PairedRatio;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * JMH's JSON format with an entry for each main figure, for tools that read only primary scores.
+ * They name a series by benchmark and parameters, so neither may depend on where a command ran.
+ */
+final class ScoresFile {
+
+  static final String NAME = "jmh-scores.json";
+
+  /** The parameter that tells apart two modes of one benchmark, which can give the same figure. */
+  static final String MODE = "jmhMode";
+
+  /** What JMH writes where it has no interval. */
+  private static final String NONE = "NaN";
+
+  private static final List<String> PERCENTILES =
+      List.of("0.0", "50.0", "90.0", "95.0", "99.0", "99.9", "99.99", "99.999", "99.9999", "100.0");
+
+  private ScoresFile() {}
+
+  static String json(List<Score> scores) {
+    ArrayNode entries = Json.object().arrayNode();
+    scores.stream()
+        .filter(score -> score.figure().value() != null)
+        .forEach(score -> entries.add(entry(score)));
+    return Json.text(entries);
+  }
+
+  static ObjectNode entry(Score score) {
+    ObjectNode entry = (ObjectNode) score.entry().json().deepCopy();
+    entry.put("benchmark", name(score));
+    // The JMH visualizer takes from the mode whether higher is better.
+    entry.put("mode", score.main().kind().isBetterIfHigher() ? "thrpt" : "avgt");
+    ObjectNode params = entry.putObject("params");
+    params(score).forEach((name, value) -> params.put(name, label(value)));
+    metric(score, entry.putObject("primaryMetric"));
+    entry.putObject("secondaryMetrics");
+    return entry;
+  }
+
+  /** The visualizer splits its labels at spaces and equals signs. */
+  static String label(String value) {
+    return value.replace('=', ':').replace(' ', '_');
+  }
+
+  /**
+   * The figure extends the class name, because the visualizer draws all methods of a class on one
+   * axis, whatever their units.
+   */
+  private static String name(Score score) {
+    String benchmark = score.entry().combination().benchmark();
+    int method = benchmark.lastIndexOf('.');
+    return benchmark.substring(0, method)
+        + "_"
+        + score.main().name().replaceAll("\\W", "_")
+        + benchmark.substring(method);
+  }
+
+  private static Map<String, String> params(Score score) {
+    Map<String, String> params = new TreeMap<>(score.entry().combination().params());
+    params.keySet().removeAll(Set.of(Combination.BACKENDS, Combination.REPLICA_COUNTS));
+    params.values().removeIf(String::isEmpty);
+    params.put("backend", score.cell().backend());
+    params.put("replicas", Integer.toString(score.cell().replicas()));
+    params.put(MODE, score.entry().json().path("mode").asString(""));
+    return params;
+  }
+
+  private static void metric(Score score, ObjectNode metric) {
+    CitedFigure figure = score.cited();
+    double value = Figures.value(figure);
+    metric.put("score", value);
+    if (Figures.hasInterval(figure)) {
+      metric.put("scoreError", PairedRatio.rounded(Figures.high(figure) - value));
+      metric.putArray("scoreConfidence").add(Figures.low(figure)).add(Figures.high(figure));
+    } else {
+      metric.put("scoreError", NONE);
+      metric.putArray("scoreConfidence").add(NONE).add(NONE);
+    }
+    List<Double> sorted = score.values().stream().flatMap(List::stream).sorted().toList();
+    ObjectNode percentiles = metric.putObject("scorePercentiles");
+    for (String percent : PERCENTILES) {
+      int rank = (int) Math.ceil(Double.parseDouble(percent) / 100 * sorted.size());
+      percentiles.put(percent, sorted.get(Math.max(0, rank - 1)));
+    }
+    metric.put("scoreUnit", figure.unit());
+    ArrayNode raw = metric.putArray("rawData");
+    for (List<Double> fork : score.values()) {
+      ArrayNode iterations = raw.addArray();
+      fork.forEach(iterations::add);
+    }
+  }
+}

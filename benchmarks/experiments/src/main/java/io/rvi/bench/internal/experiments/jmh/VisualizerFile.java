@@ -1,0 +1,65 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import io.rvi.bench.result.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The entries of {@link ScoresFile}, adapted to the JMH visualizer. It rounds a chart to whole
+ * numbers once a score exceeds 5, and labels each bar with the values of all parameters.
+ */
+final class VisualizerFile {
+
+  static final String NAME = "jmh-visualizer.json";
+
+  private static final double US_PER_MS = 1e3;
+  private static final double PERCENT = 100;
+
+  private VisualizerFile() {}
+
+  static String json(JmhResults results, List<String> changedParameters) {
+    ArrayNode entries = Json.object().arrayNode();
+    for (Score score : results.scores()) {
+      if (score.figure().value() != null) {
+        ObjectNode entry = ScoresFile.entry(score);
+        entry.set("params", params(results, score, changedParameters));
+        ObjectNode metric = (ObjectNode) entry.path("primaryMetric");
+        if (score.figure().unit().equals("ms")) {
+          Units.convert(metric, US_PER_MS, "us");
+        } else if (score.figure().unit().equals("x")) {
+          Units.convert(metric, PERCENT, "%");
+        }
+        entries.add(entry);
+      }
+    }
+    return Json.text(entries);
+  }
+
+  /**
+   * All bars of a chart must have the same parameters, so a varied one stays at its default too.
+   */
+  private static ObjectNode params(JmhResults results, Score score, List<String> changed) {
+    // With only these two, the visualizer groups by the first and colours by the second.
+    ObjectNode params =
+        Json.object()
+            .put("replicas", Integer.toString(score.cell().replicas()))
+            .put("backend", score.cell().backend());
+    Combination combination = score.entry().combination();
+    Set<String> lists = Set.of(Combination.BACKENDS, Combination.REPLICA_COUNTS);
+    for (Map.Entry<String, String> one : combination.params().entrySet()) {
+      String name = one.getKey();
+      if (!params.has(name)
+          && !lists.contains(name)
+          && (changed.contains(name) || results.varies(combination, name))) {
+        params.put(name, one.getValue().isEmpty() ? "none" : ScoresFile.label(one.getValue()));
+      }
+    }
+    if (results.entriesOf(combination).size() > 1) {
+      params.put(ScoresFile.MODE, score.entry().json().path("mode").asString(""));
+    }
+    return params;
+  }
+}

@@ -1,0 +1,148 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.BaselineTable;
+import io.rvi.bench.internal.figures.BaselineTable.Row;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.PooledPercentile;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.load.SlowestTimes;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.SampleSize;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Shows each latency as baseline plus overhead, and gives both parts their ids. */
+final class BaselineSection {
+  private static final String FINDING =
+      "The baseline is the cost of the acknowledgement rule; the implementation adds the rest";
+  private static final List<String> LEGEND =
+      List.of(
+          "Baseline: bare sockets and files under the backend's acknowledgement rule (all replicas,"
+              + " or a majority), with the same rate, arrivals, flush class, link delays and slow"
+              + " followers. Both rules run the same code.",
+          "Overhead: latency minus baseline. The overhead has the"
+              + " noise of both and can be negative, above all at p99 and under random delays.");
+
+  private BaselineSection() {}
+
+  static List<Section> of(RunData run) {
+    BaselineTable table = run.derived(BaselineTable.class, BaselineTable::of);
+    List<String> notes = new ArrayList<>(table.failures());
+    table.rows().stream()
+        .filter(row -> row.overhead().value() == null)
+        .map(row -> row.cell() + ", " + row.condition() + ": " + row.overhead().remark())
+        .distinct()
+        .forEach(notes::add);
+    notes.addAll(LEGEND);
+    Columns<Row> c = new Columns<>();
+    c.show("cell", Row::cell);
+    c.show("condition", Row::condition);
+    c.show("statistic", row -> row.statistic().replace('.', ' '));
+    c.show("latency", Row::latency)
+        .links(row -> List.of(Figures.cite(id("latency", row), row.latency())));
+    c.show("= baseline", Row::baseline).links(row -> List.of(baseline(row)));
+    c.show("+ overhead", Row::overhead).links(row -> List.of(overhead(row)));
+    return table.rows().isEmpty()
+        ? List.of()
+        : List.of(c.section("Baseline and overhead", FINDING, table.rows(), notes));
+  }
+
+  static List<DescribedFigure> figures(RunData run) {
+    List<DescribedFigure> figures = new ArrayList<>();
+    for (Row row : run.derived(BaselineTable.class, BaselineTable::of).rows()) {
+      // Without a slow follower, the baseline is already a figure of the decision table.
+      if (row.level() != null) {
+        figures.add(
+            how(run, row).asBaseline().statistic(baseline(row), baselineMeaning(row.statistic())));
+      }
+      figures.add(
+          how(run, row)
+              .statistic(
+                  overhead(row), "Append latency minus the baseline's (" + row.statistic() + ")."));
+    }
+    run.plan().cells().stream()
+        .filter(Repetitions.of(run.plan())::loads)
+        .forEach(cell -> tail(run, cell).ifPresent(figures::add));
+    return figures;
+  }
+
+  /** Like a backend's p99, it is pooled unless each repetition is long enough for its own. */
+  private static Optional<DescribedFigure> tail(RunData run, Cell cell) {
+    List<FloorFinding> runs = Floors.measured(cell, run.plan().shape(), run.findings());
+    LongSummaryStatistics appends =
+        runs.stream()
+            .mapToLong(one -> Objects.requireNonNullElse(one.pacedOperations(), 0L))
+            .summaryStatistics();
+    List<SlowestTimes> times =
+        runs.stream().flatMap(one -> Stream.ofNullable(one.slowest())).toList();
+    boolean isPooled = !SampleSize.carries(0.99, appends.getMin());
+    if (!SampleSize.carries(0.99, appends.getSum()) || (isPooled && times.size() < runs.size())) {
+      return Optional.empty();
+    }
+    LoadFigures rules = new LoadFigures(run.plan());
+    // A baseline has no deadline, because one failed append fails its whole repetition.
+    Figure p99 =
+        isPooled
+            ? PooledPercentile.ofTimes(0.99, times, Duration.ZERO, rules)
+            : rules.median(runs, one -> Objects.requireNonNull(one.pacedP99Ns()) / 1e6, "ms");
+    return Optional.of(
+        LatencyReporter.loads(cell.name(), runs.size())
+            .asBaseline()
+            .pooledOver(isPooled ? appends.getSum() : 0)
+            .statistic(
+                Figures.cite("floor/" + cell.name() + "/floor.response.p99", p99),
+                baselineMeaning("p99")));
+  }
+
+  static String baselineMeaning(String statistic) {
+    return "Append latency of bare sockets and files under the backend's acknowledgement rule ("
+        + statistic
+        + ").";
+  }
+
+  private static Measurement how(RunData run, Row row) {
+    SlowLevel level = row.level();
+    int made = row.latency().forks();
+    return level == null
+        ? LatencyReporter.loads(row.cell(), made)
+        : Measurement.ofTrials("slow", row.cell(), made)
+            .part(level.label())
+            .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
+            .with(Basis.Trait.SPEED)
+            .under(Measurement.Condition.FAILURE_DETECTION);
+  }
+
+  private static CitedFigure baseline(Row row) {
+    String healthy = "floor/" + row.cell() + "/floor.response." + row.statistic();
+    return Figures.cite(
+        row.level() == null ? healthy : id("floor", row) + ".baseline", row.baseline());
+  }
+
+  private static CitedFigure overhead(Row row) {
+    return Figures.cite(id("floor", row) + ".overhead", row.overhead());
+  }
+
+  private static String id(String experiment, Row row) {
+    return row.level() == null
+        ? experiment + "/" + row.cell() + "/append.response." + row.statistic()
+        : "slow/" + row.cell() + "/" + row.condition() + "." + row.statistic();
+  }
+}

@@ -1,0 +1,104 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.api.LogClient;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.DirtyPages;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+
+/** One cell's topic, which takes turns with the others and counts the bytes that they add. */
+final class CellTopic {
+  /** Counting bytes lists every file, so only this many slices of a topic do it. */
+  private static final int COUNTED_SLICES = 3;
+
+  /** Fewer dirty bytes do not get a later slice throttled. */
+  private static final long UNWRITTEN_BYTES_MAX = 1 << 20;
+
+  private final Cell cell;
+  private final Cluster cluster;
+  private final LogClient client;
+  private final TopicClients clients;
+  private final Map<LoadLevel, LoadTrial> trials;
+  private ByteCount bytes = ByteCount.ZERO;
+  private int slices;
+
+  /** The appends that were sent before the last write-back. */
+  private long written;
+
+  CellTopic(
+      Cell cell,
+      Cluster cluster,
+      LogClient client,
+      TopicClients clients,
+      Map<LoadLevel, LoadTrial> trials) {
+    this.cell = cell;
+    this.cluster = cluster;
+    this.client = client;
+    this.clients = clients;
+    this.trials = Map.copyOf(trials);
+  }
+
+  Cell cell() {
+    return cell;
+  }
+
+  Cluster cluster() {
+    return cluster;
+  }
+
+  LogClient client() {
+    return client;
+  }
+
+  TopicClients clients() {
+    return clients;
+  }
+
+  /** Its load at the base rate, which has the idle period and the bursts too. */
+  LoadTrial trial() {
+    return trial(LoadLevel.BASE);
+  }
+
+  LoadTrial trial(LoadLevel level) {
+    return Objects.requireNonNull(trials.get(level));
+  }
+
+  ByteCount bytes() {
+    return bytes;
+  }
+
+  void slice(LoadLevel level)
+      throws StartException, TrialException, IOException, InterruptedException {
+    turn(slices++ < COUNTED_SLICES, trial(level)::latencyRound);
+    long sent = trials.values().stream().mapToLong(LoadTrial::sent).sum();
+    if ((sent - written) * cell.recordBytes() > UNWRITTEN_BYTES_MAX) {
+      DirtyPages.writeBack(cluster);
+      written = sent;
+    }
+  }
+
+  void burst() throws StartException, TrialException, IOException, InterruptedException {
+    turn(true, trial()::throughputRound);
+    DirtyPages.writeBack(cluster);
+  }
+
+  private void turn(boolean countsBytes, StepWork load)
+      throws StartException, TrialException, IOException, InterruptedException {
+    ByteCount before = countsBytes ? ByteCount.of(cluster, clients) : null;
+    load.run();
+    // A follower that is still catching up would work during the next turn.
+    LoadedCluster.awaitLevel(cluster, clients.topic(), "after load on " + cell.name());
+    if (countsBytes) {
+      bytes = bytes.plusGrowth(before, ByteCount.of(cluster, clients));
+    }
+  }
+}

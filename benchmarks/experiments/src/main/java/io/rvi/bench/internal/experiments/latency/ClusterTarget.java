@@ -1,0 +1,465 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.api.Flush;
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.SharedClusters;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.internal.trial.LoadTarget;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.DirtyPages;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.spi.Capability;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fresh JVMs with a cluster for each flush class and a topic for each cell. The cells differ in
+ * nothing but those and their replica count. One JVM leads all topics, so that JVMs keep their
+ * roles and one warm-up serves every topic.
+ */
+final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
+
+  /** Long enough for a full pipeline to turn over several times. */
+  private static final Duration PRIMING_BURST = Duration.ofMillis(100);
+
+  private final TrialContext context;
+  private final Plan plan;
+  private final Shape shape;
+  private final List<Cell> cells;
+  private final int fork;
+  private final ClusterSpec spec;
+  private final OpenResources held = new OpenResources();
+  private final List<CellTopic> topics = new ArrayList<>();
+  private final Map<Load, LoadFinding> loads = new HashMap<>();
+  private List<NodeId> placement = List.of();
+  private @Nullable ClusterWarmUp warmUp;
+  private final List<Cluster> clusters = new ArrayList<>();
+  private final List<Injected> delayed = new ArrayList<>();
+  private final Map<LoadLevel, WarmUpCurve> latencyCurves = new EnumMap<>(LoadLevel.class);
+  private @Nullable WarmUpCurve throughputCurve;
+
+  private record Load(Cell cell, LoadLevel level) {}
+
+  /** {@code cells} start with the widest. */
+  ClusterTarget(TrialContext context, Plan plan, List<Cell> cells, int fork) {
+    this.context = context;
+    this.plan = plan;
+    this.shape = plan.shape();
+    this.cells = List.copyOf(cells);
+    this.fork = fork;
+    this.spec = spec(plan, cells.get(0), context.steadySpec(cells.get(0)));
+  }
+
+  /** The widest cell's own cluster, as the plan's loads need it. */
+  static ClusterSpec spec(Plan plan, Cell widest, ClusterSpec own) {
+    return (Pairing.isInOneJvm(plan) ? own.embedded() : own)
+        .withWiring(Loads.delay(plan.shape(), widest).isPresent() ? Wiring.PROXIED : own.wiring());
+  }
+
+  /** The flush classes share their node JVMs, but each has its own services or embedded nodes. */
+  static MemoryBudget.Need need(ClusterSpec spec, List<Cell> cells) {
+    MemoryBudget.Need one = MemoryBudget.Need.of(spec, cells.get(0));
+    List<List<Cell>> classes = Groups.by(cells, Cell::flush);
+    int nodes =
+        one.isEmbedded()
+            ? classes.stream().mapToInt(own -> own.get(0).replicas()).sum()
+            : one.nodes();
+    return new MemoryBudget.Need(
+        nodes, one.nodeBytes(), classes.size() * one.serviceBytes(), one.isEmbedded());
+  }
+
+  private Optional<Delay> delay() {
+    return Loads.delay(shape, cells.get(0));
+  }
+
+  @Override
+  public String name() {
+    return cells.get(0).backend();
+  }
+
+  @Override
+  public Flush flush() {
+    return Collections.min(cells.stream().map(Cell::flush).toList());
+  }
+
+  @Override
+  public int replicas() {
+    return spec.nodes();
+  }
+
+  @Override
+  public MemoryBudget.Need need() {
+    return need(spec, cells);
+  }
+
+  @Override
+  public boolean warmsBesideOthers() {
+    return Pairing.hasOnlyMedians(plan);
+  }
+
+  @Override
+  public void start(int set) throws StartException, TrialException, InterruptedException {
+    List<LoadTrial> primed = new ArrayList<>();
+    for (List<Cell> flushClass : Groups.by(cells, Cell::flush)) {
+      List<CellTopic> own = startFlushClass(flushClass);
+      // With a common leader, the widest topic alone exercises every node in its role. In one
+      // JVM, narrower topics run the same code, and reach the count that medians need sooner.
+      boolean primesWidest =
+          !Pairing.hasOnlyMedians(plan)
+              && clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);
+      own.subList(0, primesWidest ? 1 : own.size()).forEach(topic -> primed.add(topic.trial()));
+    }
+    if (Pairing.applies(plan)) {
+      for (LoadLevel level : LoadLevel.of(plan)) {
+        topics.forEach(topic -> topic.trial(level).joinSet(set));
+      }
+    }
+    warmUp =
+        new ClusterWarmUp(
+            clusters.get(0),
+            shape.warmUpLimits(),
+            topics.stream().map(topic -> topic.clients().partitions().get(0)).toList());
+    if (Pairing.isInOneJvm(plan)) {
+      warmUp.inOneJvm();
+    }
+    if (Pairing.hasOnlyMedians(plan)) {
+      warmUp.forMedians();
+    }
+    warmUp.prepare(
+        shapes(primed), WarmUpLoad.inTurn(primed.stream().map(LoadTrial::closedLoop).toList()));
+  }
+
+  /**
+   * What priming keeps in the JVMs' profiles. Code that was compiled without bursts is discarded at
+   * the first one, and compiled again while the bursts fill the CPUs. Other products are spared,
+   * because some keep their log in the heap.
+   */
+  private WarmUpLoad shapes(List<LoadTrial> primed) {
+    WarmUpLoad paced = WarmUpLoad.inTurn(LoadLevel.of(plan).stream().map(this::paced).toList());
+    boolean isOwn = Pairing.isShortened(plan) || new SharedClusters(plan).sharesJvms(widest());
+    if (shape.saturation().isZero() || !isOwn) {
+      return paced;
+    }
+    List<WarmUpLoad> shapes = new ArrayList<>(List.of(paced));
+    primed.forEach(trial -> shapes.add(trial.saturation().lasting(PRIMING_BURST)));
+    return WarmUpLoad.inTurn(shapes);
+  }
+
+  /** Starts the cluster of one flush class, and returns its topics. */
+  private List<CellTopic> startFlushClass(List<Cell> own)
+      throws StartException, TrialException, InterruptedException {
+    Cluster cluster = startCluster(own.get(0));
+    LogClient client = held.add(cluster.connect("load", Map.of()));
+
+    List<CellTopic> created = new ArrayList<>();
+    if (isEmbedded()) {
+      placement = List.of();
+    }
+    Map<String, List<NodeId>> further = new LinkedHashMap<>();
+    for (int i = 0; i < own.size(); i++) {
+      int replicas = own.get(i).replicas();
+      if (placement.isEmpty()) {
+        Topics.create(client, topicName(i), Layouts.of(shape).partitions(), replicas);
+        placement = Topics.placement(client, topicName(i));
+        Topics.spreadLeaders(cluster, client, topicName(i));
+      } else {
+        further.put(topicName(i), placement.subList(0, replicas));
+      }
+    }
+    Topics.createOn(cluster, client, further);
+    for (Cell cell : own) {
+      String name = topicName(created.size());
+      TopicClients clients = clients(cluster, client, name, cell);
+      Map<LoadLevel, LoadTrial> trials = new EnumMap<>(LoadLevel.class);
+      for (LoadLevel level : LoadLevel.of(plan)) {
+        LoadTrial trial =
+            held.add(new LoadTrial(cluster, clients, cell, level.shape(plan), context.seed()));
+        trial.keepSlowest();
+        trials.put(level, trial);
+      }
+      created.add(new CellTopic(cell, cluster, client, clients, trials));
+    }
+    topics.addAll(created);
+    return created;
+  }
+
+  private static String topicName(int index) {
+    return index == 0 ? LoadTrial.TOPIC : LoadTrial.TOPIC + "-" + index;
+  }
+
+  private Cluster startCluster(Cell cell) throws StartException {
+    Lab lab = context.lab();
+    ClusterSpec own = context.steadySpec(cell);
+    Cluster cluster =
+        held.add(
+            clusters.isEmpty() || isEmbedded()
+                ? lab.start(spec(plan, cell, own))
+                : lab.startBeside(clusters.get(0), spec.withSettings(own.settings())));
+    clusters.add(cluster);
+    return cluster;
+  }
+
+  /** Embedded nodes are all in one JVM, so their flush classes need no common size or leader. */
+  private boolean isEmbedded() {
+    return spec.topology() == Topology.EMBEDDED;
+  }
+
+  /** Its cell with the most replicas. */
+  Cell widest() {
+    return cells.get(0);
+  }
+
+  /** A new client or topic would deoptimize the code, so a loaded cell keeps its own. */
+  @Override
+  public FollowUp.WarmTopic topic(Cell cell)
+      throws StartException, TrialException, InterruptedException {
+    for (CellTopic topic : topics) {
+      if (topic.cell().name().equals(cell.name())) {
+        return new FollowUp.WarmTopic(
+            topic.cluster(), topic.clients(), Objects.requireNonNull(warmUp));
+      }
+    }
+    Cluster cluster = startCluster(cell);
+    LogClient client = held.add(cluster.connect("load", Map.of()));
+    Topics.createOn(cluster, client, cell.name(), placement.subList(0, cell.replicas()));
+    return new FollowUp.WarmTopic(
+        cluster, clients(cluster, client, cell.name(), cell), Objects.requireNonNull(warmUp));
+  }
+
+  private TopicClients clients(Cluster cluster, LogClient client, String topic, Cell cell)
+      throws StartException {
+    return held.add(
+        new TopicClients(
+            cluster, client, topic, Layouts.of(shape), cell.recordBytes(), context.seed()));
+  }
+
+  private WarmUpLoad onAllTopics(Function<LoadTrial, WarmUpLoad> load) {
+    return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial())).toList());
+  }
+
+  private WarmUpLoad paced(LoadLevel level) {
+    return WarmUpLoad.inTurn(topics.stream().map(topic -> topic.trial(level).openLoop()).toList());
+  }
+
+  @Override
+  public void settle() throws TrialException, IOException, InterruptedException {
+    level();
+    if (delay().isPresent()) {
+      for (CellTopic topic : topics) {
+        if (Loads.delay(shape, topic.cell()).isPresent()) {
+          topic.trial().measureOwnTime();
+        }
+      }
+      clusters.forEach(cluster -> delayed.add(Harm.delayLinks(cluster, delay().get())));
+    }
+    warm(LoadLevel.BASE);
+  }
+
+  private void warm(LoadLevel level) throws IOException, InterruptedException {
+    WarmUpCurve curve = Objects.requireNonNull(warmUp).apply(paced(level));
+    latencyCurves.put(level, store(curve, level.prefix() + "warm-up.json"));
+  }
+
+  /** A curve that several cells share is stored once, with the widest; findings get its stages. */
+  private WarmUpCurve store(WarmUpCurve curve, String file) throws IOException {
+    if (topics.size() == 1) {
+      return curve;
+    }
+    Files.writeString(
+        context.raw().file(new Step.CellStep(cells.get(0), fork), file), RunFiles.write(curve));
+    return curve.byStage();
+  }
+
+  @Override
+  public void level() throws TrialException, IOException, InterruptedException {
+    for (CellTopic topic : topics) {
+      LoadedCluster.awaitLevel(topic.cluster(), topic.clients().topic(), "after the warm-up");
+      Topics.spreadLeaders(topic.cluster(), topic.client(), topic.clients().topic());
+    }
+    writeBack();
+  }
+
+  @Override
+  public List<StepWork> latencySlices() {
+    return slices(LoadLevel.BASE);
+  }
+
+  private List<StepWork> slices(LoadLevel level) {
+    return topics.stream().<StepWork>map(topic -> () -> topic.slice(level)).toList();
+  }
+
+  @Override
+  public void beginIdle() throws IOException {
+    for (CellTopic topic : topics) {
+      topic.trial().beginIdle();
+    }
+  }
+
+  @Override
+  public void endIdle() throws IOException {
+    for (CellTopic topic : topics) {
+      topic.trial().endIdle();
+    }
+  }
+
+  @Override
+  public void settleAtHighRate() throws TrialException, IOException, InterruptedException {
+    readBack(LoadLevel.BASE);
+    warm(LoadLevel.HIGH);
+  }
+
+  @Override
+  public List<StepWork> highRateSlices() {
+    return slices(LoadLevel.HIGH);
+  }
+
+  private void readBack(LoadLevel level) throws TrialException, IOException, InterruptedException {
+    for (CellTopic topic : topics) {
+      // Recorded at once, in case a later load fails.
+      if (topic.trial(level).readLatencyBack().records().lost() > 0) {
+        finish(topic, level);
+      }
+    }
+  }
+
+  @Override
+  public void endLatency() throws TrialException, IOException, InterruptedException {
+    readBack(Collections.max(LoadLevel.of(plan)));
+    if (!shape.saturation().isZero()) {
+      level();
+      WarmUpLoad bursts = writtenBack(onAllTopics(LoadTrial::saturation));
+      ClusterWarmUp own = Objects.requireNonNull(warmUp);
+      WarmUpCurve curve = Pairing.isShortened(plan) ? own.applyBriefly(bursts) : own.apply(bursts);
+      throughputCurve = store(curve, "throughput-warm-up.json");
+    }
+  }
+
+  /**
+   * Writes each window's data back, as measured bursts do. Otherwise the kernel writes half a
+   * minute of it at once, and that stall takes branches that deoptimize the nodes.
+   */
+  private WarmUpLoad writtenBack(WarmUpLoad load) {
+    return new WarmUpLoad(
+        load.name(),
+        length -> {
+          WarmUpLoad.Sample sample = load.driver().run(length);
+          try {
+            writeBack();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+          return sample;
+        });
+  }
+
+  private void writeBack() throws IOException {
+    for (Cluster cluster : clusters) {
+      DirtyPages.writeBack(cluster);
+    }
+  }
+
+  @Override
+  public List<StepWork> bursts() {
+    return topics.stream().<StepWork>map(topic -> topic::burst).toList();
+  }
+
+  @Override
+  public void finish() throws StartException, TrialException, IOException, InterruptedException {
+    for (CellTopic topic : topics) {
+      for (LoadLevel level : LoadLevel.of(plan)) {
+        finish(topic, level);
+      }
+    }
+    for (Injected delay : delayed) {
+      Clusters.evidence(delay);
+      delay.heal();
+    }
+  }
+
+  private void finish(CellTopic topic, LoadLevel level)
+      throws TrialException, IOException, InterruptedException {
+    Step place = new Step.CellStep(topic.cell(), fork);
+    boolean isBase = level == LoadLevel.BASE;
+    loads.put(
+        new Load(topic.cell(), level),
+        topic
+            .trial(level)
+            .finish(
+                context.raw(),
+                place,
+                LatencyAnalysis.file(level),
+                name -> context.raw().file(place, LatencyAnalysis.pauseLogs(level) + name),
+                Objects.requireNonNull(latencyCurves.get(level)),
+                isBase ? throughputCurve : null,
+                isBase ? topic.bytes().asLoadBytes(topic.cell().recordBytes()) : null));
+  }
+
+  @Override
+  public void close() {
+    held.close();
+  }
+
+  /** The cells share their JVMs, so a failure fails them all. */
+  @Override
+  public void record(FindingsLog found, @Nullable String failure) {
+    for (Cell cell : cells) {
+      LoadFinding base = kept(new Load(cell, LoadLevel.BASE), failure);
+      LoadFinding high = kept(new Load(cell, LoadLevel.HIGH), failure);
+      found.add(new CellFinding(cell.name(), fork, base, null, null, failure, high));
+    }
+  }
+
+  /** A later failure must not hide a violated guarantee. */
+  private @Nullable LoadFinding kept(Load which, @Nullable String failure) {
+    LoadFinding load = loads.get(which);
+    return failure == null || (load != null && AuditMarks.hasLoss(load)) ? load : null;
+  }
+}

@@ -1,0 +1,52 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.SharedClusters;
+import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.internal.trial.LoadTarget;
+import io.rvi.bench.internal.trial.TrialContext;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Runs each follow-up of a repetition exactly once, in warm JVMs if any that suit it survive. */
+final class FollowUpRunner {
+  private final TrialContext context;
+  private final SharedClusters sharing;
+  private final List<FollowUp> waiting;
+  private final List<String> progress = new ArrayList<>();
+
+  FollowUpRunner(TrialContext context, Plan plan, List<FollowUp> all) {
+    this.context = context;
+    this.sharing = new SharedClusters(plan);
+    this.waiting = new ArrayList<>(all);
+  }
+
+  /** Runs those that suit a target whose own loads are finished, until one fails in it. */
+  void runAfter(LoadTarget target) throws InterruptedException {
+    if (target instanceof ClusterTarget host) {
+      for (FollowUp followUp : List.copyOf(waiting)) {
+        if (sharing.hosts(host.widest(), followUp.cell()) && run(followUp, host).hasFailed()) {
+          return;
+        }
+      }
+    }
+  }
+
+  /** Runs the rest on their own, and returns the progress lines of all. */
+  List<String> finish() throws InterruptedException {
+    for (FollowUp followUp : List.copyOf(waiting)) {
+      var unused = run(followUp, null);
+    }
+    return progress;
+  }
+
+  private FollowUp.Ending run(FollowUp followUp, FollowUp.@Nullable WarmJvms jvms)
+      throws InterruptedException {
+    waiting.remove(followUp);
+    context.phases().accept("measuring " + followUp.name());
+    FollowUp.Ending ending = followUp.run(context, jvms);
+    progress.add(followUp.name() + ": " + ending.progress());
+    return ending;
+  }
+}

@@ -1,0 +1,105 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.RatioTable;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.PairedRatio;
+import io.rvi.bench.internal.figures.PairedRatio.Series;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What fsync adds to the median, in milliseconds beside the factor. A factor alone makes the same
+ * disk look dearer on a faster backend.
+ */
+final class FsyncCosts {
+  private static final String MEANING =
+      "What fsync adds to the median append latency, in slices that took turns.";
+  private static final String NOTE =
+      "Both are formed between loads of one backend that took turns. A factor also depends on how"
+          + " fast the backend is without fsync, so compare backends by the time added.";
+  private static final String WITHIN =
+      "These intervals are within one run. Fresh clusters differ by more, so do not cite them.";
+
+  private final RunData run;
+  private final List<Cost> costs = new ArrayList<>();
+
+  private record Cost(
+      LoadLevel level,
+      DecisionTable.Row with,
+      DecisionTable.Row without,
+      PairedRatio added,
+      PairedRatio factor,
+      List<Mark> marks) {
+    Figure marked(PairedRatio paired) {
+      return paired.figure().withMarks(marks);
+    }
+
+    CitedFigure cite(FigureId id, PairedRatio paired) {
+      return Figures.cite(id + (paired.isWithinRun() ? RatioTable.WITHIN_RUN : ""), marked(paired));
+    }
+
+    CitedFigure citedAdded() {
+      return cite(new LatencyIds(level).fsyncCost(with.cell()), added);
+    }
+
+    CitedFigure citedFactor() {
+      return cite(new LatencyIds(level).ratio(with, without), factor);
+    }
+  }
+
+  FsyncCosts(RunData run) {
+    this.run = run;
+  }
+
+  /** Adds two cells that differ in nothing but fsync, if some repetition paired them. */
+  void add(LoadLevel level, DecisionTable.Row with, DecisionTable.Row without, List<Mark> marks) {
+    List<Series> over = Pairing.medians(run.findings(), with.cell(), level);
+    List<Series> under = Pairing.medians(run.findings(), without.cell(), level);
+    Optional<PairedRatio> added = PairedRatio.difference(over, under);
+    Optional<PairedRatio> factor = PairedRatio.of(over, under);
+    if (added.isPresent() && factor.isPresent()) {
+      costs.add(new Cost(level, with, without, added.get(), factor.get(), marks));
+    }
+  }
+
+  /** The times added. The factors are among the figures of {@link LatencyRatios}. */
+  List<DescribedFigure> figures() {
+    return costs.stream()
+        .map(
+            cost ->
+                LatencyReporter.loads(
+                        cost.with().cell(), cost.added().figure().forks(), cost.level())
+                    .comparing(List.of(cost.without().cell()))
+                    .statistic(cost.citedAdded(), MEANING))
+        .toList();
+  }
+
+  /** One section; none without a pair. */
+  List<Section> sections() {
+    Columns<Cost> c = new Columns<>();
+    c.show("cell", cost -> cost.with().cell());
+    c.show("load", cost -> Measurement.rate(cost.level().shape(run.plan()).ratePerSecond()));
+    c.show("added", cost -> cost.marked(cost.added())).links(cost -> List.of(cost.citedAdded()));
+    c.show("95 % interval", cost -> cost.citedAdded().shortInterval());
+    c.show("factor", cost -> cost.marked(cost.factor())).links(cost -> List.of(cost.citedFactor()));
+    List<String> notes =
+        costs.stream().anyMatch(cost -> cost.added().isWithinRun())
+            ? List.of(NOTE, WITHIN)
+            : List.of(NOTE);
+    String finding = "Median append latency with fsync, against the same backend without";
+    return costs.isEmpty() ? List.of() : List.of(c.section("Cost of fsync", finding, costs, notes));
+  }
+}

@@ -1,0 +1,125 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.ProcessorUse;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.PooledPercentile;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The table and the main figures of latency at the high rate. */
+final class HighRateSection {
+  private static final LoadLevel LEVEL = LoadLevel.HIGH;
+  private static final LatencyIds IDS = new LatencyIds(LEVEL);
+  private static final double TAIL = 0.999;
+
+  private final RunData run;
+  private final LoadFigures figures;
+  private final List<Row> rows;
+
+  private record Row(String cell, List<LoadFinding> loads) {}
+
+  HighRateSection(RunData run) {
+    this.run = run;
+    this.figures = new LoadFigures(run.plan());
+    this.rows =
+        run.table().rows().stream()
+            .map(row -> new Row(row.cell(), LEVEL.loads(run.findings(), row.cell())))
+            .filter(row -> !row.loads().isEmpty())
+            .toList();
+  }
+
+  /** {@link PercentileFigures} has the other percentiles. */
+  List<DescribedFigure> figures() {
+    return columns()
+        .described(rows, row -> LatencyReporter.loads(row.cell(), row.loads().size(), LEVEL));
+  }
+
+  private Columns<Row> columns() {
+    Columns<Row> c = new Columns<>(row -> LatencyReporter.NAME + "/" + row.cell() + "/");
+    c.show("cell", Row::cell);
+    c.show(
+            "achieved",
+            row -> figures.median(row.loads(), LoadFinding::achievedPerSecond, "records/s"))
+        .cite(LEVEL.prefix() + "append.achieved")
+        .means("Appends committed per second under the open loop.");
+    c.show("busy", this::busyCores)
+        .cite(LEVEL.prefix() + "cpu.cores")
+        .means("CPU cores that the replicas and the client kept busy under the open loop.");
+    c.show("p50", this::median).cite(IDS.metric(0.5)).means(PercentileFigures.meaning(0.5));
+    c.show("p99", row -> figures.p99(row.loads()))
+        .measured((row, how) -> how.pooledOver(PooledPercentile.operations(0.99, row.loads())))
+        .cite(IDS.metric(0.99))
+        .means(PercentileFigures.meaning(0.99));
+    return c;
+  }
+
+  private Figure median(Row row) {
+    return figures.percentile(row.loads(), LoadFinding::p50);
+  }
+
+  private Figure busyCores(Row row) {
+    List<Double> cores = row.loads().stream().flatMap(load -> busyCores(load).stream()).toList();
+    return cores.isEmpty()
+        ? Figure.missing("cores", "the system does not count the CPU time of threads")
+        : figures.median(cores, Double::doubleValue, "cores");
+  }
+
+  private static Optional<Double> busyCores(LoadFinding load) {
+    return Optional.ofNullable(load.conditions())
+        .flatMap(
+            seen ->
+                Optional.ofNullable(seen.processors())
+                    .map(all -> all.stream().mapToDouble(ProcessorUse::ranNs).sum())
+                    .map(ranNs -> ranNs / seen.measuredNs()));
+  }
+
+  /** One section; none without a load at the high rate. */
+  List<Section> sections() {
+    if (rows.isEmpty()) {
+      return List.of();
+    }
+    Columns<Row> c = columns();
+    List<String> notes = new ArrayList<>();
+    // The tail comes from the raw files, which a caller with only the findings lacks.
+    if (run.directory() != null) {
+      addTail(c).ifPresent(notes::add);
+    }
+    String rate = Measurement.rate(LEVEL.shape(run.plan()).ratePerSecond());
+    return List.of(c.section("Latency at " + rate, "Append latency and CPU use", rows, notes));
+  }
+
+  /** Adds the column, and returns a note on its method if it is pooled. */
+  private Optional<String> addTail(Columns<Row> c) {
+    Map<String, PercentileFigures.Value> tails = new HashMap<>();
+    try {
+      for (Row row : rows) {
+        tails.put(
+            row.cell(),
+            Objects.requireNonNull(PercentileFigures.values(run, LEVEL, row.cell()).get(TAIL)));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    String title = "p" + Figures.percent(TAIL);
+    c.show(title, row -> Objects.requireNonNull(tails.get(row.cell())).figure())
+        .cite(IDS.metric(TAIL));
+    return PooledPercentile.inWords(
+            tails.values().stream().mapToLong(PercentileFigures.Value::pooled))
+        .map(words -> title + ": " + words + " of all repetitions, as one alone has too few.");
+  }
+}

@@ -1,0 +1,141 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.internal.marks.ConditionMarks;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.CellWarnings;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.CellVerdict;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.judgements.Verdicts;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Judges the loads of the grid and the claims on latency and throughput. */
+public final class LatencyAnalysis implements ExperimentAnalysis {
+  /** The name in key {@code experiment}. */
+  public static final String NAME = "latency";
+
+  /** The name of a level's files of operations, without their extensions. */
+  public static String file(LoadLevel level) {
+    return level == LoadLevel.BASE ? NAME : NAME + "." + LatencyReporter.HIGH_RATE;
+  }
+
+  /** The start of the names of a level's pause logs. */
+  public static String pauseLogs(LoadLevel level) {
+    return level == LoadLevel.BASE ? "" : file(level) + ".";
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.LATENCY);
+  }
+
+  @Override
+  public boolean usesWorkloadKeys() {
+    return true;
+  }
+
+  @Override
+  public List<Claim> claims(RunData run) {
+    List<Claim> claims = new ArrayList<>(new LinkClaims(run.plan(), run.findings()).judge());
+    claims.add(new ThroughputClaim(run.plan(), run.findings()).judge());
+    claims.add(new ShareClaim(run.plan(), run.findings()).judge());
+    if (!Layouts.isSingle(run.plan().shape())) {
+      claims.replaceAll(
+          claim -> Verdicts.notRun(claim.id(), claim.claim(), "it " + Layouts.SINGLE_ONLY));
+    }
+    return claims;
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    run.derived(LatencyVerdicts.class, LatencyVerdicts::new).problems().forEach(verdict::add);
+    for (CellFinding found : run.findings().cells()) {
+      verdict.cell(name(), found.cell(), found.cell()).addConsumers(found.load());
+    }
+    for (Cell cell : run.plan().cells()) {
+      List<LoadFinding> loads = CellFilter.found(run.findings(), cell, CellFinding::load);
+      CellVerdict own = verdict.cell(name(), cell.name(), cell.name());
+      own.addAudits(loads, "repetitions");
+      own.addIfApart(Pairing.wasApart(run.plan(), run.findings(), cell));
+      // A preview cannot be cited anyway.
+      own.addIf(
+          !loads.isEmpty()
+              && Pairing.isInOneJvm(run.plan())
+              && !DecisionTables.isPreview(run.plan()),
+          Severity.DEGRADED,
+          CellWarnings.ONE_JVM);
+      judgeHighRate(run, cell, verdict);
+    }
+  }
+
+  /**
+   * The marks of the median degrade the bundle, as at the base rate. The exception is a design that
+   * is short of CPU time by itself: that is a result at this rate, and its figures keep the mark.
+   */
+  private void judgeHighRate(RunData run, Cell cell, RunVerdict verdict) {
+    List<LoadFinding> loads = LoadLevel.HIGH.loads(run.findings(), cell.name());
+    if (loads.isEmpty()) {
+      return;
+    }
+    String where = cell.name() + " at " + Measurement.rate(loads.get(0).targetPerSecond());
+    CellVerdict own = verdict.cell(name(), cell.name(), where).part(LatencyReporter.HIGH_RATE);
+    own.addAudits(loads, "repetitions");
+    loads.forEach(own::addConsumers);
+    List<Mark> marks = new LoadFigures(run.plan()).percentile(loads, LoadFinding::p50).marks();
+    own.addIf(marks.contains(Mark.SATURATED), Severity.DEGRADED, new Warning(Mark.SATURATED));
+    for (Warning warning : ConditionMarks.of(loads, "repetitions", true)) {
+      own.addIf(
+          marks.contains(warning.mark()) && warning.mark() != Mark.CPU_STARVED,
+          Severity.DEGRADED,
+          warning);
+    }
+    boolean judgesSteal = cell.flush() == Flush.NONE || !hasHighRateWithoutFsync(run);
+    List<Warning> withheld =
+        loads.stream()
+            .flatMap(load -> ConditionMarks.ofWithheldCpu(load, judgesSteal).stream())
+            .toList();
+    if (2 * withheld.size() >= loads.size()) {
+      own.addIf(true, Severity.DEGRADED, withheld.get(0));
+    }
+  }
+
+  /**
+   * A hypervisor may emulate the disk on the guest's own cores, so thousands of fsyncs a second
+   * appear as steal time. Designs without fsync, which take turns with the others, then show
+   * whether another guest took the CPUs, and degrade the bundle if one did.
+   */
+  private static boolean hasHighRateWithoutFsync(RunData run) {
+    return run.plan().cells().stream()
+        .filter(cell -> cell.flush() == Flush.NONE)
+        .anyMatch(cell -> !LoadLevel.HIGH.loads(run.findings(), cell.name()).isEmpty());
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new LatencyReporter();
+  }
+}

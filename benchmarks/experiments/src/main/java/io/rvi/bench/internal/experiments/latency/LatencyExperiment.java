@@ -1,0 +1,357 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.ExperimentKind;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.internal.analysis.StepOrder;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.Experiments;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedLoad;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.internal.trial.Baselines;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.Slicing;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Measures each cell's open-loop latency and burst throughput, interleaved with the baseline. */
+public final class LatencyExperiment implements Experiment {
+  /** The value that selects every replica count of the run. */
+  public static final String EVERY = "every";
+
+  public static final Setting<List<String>> REPLICAS =
+      new Setting<>(
+          "latencyReplicas",
+          KeyChecks.listOf(SettingType.NAME),
+          EVERY,
+          "The replica counts at which latency is measured. With every, these are all counts in"
+              + " replicas.",
+          LatencyExperiment::validateReplicas);
+
+  public static final Setting<Integer> REPETITIONS =
+      KeyChecks.range(
+          "latencyRepetitions",
+          0,
+          0,
+          100,
+          "How often the latency experiment is repeated. The rate sweep is repeated at least as"
+              + " often. 0 uses the value of repetitions. A confidence interval needs at least 5.");
+
+  public static final Setting<Integer> ROUNDS =
+      KeyChecks.range(
+          "latencyRounds",
+          3,
+          3,
+          30,
+          "The number of slices into which duration is split. The loads of a repetition take"
+              + " turns, one slice at a time. rvi lowers a preset's number for short loads and"
+              + " slow links.");
+
+  public static final Setting<Integer> HIGH_RATE =
+      KeyChecks.range(
+          "highRatePerSecond",
+          0,
+          0,
+          20_000,
+          "A second, higher append rate at which the latency experiment measures the same"
+              + " clusters, for the same duration. 0 skips it.");
+
+  /** The names of the constants of {@code io.rvi.bench.experiment.Workload.Rhythm}. */
+  private static final Set<String> RHYTHMS = Set.of("constant", "poisson", "bursts");
+
+  public static final Setting<String> ARRIVALS =
+      new Setting<>(
+          "arrivals",
+          SettingType.NAME,
+          "constant",
+          "How appends are spaced in the latency experiment: constant, poisson, or bursts of ten"
+              + " at once. The mean rate is the same for all three.",
+          value -> RHYTHMS.contains(value) ? "" : "must be constant, poisson or bursts");
+
+  public static final Setting<Duration> SATURATION =
+      new Setting<>(
+          "saturation",
+          SettingType.DURATION,
+          "4s",
+          "How long the load that measures burst throughput runs at full speed. 0ms skips it.",
+          value -> value.toHours() >= 1 ? "must be below 1h" : "");
+
+  public static final Setting<String> LINK_DELAY =
+      new Setting<>(
+          "linkDelay",
+          SettingType.TEXT,
+          "0ms",
+          "One-way delay between nodes in the latency and deployment experiments, such as 2ms,"
+              + " uniform(1ms, 5ms) or lognormal(10ms, 0.6).",
+          LatencyExperiment::validateDelay);
+
+  /** The failure detection time must cover at least this many delayed round trips. */
+  private static final int TRIPS_A_DETECTION = 4;
+
+  @Override
+  public String name() {
+    return LatencyAnalysis.NAME;
+  }
+
+  @Override
+  public String summary() {
+    return "with burst throughput";
+  }
+
+  @Override
+  public boolean delaysLinks() {
+    return true;
+  }
+
+  @Override
+  public Set<String> benchmarks() {
+    return Set.of(
+        "AgainstFloor",
+        "AppendLatency",
+        "AppendThroughput",
+        "LatencyByReplicas",
+        "OpenLoopLatency",
+        "ReadLatency",
+        "ReadThroughput",
+        "SaturationAgainstFloor");
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(
+        SATURATION, LINK_DELAY, REPLICAS, REPETITIONS, ROUNDS, HIGH_RATE, OneJvm.KEY, ARRIVALS);
+  }
+
+  private static String validateReplicas(List<String> values) {
+    boolean areKnown =
+        values.equals(List.of(EVERY))
+            || values.stream().allMatch(text -> text.strip().matches("[1-9]"));
+    return areKnown ? KeyChecks.validateList(values) : "must be numbers from 1 to 9, or every";
+  }
+
+  private static String validateDelay(String text) {
+    try {
+      return Delay.parse(text) instanceof Delay.Recorded
+          ? "does not accept recorded delays, because a bundle must be verifiable without"
+              + " external files"
+          : "";
+    } catch (IllegalArgumentException e) {
+      return "is not a valid delay: " + e.getMessage();
+    }
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    List<Integer> counts =
+        config.value(REPLICAS).stream()
+            .filter(text -> !text.equals(EVERY))
+            .map(Integer::valueOf)
+            .toList();
+    KeyChecks.requireAmongReplicas(config, REPLICAS, counts);
+    boolean selected = config.experiments().has(ExperimentKind.LATENCY);
+    boolean delayed =
+        Experiments.all().stream()
+            .anyMatch(
+                one -> one.delaysLinks() && config.value(Experiments.KEY).contains(one.name()));
+    if (config.load().linkDelay().isPresent() && !delayed) {
+      throw config.refusal(
+          LINK_DELAY,
+          "only cells of experiment latency or deployment have delayed links; add one or drop the key");
+    }
+    if (!config.load().arrivals().equals("constant") && !selected) {
+      throw config.refusal(
+          ARRIVALS,
+          "only experiment latency has another rhythm than constant; add latency or drop the key");
+    }
+    config.grid().backends().forEach(name -> checkDelay(config, name));
+    if (selected) {
+      checkHighRate(config);
+    }
+    if (config.value(OneJvm.KEY)
+        && config.origin(OneJvm.KEY).isUsers()
+        && (config.topology().isRemote()
+            || config.grid().backends().stream()
+                .anyMatch(name -> BackendSupport.of(name).lacks(Topology.EMBEDDED).isPresent()))) {
+      throw config.refusal(
+          OneJvm.KEY, "these hosts or backends need processes of their own; drop the key");
+    }
+  }
+
+  private static void checkHighRate(RunConfig config) {
+    int rate = config.value(HIGH_RATE);
+    if (rate > 0 && !hasHighRate(config) && config.origin(HIGH_RATE).isUsers()) {
+      throw config.refusal(
+          HIGH_RATE,
+          "must exceed ratePerSecond, "
+              + config.load().ratePerSecond()
+              + "; raise it or set it to 0");
+    }
+    Duration load = config.load().warmup().plus(config.load().duration());
+    if (hasHighRate(config) && rate * Estimates.seconds(load) > KeyChecks.APPENDS_MAX) {
+      throw config.refusal(
+          HIGH_RATE,
+          "exceeds "
+              + KeyChecks.APPENDS_MAX
+              + " appends per repetition at this duration; lower either");
+    }
+  }
+
+  private static boolean hasHighRate(RunConfig config) {
+    return config.value(HIGH_RATE) > config.load().ratePerSecond();
+  }
+
+  /** A delay close to the failure detection time would shrink the ISR and trigger elections. */
+  private static void checkDelay(RunConfig config, String name) {
+    Duration most =
+        config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION).dividedBy(TRIPS_A_DETECTION);
+    double meanNs =
+        config.load().linkDelay().map(text -> 2 * Delay.parse(text).meanNs()).orElse(0.0);
+    if (meanNs > most.toNanos()) {
+      throw config.refusal(
+          LINK_DELAY,
+          String.format(
+              Locale.ROOT,
+              "the mean round trip of %.1f ms exceeds a quarter of failureDetection of %s, %d ms;"
+                  + " lower this or raise that",
+              meanNs / 1e6,
+              name,
+              most.toMillis()));
+    }
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    ExperimentChoice.Latency chosen = config.experiments().latency();
+    if (!WorkloadKeys.layout(config).equals(Workload.Layout.SINGLE)) {
+      draft.note("latency gets no baseline, prediction or claim: each " + Layouts.SINGLE_ONLY);
+    }
+    if (config.value(HIGH_RATE) > 0 && !hasHighRate(config)) {
+      draft.note(
+          "latency skips the preset's highRatePerSecond, which does not exceed ratePerSecond");
+    }
+    for (Grid.Point point : draft.points()) {
+      if (config.load().linkDelay().isEmpty()
+          || !draft.skips(point.backend(), "latency with linkDelay", Feature.LINK_FAULTS)) {
+        draft.grid(point, List.of(draft.cell(point, Map.of())));
+      }
+    }
+    List<String> backends = draft.grid().stream().map(Cell::backend).toList();
+    List<String> plain = draft.grid().stream().map(Cell::name).toList();
+    int forks = chosen.repetitions() == 0 ? config.repetitions() : chosen.repetitions();
+    draft.load(
+        rounds(config),
+        cells -> {
+          // A selection omits variants of min.insync.replicas: they wait for the same replicas.
+          List<String> names =
+              cells.stream()
+                  .filter(cell -> backends.contains(cell.backend()) && chosen.has(cell.replicas()))
+                  .map(Cell::name)
+                  .filter(name -> chosen.isOfAll() || plain.contains(name))
+                  .toList();
+          Boolean oneJvm = config.value(OneJvm.KEY) ? true : null;
+          Integer highRate = hasHighRate(config) ? config.value(HIGH_RATE) : null;
+          boolean isUsual = chosen.isOfAll() && names.size() == cells.size();
+          return isUsual && oneJvm == null && highRate == null
+              ? Optional.empty()
+              : Optional.of(new LoadScope(names, forks, oneJvm, highRate));
+        });
+  }
+
+  private static int rounds(RunConfig config) {
+    if (config.origin(ROUNDS).isUsers()) {
+      return config.value(ROUNDS);
+    }
+    double appends = config.load().ratePerSecond() * Estimates.seconds(config.load().duration());
+    return Slicing.rounds(
+        config.value(ROUNDS),
+        appends,
+        config.load().warmup(),
+        config.load().linkDelay().map(Delay::parse));
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    Shape shape = plan.shape();
+    // A paired plan lists baseline steps, but their slices run within the load steps.
+    if (step instanceof Step.FloorStep own && !Pairing.applies(plan)) {
+      return Optional.of(
+          new Task("", Baselines.seconds(own, shape), trial -> baseline(trial, shape, own)));
+    }
+    if (step instanceof Step.CellStep own && Loads.hasLoad(Repetitions.of(plan).shape(own))) {
+      return task(plan, StepOrder.loadStep(List.of(own.cell()), own.fork()));
+    }
+    if (!(step instanceof Step.LoadStep own)) {
+      return Optional.empty();
+    }
+    LatencyRun run = new LatencyRun(plan, own);
+    return Optional.of(
+        new Task(
+            run.size(),
+            run.seconds(),
+            run.scalableSeconds(),
+            trial -> LatencyProgress.run(trial, run)));
+  }
+
+  @Override
+  public List<PlannedLoad> loadsAtOwnRates(Plan plan) {
+    return plan.steps().stream()
+        .filter(Step.LoadStep.class::isInstance)
+        .limit(1)
+        .flatMap(step -> new LatencyRun(plan, (Step.LoadStep) step).loadsWithHighRate().stream())
+        .toList();
+  }
+
+  @Override
+  public List<List<MemoryBudget.Need>> pairedSets(
+      Plan plan, Trial trial, Function<Cell, ClusterSpec> specs) {
+    return trial.step() instanceof Step.LoadStep own
+        ? new LatencyRun(plan, own).needs(specs)
+        : List.of();
+  }
+
+  private static String baseline(TrialContext trial, Shape shape, Step.FloorStep step)
+      throws InterruptedException {
+    FloorFinding finding = new Baselines(trial.work()).measure(step, shape, trial.seed());
+    trial.found().floors.add(finding);
+    return finding.failure() != null
+        ? "FAILED: " + finding.failure()
+        : String.format(
+            Locale.ROOT,
+            "p50 %.3f ms back to back, %.3f ms at the rate",
+            finding.closedP50Ns() / 1e6,
+            finding.pacedP50Ns() / 1e6);
+  }
+}

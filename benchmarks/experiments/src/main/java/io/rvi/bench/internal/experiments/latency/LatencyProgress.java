@@ -1,0 +1,66 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.internal.marks.AuditMarks;
+import io.rvi.bench.experiment.internal.marks.Warning;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.stats.Mark;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The progress line of a repetition. */
+final class LatencyProgress {
+  private LatencyProgress() {}
+
+  /** Runs the repetition and describes what it found. */
+  static String run(TrialContext trial, LatencyRun run) throws InterruptedException {
+    int floorsBefore = trial.found().floors.size();
+    List<String> followUps = run.run(trial, MemoryBudget.here());
+    Set<String> parts = new LinkedHashSet<>();
+    for (Cell cell : run.step().cells()) {
+      trial.found().cells.stream()
+          .filter(found -> found.cell().equals(cell.name()) && found.fork() == run.step().fork())
+          .forEach(found -> parts.add(progress(run, cell, found)));
+    }
+    trial.found().floors.stream()
+        .skip(floorsBefore)
+        .filter(found -> found.failure() != null)
+        .forEach(found -> parts.add(found.floor() + " FAILED: " + found.failure()));
+    parts.addAll(followUps);
+    return String.join("; ", parts);
+  }
+
+  private static String progress(LatencyRun run, Cell cell, CellFinding found) {
+    List<Cell> cells = run.step().cells();
+    String backend =
+        cells.stream().allMatch(one -> one.backend().equals(cell.backend()))
+            ? ""
+            : cell.backend() + " ";
+    LoadFinding load = found.load();
+    if (load == null || (AuditMarks.hasLoss(load) && found.failure() != null)) {
+      return backend + "FAILED: " + found.failure();
+    }
+    LoadFinding high = found.highRateLoad();
+    return backend
+        + (run.plan().shape().rounds() == null ? "" : "n=" + cell.replicas() + " ")
+        + (cells.stream().allMatch(one -> one.flush() == cell.flush())
+            ? ""
+            : cell.flush().name().toLowerCase(Locale.ROOT) + " ")
+        + "p50 "
+        + median(load)
+        + (high == null ? "" : ", at " + run.rate(LoadLevel.HIGH) + " " + median(high));
+  }
+
+  private static String median(LoadFinding load) {
+    List<Mark> marks =
+        Mark.union(
+            load.marks(load.p50()), AuditMarks.warnings(load).stream().map(Warning::mark).toList());
+    return load.p50().text() + Mark.suffix(marks);
+  }
+}

@@ -1,0 +1,306 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.documents.RatioTable;
+import io.rvi.bench.internal.documents.RatioTable.Terms;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.PairedRatio.Series;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.load.floor.FloorSpec;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The ratios between the loads of a repetition: backends, acknowledgement rules, replica counts,
+ * flush classes, and designs that differ in both backend and flush class.
+ */
+final class LatencyRatios {
+  /** The first part of their ids. */
+  static final String RATIO = "ratio";
+
+  static final String P50_AGAINST = "p50.against-";
+  static final String AGAINST_MAJORITY = P50_AGAINST + "majority";
+
+  /** Other replica counts are compared with this one, or else with the smallest. */
+  private static final int USUAL_REPLICAS = 3;
+
+  private final RunData run;
+  private final RatioTable backends = new RatioTable();
+  private final RatioTable designs = new RatioTable();
+  private final RatioTable rules = new RatioTable();
+  private final RatioTable others = new RatioTable();
+  private final FsyncCosts fsync;
+
+  /** A cell's load that has a median. */
+  private record Load(Cell cell, DecisionTable.Row row, LoadLevel level, Figure p50) {}
+
+  LatencyRatios(RunData run) {
+    this.run = run;
+    this.fsync = new FsyncCosts(run);
+    for (LoadLevel level : LoadLevel.of(run.plan())) {
+      List<Load> loads = loads(level);
+      for (Load load : loads) {
+        addBackends(load, loads);
+        addDesigns(load, loads);
+        addSiblings(load, loads);
+        if (level == LoadLevel.BASE) {
+          addBaseline(load.cell(), load.p50());
+        }
+      }
+    }
+    run.plan().cells().stream()
+        .map(Floors::rules)
+        .distinct()
+        .filter(specs -> specs.size() > 1)
+        .forEach(specs -> addRules(specs.get(0), specs.get(1)));
+  }
+
+  private List<Load> loads(LoadLevel level) {
+    List<Load> loads = new ArrayList<>();
+    for (DecisionTable.Row row : run.table().rows()) {
+      Figure p50 =
+          level == LoadLevel.BASE
+              ? row.load().p50()
+              : new LoadFigures(run.plan())
+                  .percentile(level.loads(run.findings(), row.cell()), LoadFinding::p50);
+      run.plan().cells().stream()
+          .filter(cell -> cell.name().equals(row.cell()) && p50.value() != null && !p50.atLeast())
+          .forEach(cell -> loads.add(new Load(cell, row, level, p50)));
+    }
+    return loads;
+  }
+
+  /** Against the first cell of each backend that is earlier in the alphabet. */
+  private void addBackends(Load load, List<Load> all) {
+    Set<String> seen = new HashSet<>();
+    for (Load other : all) {
+      String backend = other.cell().backend();
+      if (Pairing.areCounterparts(load.cell(), other.cell())
+          && backend.compareTo(load.cell().backend()) < 0
+          && seen.add(backend)) {
+        addMedians(backends, load, other, "another backend's");
+        if (load.level() == LoadLevel.BASE) {
+          addBursts(load, other);
+        }
+      }
+    }
+  }
+
+  private void addBursts(Load load, Load other) {
+    others.add(
+        new Terms(
+            id(load.cell().name(), "burst.against-" + other.cell().backend()),
+            load.cell().name() + " burst throughput",
+            other.cell().name(),
+            "Burst throughput over another backend's, in the same repetition.",
+            Mark.union(
+                load.row().load().throughput().marks(), other.row().load().throughput().marks())),
+        bursts(load.cell()),
+        bursts(other.cell()),
+        forks -> how(load.cell(), other.cell(), forks).load(LatencyReporter::fullSpeed));
+  }
+
+  /** Against the first cell of each other backend in each weaker flush class. */
+  private void addDesigns(Load load, List<Load> all) {
+    Set<List<Object>> seen = new HashSet<>();
+    for (Load other : all) {
+      Cell cell = other.cell();
+      if (!cell.backend().equals(load.cell().backend())
+          && cell.flush().compareTo(load.cell().flush()) < 0
+          && cell.replicas() == load.cell().replicas()
+          && cell.recordBytes() == load.cell().recordBytes()
+          && seen.add(List.of(cell.backend(), cell.flush()))) {
+        String flush = other.row().flush();
+        addMedians(designs, load, other, "that of " + cell.backend() + " with flush " + flush);
+      }
+    }
+  }
+
+  private void addSiblings(Load load, List<Load> all) {
+    Cell cell = load.cell();
+    List<Load> siblings =
+        all.stream()
+            .filter(
+                one ->
+                    one.cell().backend().equals(cell.backend())
+                        && one.cell().settings().equals(cell.settings())
+                        && one.cell().recordBytes() == cell.recordBytes())
+            .toList();
+    siblings.stream()
+        .filter(one -> one.cell().flush() == cell.flush())
+        .min(
+            Comparator.comparing((Load one) -> one.cell().replicas() != USUAL_REPLICAS)
+                .thenComparing(one -> one.cell().replicas()))
+        .filter(one -> !one.equals(load))
+        .ifPresent(one -> addMedians(others, load, one, "that with another replica count"));
+    siblings.stream()
+        .filter(one -> one.cell().replicas() == cell.replicas())
+        .min(Comparator.comparing(one -> one.cell().flush()))
+        .filter(one -> !one.equals(load))
+        .ifPresent(one -> addFlushClasses(load, one));
+  }
+
+  private void addFlushClasses(Load load, Load weakest) {
+    addMedians(others, load, weakest, "that of another flush class");
+    if (weakest.cell().flush() == Flush.NONE) {
+      fsync.add(load.level(), load.row(), weakest.row(), marks(load, weakest));
+    }
+  }
+
+  private void addMedians(RatioTable table, Load load, Load other, String whose) {
+    LoadLevel level = load.level();
+    String rate =
+        LoadLevel.of(run.plan()).size() == 1
+            ? ""
+            : " at " + Figures.plain(level.shape(run.plan()).ratePerSecond()) + "/s";
+    table.add(
+        new Terms(
+            new LatencyIds(level).ratio(load.row(), other.row()).toString(),
+            load.cell().name() + " p50" + rate,
+            other.cell().name(),
+            "Median append latency over " + whose + ", in slices that took turns.",
+            marks(load, other)),
+        Pairing.medians(run.findings(), load.cell().name(), level),
+        Pairing.medians(run.findings(), other.cell().name(), level),
+        forks ->
+            LatencyReporter.loads(load.cell().name(), forks, level)
+                .comparing(List.of(other.cell().name())));
+  }
+
+  private static List<Mark> marks(Load load, Load other) {
+    return Mark.union(load.p50().marks(), other.p50().marks());
+  }
+
+  private void addBaseline(Cell cell, Figure p50) {
+    if (cell.declaresProtocol()) {
+      others.add(
+          new Terms(
+              id(cell.name(), P50_AGAINST + "baseline"),
+              cell.name() + " p50",
+              "its baseline",
+              "Median append latency over its baseline's, in slices that took turns.",
+              p50.marks()),
+          Pairing.medians(run.findings(), cell),
+          baseline(Floors.name(Floors.under(cell), run.plan().shape())),
+          forks -> how(cell, cell, forks));
+    }
+  }
+
+  private void addRules(FloorSpec all, FloorSpec majority) {
+    Shape shape = run.plan().shape();
+    String direct = CellFilter.isOnHosts(run.plan()) ? "the hosts' network" : "loopback";
+    addRules(
+        all,
+        Floors.name(all, shape),
+        Floors.name(majority, shape),
+        shape.linkDelay() == null ? direct : "links of " + shape.linkDelay(),
+        shape.linkDelay() == null ? Floors.OWN_JITTER : Floors.CHOSEN_JITTER);
+    addRules(
+        all,
+        Floors.jitterName(all),
+        Floors.jitterName(majority),
+        "links of " + Floors.JITTER,
+        Floors.CHOSEN_JITTER);
+  }
+
+  private void addRules(FloorSpec spec, String all, String majority, String links, String jitter) {
+    String what =
+        "all of "
+            + spec.replicas()
+            + ", flush "
+            + spec.flush().name().toLowerCase(Locale.ROOT)
+            + ", "
+            + links;
+    rules.add(
+        new Terms(
+            id(all, AGAINST_MAJORITY),
+            what,
+            "a majority",
+            "Median latency of the baseline when it waits for all followers, over that for a majority ("
+                + what
+                + "); "
+                + jitter
+                + ".",
+            List.of()),
+        baseline(all),
+        baseline(majority),
+        forks ->
+            Measurement.ofLoads(LatencyReporter.NAME, all, forks)
+                .with(Basis.Trait.OWN_MARKS)
+                .asBaseline());
+  }
+
+  private static String id(String cell, String metric) {
+    return RATIO + "/" + cell + "/" + metric;
+  }
+
+  private static Measurement how(Cell cell, Cell other, int forks) {
+    return LatencyReporter.loads(cell.name(), forks).comparing(List.of(other.name()));
+  }
+
+  private List<Series> baseline(String name) {
+    return run.findings().floors().stream()
+        .filter(found -> found.floor().equals(name))
+        .flatMap(found -> Series.of(found.fork(), found.slices()))
+        .toList();
+  }
+
+  private List<Series> bursts(Cell cell) {
+    List<Series> series = new ArrayList<>();
+    for (CellFinding found : CellFilter.found(run.findings(), cell)) {
+      LoadFinding load = found.load();
+      if (load != null && load.slices() != null) {
+        series.add(
+            new Series(found.fork(), load.slices().set(), List.of(load.throughputPerSecond())));
+      }
+    }
+    return series;
+  }
+
+  List<DescribedFigure> figures() {
+    return Stream.concat(
+            Stream.of(backends, rules, others, designs).flatMap(table -> table.figures().stream()),
+            fsync.figures().stream())
+        .toList();
+  }
+
+  List<Section> sections() {
+    return Stream.of(
+            backends.sections(
+                "Backends in pairs", "Median append latency, one backend over the other"),
+            rules.sections(
+                "All against majority",
+                "The baseline (bare sockets and files) under both acknowledgement rules. Each ratio depends on the jitter of the links, and the jitter of a delayed link is a setting"),
+            designs.sections(
+                "Designs in pairs",
+                "Median append latency of designs that differ in both backend and flush class, so that no"
+                    + " ratio has a single cause"),
+            fsync.sections(),
+            others.sections(
+                "Other paired ratios",
+                "Replica counts, flush classes, baselines and burst throughput"))
+        .flatMap(List::stream)
+        .toList();
+  }
+}

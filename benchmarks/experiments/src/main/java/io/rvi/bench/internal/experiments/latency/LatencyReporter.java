@@ -1,0 +1,213 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.documents.EndToEnd;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.PooledPercentile;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.ExportedLoad;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.judgements.StoredValues;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.LoadLevel;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.samples.OperationTimes;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Reports append latency and throughput, and what they cost. */
+public final class LatencyReporter implements ExperimentReport {
+  static final String NAME = "latency";
+  static final String P50 = "append.response.p50";
+  static final String P99 = "append.response.p99";
+
+  /** The part of the experiment that the figures and problems of the high rate belong to. */
+  static final String HIGH_RATE = "high-rate";
+
+  private static final String NOISY = "noisy repetitions";
+
+  /** The figures of a row of the decision table; {@code isNoisy} takes a percentile such as p50. */
+  public static List<DescribedFigure> rowFigures(Row row, Predicate<String> isNoisy) {
+    return rowFigures(row, isNoisy, 0);
+  }
+
+  private static List<DescribedFigure> rowFigures(Row row, Predicate<String> isNoisy, long pooled) {
+    String cell = "/" + row.cell() + "/";
+    DecisionTable.Load load = row.load();
+    Supplier<Measurement> how = () -> loads(row.cell(), load.achievedPerSecond().forks());
+    return List.of(
+        how.get()
+            .caveatIf(isNoisy.test("p50"), NOISY)
+            .statistic(Figures.cite(NAME + cell + P50, load.p50()), PercentileFigures.meaning(0.5)),
+        how.get()
+            .caveatIf(isNoisy.test("p99"), NOISY)
+            .pooledOver(pooled)
+            .statistic(
+                Figures.cite(NAME + cell + P99, load.p99()), PercentileFigures.meaning(0.99)),
+        how.get()
+            .statistic(
+                Figures.cite(NAME + cell + "append.achieved", load.achievedPerSecond()),
+                "Appends committed per second under the open loop."),
+        how.get()
+            .load(LatencyReporter::fullSpeed)
+            .statistic(
+                Figures.cite("throughput" + cell + "append.saturation", load.throughput()),
+                "Appends committed per second in a burst with a full pipeline."),
+        how.get()
+            .asBaseline()
+            .statistic(
+                Figures.cite("floor" + cell + "floor.response.p50", load.floorP50()),
+                BaselineSection.baselineMeaning("p50")),
+        how.get()
+            .statistic(
+                Figures.cite("floor" + cell + P50 + ".ratio", load.floorRatio()),
+                "Median append latency as a multiple of the baseline's."));
+  }
+
+  /** Loads whose figures carry their own marks. */
+  static Measurement loads(String cell, int repetitions) {
+    return Measurement.ofLoads(NAME, cell, repetitions)
+        .with(Basis.Trait.OWN_MARKS)
+        .under(Measurement.Condition.GRID_LOAD);
+  }
+
+  /** The same at any level. Problems of the high rate are scoped to its part. */
+  static Measurement loads(String cell, int repetitions, LoadLevel level) {
+    Measurement base = loads(cell, repetitions);
+    return level == LoadLevel.BASE
+        ? base
+        : base.part(HIGH_RATE).load(run -> Measurement.openLoop(level.shape(run.plan())));
+  }
+
+  static String fullSpeed(RunData run) {
+    return (Layouts.isSingle(run.plan().shape()) ? "one producer at " : "")
+        + "full speed (a burst, not a capacity)";
+  }
+
+  @Override
+  public List<DescribedFigure> headlineFigures(RunData run) {
+    LatencyVerdicts verdicts = run.derived(LatencyVerdicts.class, LatencyVerdicts::new);
+    return run.table().rows().stream()
+        .flatMap(
+            row ->
+                rowFigures(
+                    row,
+                    percentile -> verdicts.isNoisy(row.cell(), percentile),
+                    PooledPercentile.operations(0.99, Loads.found(run.findings(), row.cell())))
+                    .stream())
+        .toList();
+  }
+
+  @Override
+  public List<DescribedFigure> figures(RunData run) throws IOException {
+    List<DescribedFigure> figures = new ArrayList<>();
+    for (LoadLevel level : LoadLevel.of(run.plan())) {
+      figures.addAll(PercentileFigures.of(run, level));
+    }
+    figures.addAll(new HighRateSection(run).figures());
+    figures.addAll(endToEnd(run).figures());
+    figures.addAll(BaselineSection.figures(run));
+    figures.addAll(WorkSection.figures(run));
+    figures.addAll(ResourceSections.figures(run));
+    figures.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).figures(run.table()));
+    figures.addAll(new LatencyRatios(run).figures());
+    return figures;
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<Section> sections = new ArrayList<>(new HighRateSection(run).sections());
+    sections.addAll(endToEnd(run).sections("End-to-end latency"));
+    sections.addAll(new LatencyRatios(run).sections());
+    sections.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).sections(run.table()));
+    sections.addAll(BaselineSection.of(run));
+    sections.addAll(WorkSection.of(run));
+    sections.addAll(ResourceSections.of(run));
+    return sections;
+  }
+
+  private static EndToEnd endToEnd(RunData run) {
+    EndToEnd table = new EndToEnd(run.plan());
+    for (LoadLevel level : LoadLevel.of(run.plan())) {
+      for (Cell cell : run.plan().cells()) {
+        List<LoadFinding> loads = level.loads(run.findings(), cell.name());
+        table.add(
+            NAME + "/" + cell.name() + "/" + level.prefix(),
+            cell.name(),
+            loads,
+            () -> loads(cell.name(), loads.size(), level));
+      }
+    }
+    return table;
+  }
+
+  @Override
+  public Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
+    Shape shape = plan.shape();
+    return LoadLevel.of(plan).stream()
+        .filter(level -> LatencyAnalysis.file(level).equals(name))
+        .findFirst()
+        .map(
+            level ->
+                new ExportedLoad(
+                    shape.warmUp(), shape.measured(), Layouts.of(shape), level == LoadLevel.BASE));
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    List<String> cells =
+        switch (id.experiment()) {
+          case "throughput", "floor", LatencyRatios.RATIO -> List.of(id.cell());
+          case StoredValues.VERDICT -> LatencyVerdicts.cells(id);
+          default -> List.of();
+        };
+    return cells.stream().map(cell -> RawCheck.files(cell, "latency\\..*")).toList();
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    for (CellFinding finding : run.findings().cells()) {
+      String raw = RawCheck.directory(finding.cell(), finding.fork());
+      for (LoadLevel level : LoadLevel.values()) {
+        LoadFinding load = level.load(finding);
+        if (load != null) {
+          long warmUpNs = run.plan().shape().warmUp().toNanos();
+          check.file(
+              raw + LatencyAnalysis.file(level) + ".csv.gz",
+              file -> check.load(OperationTimes.read(file, warmUpNs), load));
+          check.endToEnd(raw + LatencyAnalysis.file(level), load, warmUpNs);
+          check.pauses(raw + LatencyAnalysis.pauseLogs(level), load);
+        }
+      }
+      if (!hasPlannedHighRate(run.plan(), finding)) {
+        check.complain(raw, "its load at the high rate is not the one in " + RunFiles.PLAN);
+      }
+    }
+  }
+
+  /** A repetition that went missing at the high rate alone could be its worst one. */
+  private static boolean hasPlannedHighRate(Plan plan, CellFinding finding) {
+    boolean isPlanned = LoadLevel.of(plan).contains(LoadLevel.HIGH);
+    LoadFinding load = finding.highRateLoad();
+    return load == null
+        ? !isPlanned || finding.load() == null || finding.failure() != null
+        : isPlanned && load.targetPerSecond() == LoadLevel.HIGH.shape(plan).ratePerSecond();
+  }
+}

@@ -1,0 +1,182 @@
+package io.rvi.bench.internal.experiments.outage;
+
+import static io.rvi.bench.internal.figures.description.Figures.ms;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.OutageFinding.Gap;
+import io.rvi.bench.experiment.OutageFinding.Setup;
+import io.rvi.bench.experiment.OutageFinding.Trial;
+import io.rvi.bench.experiment.OutageTable.Row;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.TrialRow;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.csv.Csv;
+import io.rvi.bench.internal.stored.plan.Scenarios;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of the outage tables. */
+public final class OutageColumns {
+  private OutageColumns() {}
+
+  /** One row per cell and event type, without comparing any with its control. */
+  public static Columns<Row> events() {
+    return events(new Control(List.of()));
+  }
+
+  /** One row per cell and event type. */
+  static Columns<Row> events(Control control) {
+    Columns<Row> c = new Columns<>(OutageColumns::prefix);
+    c.about(row -> Scenarios.describe(row.event()));
+    c.show("cell", Row::cell).csv("cell");
+    c.show("event", row -> row.event().label()).csv("event");
+    c.csv("detection_ms", Row::detectionMs);
+    c.show("trials", Row::trials)
+        .csv("trials")
+        .cite("trials", "trials")
+        .means("Trials of this event that count.")
+        .text(row -> Figures.trials(row.trials(), row.voids()));
+    c.csv("voids", Row::voids);
+    c.csv("resumed", Row::resumed);
+    c.show("median (interval)", Row::outage)
+        .csv("p50_ms")
+        .cite("p50")
+        .means("Median of the longest gap in writes.")
+        .likeControlIf(control::explains)
+        .withInterval();
+    c.csv("p50_low", row -> row.outage().low());
+    c.csv("p50_high", row -> row.outage().high());
+    c.csv("at_least", row -> row.outage().atLeast());
+    c.show("longest", Row::longest)
+        .csv("max_ms")
+        .cite("max")
+        .means("The longest gap in writes of any trial.");
+    c.show("median/detection", Row::detections)
+        .csv("p50_detections")
+        .cite("p50.detections")
+        .means("Median outage as a multiple of the failure detection time.");
+    c.show("> 3 detections", Row::longOnes)
+        .csv("above_3_detections")
+        .cite("above-3-detections", "trials")
+        .means("Trials whose outage exceeded three failure detection times.");
+    c.show("recovered", Row::back)
+        .csv("back_p50_ms")
+        .cite("back.p50")
+        .means("Median time from the event until latency was back to normal.")
+        .text(row -> orDash(row.back()))
+        .wide();
+    addPhase(c, "epoch", Row::toEpoch);
+    addPhase(c, "leader", Row::toLeader);
+    addPhase(c, "ack", Row::toAck);
+    return c;
+  }
+
+  /** One row per cell and event type, with the mean outage and its two parts. */
+  static Columns<Overheads.Row> overheads() {
+    Columns<Overheads.Row> c = new Columns<>(row -> prefix(row.cell(), row.event()));
+    c.about(row -> Scenarios.describe(row.event()));
+    c.show("cell", Overheads.Row::cell).csv("cell");
+    c.show("event", row -> row.event().label()).csv("event");
+    addMean(c, "mean", "Mean of the longest gap in writes.", Overheads.Row::mean);
+    c.csv("at_least", row -> row.mean().atLeast());
+    c.show("waits for", Overheads.Row::timerName).csv("timer");
+    c.show("timer", Overheads.Row::timer)
+        .csv("timer_ms")
+        .cite("timer")
+        .means(
+            "Mean time until the detector that writes wait for fires, computed from the settings.");
+    addMean(c, "overhead", "Mean outage minus the detection timer.", Overheads.Row::overhead);
+    return c;
+  }
+
+  private static void addMean(
+      Columns<Overheads.Row> c, String name, String meaning, Function<Overheads.Row, Figure> mean) {
+    c.show(name + " (interval)", mean::apply)
+        .csv(name + "_ms")
+        .cite(name)
+        .means(meaning)
+        .withInterval();
+    c.csv(name + "_low", row -> mean.apply(row).low());
+    c.csv(name + "_high", row -> mean.apply(row).high());
+  }
+
+  /** A phase of a failover, which only events that remove the leader have. */
+  private static void addPhase(Columns<Row> c, String name, Function<Row, Figure> time) {
+    c.show("to " + name, time::apply)
+        .csv("to_" + name + "_p50_ms")
+        .citeAs(
+            "to-" + name + ".p50",
+            row -> Optional.of(row).filter(one -> one.event().takesTheLeader()).map(time))
+        .means("Median time from the event until the next " + name + ".")
+        .text(time.andThen(OutageColumns::orDash))
+        .wide();
+  }
+
+  private static String prefix(Row row) {
+    return prefix(row.cell(), row.event());
+  }
+
+  private static String prefix(String cell, OutageEvent event) {
+    return "outage/" + cell + "/" + event.label() + ".";
+  }
+
+  /**
+   * Shows a dash for a figure that does not apply to the event, so that it does not look missing.
+   */
+  private static String orDash(Figure figure) {
+    return figure.value() == null ? "-" : figure.text();
+  }
+
+  /** One row per trial. */
+  static String trialsCsv(List<OutageFinding> clusters) {
+    Csv<TrialRow<OutageFinding, Trial>> csv =
+        new Csv<TrialRow<OutageFinding, Trial>>()
+            .column("cell", row -> row.cluster().cell())
+            .column("fork", row -> row.cluster().fork())
+            .column("trial", TrialRow::number)
+            .column("event", row -> row.trial().event().label())
+            .column("seed", row -> row.cluster().seed())
+            .column("what", row -> row.trial().what())
+            .column("proof", row -> row.trial().proof())
+            .column("void", row -> row.trial().voidBecause())
+            .column("victim_controlled", row -> row.trial().victimControlled())
+            .column("injected_ms", row -> ms(row.trial().times().injectedNs()))
+            .column("resumed", ofGap(Gap::ended))
+            .column("outage_ms", ofGap(gap -> ms(gap.lengthNs())))
+            .column("back_ms", ofGap(gap -> ms(gap.backNs())))
+            .column("epoch_ms", row -> msAfter(row.trial(), row.trial().times().epochSeenNs()))
+            .column("leader_ms", row -> msAfter(row.trial(), row.trial().times().leaderSeenNs()))
+            .column(
+                "ack_ms",
+                row -> ofGap(gap -> gap.ended() ? msAfter(row.trial(), gap.toNs()) : null).of(row))
+            .column("look_every_max_ms", row -> ms(row.trial().times().lookEveryMaxNs()))
+            .column("heal_gap_ms", ofGap(gap -> ms(gap.healGapNs())))
+            .column("raw", row -> raw(row.cluster()) + "outage.csv.gz")
+            .column("settle_restarts", ofSetup(Setup::restarts))
+            .column("phase_ms", ofSetup(setup -> ms(setup.phaseNs())))
+            .column("timer", ofSetup(Setup::timer))
+            .column("timer_ms", ofSetup(Setup::timerMs));
+    return csv.text(TrialRow.of(clusters, OutageFinding::trials));
+  }
+
+  static String raw(OutageFinding cluster) {
+    return RawCheck.directory("outage-" + cluster.cell(), cluster.fork());
+  }
+
+  private static Csv.Field<TrialRow<OutageFinding, Trial>> ofGap(Csv.Field<Gap> field) {
+    return row -> row.trial().gap() == null ? null : field.of(row.trial().gap());
+  }
+
+  private static Csv.Field<TrialRow<OutageFinding, Trial>> ofSetup(Csv.Field<Setup> field) {
+    return row -> row.trial().setup() == null ? null : field.of(row.trial().setup());
+  }
+
+  private static @Nullable Double msAfter(Trial trial, @Nullable Long timeNs) {
+    return timeNs == null ? null : ms(timeNs - trial.times().injectedNs());
+  }
+}

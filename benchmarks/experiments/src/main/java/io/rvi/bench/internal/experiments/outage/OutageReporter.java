@@ -1,0 +1,202 @@
+package io.rvi.bench.internal.experiments.outage;
+
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.OutagePlan;
+import io.rvi.bench.experiment.OutageTable;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.figures.description.TrialRow;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.plan.Scenarios;
+import io.rvi.bench.internal.stored.samples.OperationTimes;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+
+/** Reports how long writes stopped after each type of event. */
+public final class OutageReporter implements ExperimentReport {
+  private static final List<String> LEGEND =
+      List.of(
+          "An outage is the longest gap between acknowledgements during an event. The"
+              + " event none shows the gaps that occur anyway. >= means that writes did not"
+              + " resume: in at least half of the trials for a median, in at least one for"
+              + " the longest. A cluster's first event hits JVMs that have not failed over"
+              + " before.",
+          "A median of none means that the event's gaps equal those without a fault: their median is at most a quarter longer, and the longest at most twice as long.",
+          "Median times from the event: recovered, until latency was back to normal; to"
+              + " epoch, until a replica knew of a newer epoch; to leader, until that epoch"
+              + " had a leader; to ack, until the next acknowledgement.");
+
+  private static final String OVERHEADS = "outage-overheads.csv";
+
+  private static final List<String> OVERHEADS_LEGEND =
+      List.of(
+          "timer: the mean time until the detector that writes wait for fires, computed from the"
+              + " settings in effect. overhead: the mean outage minus the timer. It includes the"
+              + " gap that the event none shows. A leader's detector fires after a random time,"
+              + " so a few trials can give a negative overhead.");
+
+  private static List<Overheads.Row> overheads(RunData run) {
+    return run.derived(Overheads.class, Overheads::of).rows();
+  }
+
+  private static List<OutageTable.Row> rows(RunData run) {
+    return run.derived(OutageTable.class, OutageTables::of).rows();
+  }
+
+  private static Columns<OutageTable.Row> events(RunData run) {
+    return OutageColumns.events(new Control(run.findings().outages()));
+  }
+
+  @Override
+  public List<DescribedFigure> headlineFigures(RunData run) {
+    List<DescribedFigure> figures =
+        new ArrayList<>(
+            events(run).described(rows(run), row -> trials(run, row.cell(), row.event())));
+    figures.addAll(
+        OutageColumns.overheads()
+            .described(overheads(run), row -> trials(run, row.cell(), row.event())));
+    return figures;
+  }
+
+  @Override
+  public List<DescribedFigure> figures(RunData run) {
+    return TrialRow.of(run.findings().outages(), OutageFinding::trials).stream()
+        .map(
+            row ->
+                how(run, row.cluster().cell(), row.trial().event(), 1)
+                    .statistic(
+                        figure(row.cluster(), row.number(), row.trial()),
+                        "The longest gap in writes of one trial ("
+                            + Scenarios.describe(row.trial().event())
+                            + ")."))
+        .toList();
+  }
+
+  /** The trials of an event that count. */
+  private static Measurement trials(RunData run, String cell, OutageEvent event) {
+    LongSummaryStatistics clusters =
+        run.findings().outages().stream()
+            .filter(cluster -> cluster.cell().equals(cell))
+            .mapToLong(
+                cluster ->
+                    cluster.trials().stream()
+                        .filter(trial -> trial.event() == event && trial.gap() != null)
+                        .count())
+            .filter(count -> count > 0)
+            .summaryStatistics();
+    return how(run, cell, event, clusters.getSum()).onClusters(clusters.getCount()).showingShare();
+  }
+
+  private static Measurement how(RunData run, String cell, OutageEvent event, long trials) {
+    return Measurement.ofTrials("outage", cell, trials)
+        .part(event.label())
+        .atRate(run.plan().outages(), OutagePlan::ratePerSecond)
+        .under(Measurement.Condition.FAILURE_DETECTION);
+  }
+
+  private static CitedFigure figure(OutageFinding cluster, int number, OutageFinding.Trial trial) {
+    String suffix = String.format(Locale.ROOT, ".f%02d.t%02d", cluster.fork(), number);
+    FigureId id = new FigureId("outage", cluster.cell(), trial.event().label() + suffix);
+    OutageFinding.Gap gap = trial.gap();
+    String why = Objects.requireNonNullElse(trial.voidBecause(), "not observed");
+    return gap == null
+        ? CitedFigure.missing(id, "ms", "void: " + why)
+        : new CitedFigure(
+            id, Figures.ms(gap.lengthNs()), null, null, !gap.ended(), 1, "ms", trial.what());
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    Map<String, String> files = new HashMap<>();
+    List<OutageFinding> clusters = run.findings().outages();
+    if (!clusters.isEmpty()) {
+      files.put(DerivedTables.OUTAGES, events(run).csvText(rows(run)));
+      files.put(DerivedTables.OUTAGE_TRIALS, OutageColumns.trialsCsv(clusters));
+    }
+    if (!overheads(run).isEmpty()) {
+      files.put(OVERHEADS, OutageColumns.overheads().csvText(overheads(run)));
+    }
+    return files;
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    List<String> notes = new ArrayList<>();
+    for (OutageFinding one : run.findings().outages()) {
+      notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure()));
+      for (OutageFinding.Trial trial : one.trials()) {
+        String what = trial.event().label() + " void";
+        notes.addAll(Figures.note(one.cell(), one.fork(), what, trial.voidBecause()));
+      }
+    }
+    notes.addAll(LEGEND);
+    List<Section> sections = new ArrayList<>();
+    if (!run.findings().outages().isEmpty()) {
+      sections.add(events(run).section("Outages", "Gaps in writes, by event", rows(run), notes));
+    }
+    if (!overheads(run).isEmpty()) {
+      String caption = "Each mean outage is a detection timer plus an overhead";
+      sections.add(
+          OutageColumns.overheads()
+              .section("Detection timer and overhead", caption, overheads(run), OVERHEADS_LEGEND));
+    }
+    return sections;
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    for (OutageFinding cluster : run.findings().outages()) {
+      if (cluster.audit() != null) {
+        String raw = OutageColumns.raw(cluster);
+        check.audit(raw + "outage.history", cluster.audit());
+        check.file(
+            raw + "outage.csv.gz",
+            file -> checkGaps(OperationTimes.acksNs(file), cluster.trials()));
+      }
+    }
+  }
+
+  /** One complaint for each trial whose outage does not follow from the acknowledgements. */
+  public static List<String> checkGaps(long[] acksNs, List<OutageFinding.Trial> trials) {
+    List<String> complaints = new ArrayList<>();
+    for (OutageFinding.Trial trial : trials) {
+      if (trial.gap() != null) {
+        long stored = trial.gap().lengthNs();
+        long again = longestGapNs(acksNs, trial.times().injectedNs(), trial.times().healedNs());
+        String complaint =
+            "the outage after " + trial.what() + " is " + again + " ns, not " + stored;
+        complaints.addAll(RawCheck.expect(again == stored, complaint));
+      }
+    }
+    return complaints;
+  }
+
+  /**
+   * The longest gap between acknowledgements, starting from the last one before the event. A gap
+   * that is still open counts up to {@code untilNs}.
+   */
+  public static long longestGapNs(long[] acksNs, long eventNs, long untilNs) {
+    long[] seen = Arrays.stream(acksNs).filter(ack -> ack <= untilNs).toArray();
+    int first = (int) Arrays.stream(seen).filter(ack -> ack <= eventNs).count() - 1;
+    long longest = untilNs - seen[seen.length - 1];
+    for (int i = first; i + 1 < seen.length; i++) {
+      longest = Math.max(longest, seen[i + 1] - seen[i]);
+    }
+    return longest;
+  }
+}

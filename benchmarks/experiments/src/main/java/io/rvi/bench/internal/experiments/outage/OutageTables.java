@@ -1,0 +1,161 @@
+package io.rvi.bench.internal.experiments.outage;
+
+import static io.rvi.bench.internal.figures.description.Figures.ms;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.OutageTable;
+import io.rvi.bench.experiment.OutageTable.Row;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.LoadFigures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Summarizes the outages of each cell. */
+public final class OutageTables {
+  private static final double NS_PER_MS = 1e6;
+
+  /** An outage counts as long above this many failure detection times. */
+  private static final int LONG_DETECTIONS = 3;
+
+  private OutageTables() {}
+
+  /** The table of a run, which may be incomplete. */
+  public static OutageTable of(Plan plan, Findings findings) {
+    List<Row> rows = new ArrayList<>();
+    for (List<OutageFinding> clusters :
+        findings.outages().stream()
+            .collect(Collectors.groupingBy(OutageFinding::cell, TreeMap::new, Collectors.toList()))
+            .values()) {
+      Map<OutageEvent, List<Made>> trials =
+          clusters.stream()
+              .flatMap(one -> one.trials().stream().map(trial -> new Made(one.fork(), trial)))
+              .collect(
+                  Collectors.groupingBy(
+                      one -> one.trial().event(), TreeMap::new, Collectors.toList()));
+      Figure control = back(trials.getOrDefault(OutageEvent.NONE, List.of()), plan.seed());
+      trials.forEach(
+          (event, made) -> rows.add(row(clusters.get(0), event, made, control, plan.seed())));
+    }
+    return new OutageTable(rows);
+  }
+
+  private static Figure back(List<Made> made, long seed) {
+    return split(made, seed, trial -> trial.gap() == null ? null : ms(trial.gap().backNs()));
+  }
+
+  /** One slow append exceeds the latency band, so a recovery time within the control's is noise. */
+  private static Figure withoutNoise(Figure back, Figure control) {
+    return back.value() != null && control.value() != null && control.value() >= back.value()
+        ? Figure.missing("ms", "no longer than without an event")
+        : back;
+  }
+
+  /** A trial and the cluster that it ran on. */
+  private record Made(int fork, OutageFinding.Trial trial) {}
+
+  private static Row row(
+      OutageFinding cluster, OutageEvent event, List<Made> made, Figure control, long seed) {
+    long detectionMs = cluster.detectionMs();
+    List<Made> good = made.stream().filter(one -> one.trial().gap() != null).toList();
+    List<OutageFinding.Gap> gaps =
+        good.stream().map(one -> one.trial().gap()).filter(Objects::nonNull).toList();
+    int resumed = (int) gaps.stream().filter(OutageFinding.Gap::ended).count();
+    Figure outage = split(good, seed, trial -> ms(Objects.requireNonNull(trial.gap()).lengthNs()));
+    if (resumed * 2 <= gaps.size() && outage.value() != null) {
+      outage = Figure.atLeast(outage.value(), "ms", gaps.size());
+    }
+    long longNs = LONG_DETECTIONS * detectionMs * (long) NS_PER_MS;
+    return new Row(
+        cluster.cell(),
+        event,
+        detectionMs,
+        gaps.size(),
+        made.size() - gaps.size(),
+        resumed,
+        outage.withRemark(
+            resumed < gaps.size() ? "writes resumed in " + resumed + " of " + gaps.size() : ""),
+        longest(gaps),
+        scaled(outage, detectionMs),
+        (int) gaps.stream().filter(gap -> !gap.ended() || gap.lengthNs() > longNs).count(),
+        withoutNoise(back(good, seed), control),
+        split(good, seed, OutageTables::toEpochMs),
+        split(good, seed, OutageTables::toLeaderMs),
+        split(good, seed, OutageTables::toAckMs));
+  }
+
+  private static Figure longest(List<OutageFinding.Gap> gaps) {
+    if (gaps.isEmpty()) {
+      return Figure.missing("ms", "no trial counts");
+    }
+    OutageFinding.Gap worst =
+        gaps.stream().max(Comparator.comparingLong(OutageFinding.Gap::lengthNs)).orElseThrow();
+    double valueMs = worst.lengthNs() / NS_PER_MS;
+    return worst.ended()
+        ? Figure.of(valueMs, "ms", gaps.size())
+        : Figure.atLeast(valueMs, "ms", gaps.size());
+  }
+
+  private static Figure scaled(Figure outage, long detectionMs) {
+    Double value = outage.value();
+    if (value == null) {
+      return Figure.missing("x", outage.remark());
+    }
+    Double low = outage.low();
+    Double high = outage.high();
+    return new Figure(
+            value / detectionMs,
+            "x",
+            low == null ? null : low / detectionMs,
+            high == null ? null : high / detectionMs,
+            outage.atLeast(),
+            outage.forks(),
+            "")
+        .withIntervalKind(outage.intervalKind());
+  }
+
+  private static Figure split(
+      List<Made> trials, long seed, Function<OutageFinding.Trial, @Nullable Double> part) {
+    Map<Integer, List<Double>> byCluster = new TreeMap<>();
+    for (Made made : trials) {
+      Double value = part.apply(made.trial());
+      if (value != null) {
+        byCluster.computeIfAbsent(made.fork(), absent -> new ArrayList<>()).add(value);
+      }
+    }
+    return LoadFigures.medianOfTrials(
+        byCluster.values().stream()
+            .map(values -> values.stream().mapToDouble(Double::doubleValue).toArray())
+            .toArray(double[][]::new),
+        seed,
+        "ms");
+  }
+
+  private static @Nullable Double toEpochMs(OutageFinding.Trial trial) {
+    Long seenNs = trial.times().epochSeenNs();
+    return seenNs == null ? null : ms(seenNs - trial.times().injectedNs());
+  }
+
+  private static @Nullable Double toLeaderMs(OutageFinding.Trial trial) {
+    Long epochNs = trial.times().epochSeenNs();
+    Long leaderNs = trial.times().leaderSeenNs();
+    return epochNs == null || leaderNs == null ? null : ms(leaderNs - epochNs);
+  }
+
+  private static @Nullable Double toAckMs(OutageFinding.Trial trial) {
+    Long leaderNs = trial.times().leaderSeenNs();
+    OutageFinding.Gap gap = trial.gap();
+    return leaderNs == null || gap == null || !gap.ended()
+        ? null
+        : ms(Math.max(0, gap.toNs() - leaderNs));
+  }
+}

@@ -1,0 +1,115 @@
+package io.rvi.bench.internal.experiments.outage;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.OutageFinding.Gap;
+import io.rvi.bench.experiment.OutageFinding.Setup;
+import io.rvi.bench.experiment.OutageFinding.Trial;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.TrialMeans;
+import io.rvi.bench.internal.stored.plan.Rules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Splits outages into the detection timer, which is a setting, and the overhead. Only means add up,
+ * because a detector fires after a random time.
+ *
+ * @param rows by cell, then by event
+ */
+public record Overheads(List<Row> rows) {
+
+  private static final double NS_PER_MS = 1e6;
+
+  /**
+   * One event in one cell.
+   *
+   * @param timerName several, if the timer depended on the victim's role
+   * @param timer the mean of the timers that governed the trials
+   * @param overhead the mean outage minus {@code timer}
+   */
+  public record Row(
+      String cell,
+      OutageEvent event,
+      Figure mean,
+      String timerName,
+      Figure timer,
+      Figure overhead) {}
+
+  /** The rows of a run; none under earlier rules. */
+  public static Overheads of(Plan plan, Findings findings) {
+    List<Row> rows = new ArrayList<>();
+    List<OutageFinding> all = Rules.of(plan).recordsTimers() ? findings.outages() : List.of();
+    for (String cell : all.stream().map(OutageFinding::cell).distinct().sorted().toList()) {
+      List<List<Trial>> clusters =
+          all.stream().filter(one -> one.cell().equals(cell)).map(OutageFinding::trials).toList();
+      for (OutageEvent event : OutageEvent.values()) {
+        if (clusters.stream().flatMap(List::stream).anyMatch(trial -> trial.event() == event)) {
+          rows.add(row(cell, event, clusters, TrialMeans.of(plan)));
+        }
+      }
+    }
+    return new Overheads(rows);
+  }
+
+  /** The row of an event, from all trials of each cluster. */
+  public static Row row(String cell, OutageEvent event, List<List<Trial>> all, TrialMeans means) {
+    List<List<Trial>> clusters =
+        all.stream()
+            .map(own -> own.stream().filter(t -> t.event() == event && t.gap() != null).toList())
+            .filter(own -> !own.isEmpty())
+            .toList();
+    List<Trial> trials = clusters.stream().flatMap(List::stream).toList();
+    Figure mean = mean(clusters, Overheads::outageMs, means);
+    List<Setup> setups = trials.stream().map(Trial::setup).filter(Objects::nonNull).toList();
+    String name =
+        setups.stream().map(Setup::timer).distinct().sorted().collect(Collectors.joining(" or "));
+    if (setups.isEmpty() || setups.stream().anyMatch(setup -> setup.timerMs() == null)) {
+      Figure unknown = Figure.missing("ms", "the timer is unknown");
+      return new Row(cell, event, mean, name, unknown, unknown);
+    }
+    double timerMs = trials.stream().mapToDouble(Overheads::timerMs).average().orElseThrow();
+    return new Row(
+        cell,
+        event,
+        mean,
+        name,
+        Figure.of(timerMs, "ms", 0).withRemark("timer: " + name + "; computed from the settings"),
+        trials.stream().noneMatch(trial -> gap(trial).ended())
+            ? Figure.missing("ms", "writes did not resume")
+            : mean(clusters, trial -> outageMs(trial) - timerMs(trial), means));
+  }
+
+  /** A lower bound if any outage outlasted its trial. */
+  private static Figure mean(
+      List<List<Trial>> clusters, ToDoubleFunction<Trial> ms, TrialMeans means) {
+    double[][] values =
+        clusters.stream()
+            .map(own -> own.stream().mapToDouble(ms).toArray())
+            .toArray(double[][]::new);
+    if (values.length == 0) {
+      return Figure.missing("ms", "no trial counts");
+    }
+    Figure mean = means.mean(values);
+    return clusters.stream().flatMap(List::stream).allMatch(trial -> gap(trial).ended())
+        ? mean
+        : Figure.atLeast(Objects.requireNonNull(mean.value()), "ms", mean.forks());
+  }
+
+  private static Gap gap(Trial trial) {
+    return Objects.requireNonNull(trial.gap());
+  }
+
+  private static double outageMs(Trial trial) {
+    return gap(trial).lengthNs() / NS_PER_MS;
+  }
+
+  private static double timerMs(Trial trial) {
+    return Objects.requireNonNull(Objects.requireNonNull(trial.setup()).timerMs());
+  }
+}

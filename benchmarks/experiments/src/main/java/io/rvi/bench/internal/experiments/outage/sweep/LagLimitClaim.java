@@ -1,0 +1,96 @@
+package io.rvi.bench.internal.experiments.outage.sweep;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.Claims.Status;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
+import io.rvi.bench.internal.figures.TrialMeans;
+import io.rvi.bench.internal.judgements.Verdicts;
+import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Claim C39, from the followers of each in-sync set at its shortest and longest lag limit. */
+public final class LagLimitClaim {
+  private static final String ID = "C39";
+  private static final String CLAIM =
+      "a shorter lag limit shortens stalls but makes ISR membership flap";
+
+  private LagLimitClaim() {}
+
+  /** Judges the claim on the cells whose followers are evicted by a lag limit. */
+  public static Claim judge(Plan plan, List<SweepFinding> findings) {
+    List<String> cells =
+        plan.extras().stream()
+            .map(Plan.Extra::cell)
+            .filter(cell -> cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET)
+            // With controllers, the sweep also changes the session that removes a follower.
+            .filter(cell -> !cell.has(Cell.Trait.CONTROLLERS))
+            .map(Cell::name)
+            .distinct()
+            .toList();
+    List<Status> parts = new ArrayList<>();
+    List<String> seen = new ArrayList<>();
+    int trials = 0;
+    for (String cell : cells) {
+      List<SweepFinding> own = findings.stream().filter(one -> one.cell().equals(cell)).toList();
+      List<SweepRow> rows =
+          SweepRow.of(own, TrialMeans.of(plan)).stream()
+              .filter(row -> row.role() == SweepFinding.Role.FOLLOWER && row.kills() > 0)
+              .toList();
+      // A lag limit that is set explicitly does not follow the sweep.
+      if (rows.stream().map(row -> row.crashes().timer().value()).distinct().count() > 1) {
+        SweepRow shortest = rows.get(0);
+        SweepRow longest = rows.get(rows.size() - 1);
+        parts.add(isBelow(shortest.outage(), longest.outage()));
+        parts.add(isBelow(longest.share(Pause::eviction), shortest.share(Pause::eviction)));
+        for (SweepRow row : List.of(shortest, longest)) {
+          seen.add(words(row));
+          trials += row.kills() + row.pauses().size();
+        }
+      }
+    }
+    if (parts.isEmpty()) {
+      return Verdicts.notRun(
+          ID,
+          CLAIM,
+          "needs experiment=detection with two lag limits or more"
+              + (plan.extras().stream().anyMatch(extra -> extra.cell().has(Cell.Trait.CONTROLLERS))
+                  ? ", on a backend without controllers"
+                  : ""));
+    }
+    return new Claim(
+        ID,
+        CLAIM,
+        Verdicts.ofAll(parts),
+        "at the shortest lag limit, a killed follower stalls writes for less time and a paused one"
+            + " is evicted more often than at the longest; the 95 % intervals do not overlap",
+        String.join("; ", seen),
+        trials,
+        List.of("derived/" + SweepReporter.LEVELS, "derived/" + SweepReporter.PAUSES));
+  }
+
+  private static Status isBelow(Figure a, Figure b) {
+    if (a.low() == null || a.high() == null || b.low() == null || b.high() == null) {
+      return Status.INCONCLUSIVE;
+    }
+    return a.high() < b.low()
+        ? Status.CONFIRMED
+        : a.low() > b.high() ? Status.REFUTED : Status.INCONCLUSIVE;
+  }
+
+  private static String words(SweepRow row) {
+    return String.format(
+        Locale.ROOT,
+        "%s, lag limit %s: mean stall %s after %d kills, evicted in %d of %d pauses",
+        row.cell(),
+        row.crashes().timer().text(),
+        row.outage().text(),
+        row.kills(),
+        row.count(Pause::eviction),
+        row.pauses().size());
+  }
+}

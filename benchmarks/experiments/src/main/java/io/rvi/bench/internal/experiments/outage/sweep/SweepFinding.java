@@ -1,0 +1,69 @@
+package io.rvi.bench.internal.experiments.outage.sweep;
+
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.experiment.OutageFinding;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** One repetition of a cell's sweep, as stored in the bundle. */
+public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<Level> levels) {
+  /** Whom a pause or a kill hits. */
+  public enum Role {
+    LEADER(OutageEvent.LEADER_KILL),
+    FOLLOWER(OutageEvent.FOLLOWER_KILL);
+
+    public final OutageEvent kill;
+
+    Role(OutageEvent kill) {
+      this.kill = kill;
+    }
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * One detection time, on a cluster of its own.
+   *
+   * @param audit null if the load did not end
+   * @param failure why pauses or kills are missing; null if all were done
+   */
+  public record Level(
+      long detectionMs,
+      List<Pause> pauses,
+      List<OutageFinding.Trial> kills,
+      @Nullable AckAudit audit,
+      @Nullable String failure) {}
+
+  /**
+   * One pause of a healthy node. Times count from the start of the load.
+   *
+   * @param phaseNs the seeded random wait before it
+   * @param watchedNs when the observation ended
+   * @param stallNs the longest gap between acknowledgements until then
+   * @param failover whether a new epoch began
+   * @param eviction whether the paused node left the in-sync set while another led
+   */
+  public record Pause(
+      Role role,
+      String victim,
+      long phaseNs,
+      long pausedNs,
+      long resumedNs,
+      long watchedNs,
+      long stallNs,
+      boolean failover,
+      boolean eviction) {
+    public boolean isFalseAlarm() {
+      return failover || eviction;
+    }
+  }
+
+  /** What the names of a level's raw files start with. */
+  public static String files(long detectionMs) {
+    return DetectionAnalysis.NAME + "." + detectionMs + "ms";
+  }
+}

@@ -1,0 +1,148 @@
+package io.rvi.bench.internal.experiments.outage.sweep;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.experiments.outage.Overheads;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Level;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Role;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.TrialMeans;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.commons.math3.stat.interval.ConfidenceInterval;
+import org.apache.commons.math3.stat.interval.IntervalUtils;
+
+/**
+ * One role at one detection time of a cell, over all repetitions. The sample size of its figures is
+ * the number of clusters; their remarks count the pauses or kills.
+ *
+ * @param stall the mean of the longest gaps around the pauses
+ * @param crashes the outages after this role was killed
+ */
+public record SweepRow(
+    String cell,
+    long detectionMs,
+    Role role,
+    long pauseMs,
+    int clusters,
+    List<Pause> pauses,
+    Figure stall,
+    Overheads.Row crashes) {
+  private static final double PERCENT = 100;
+
+  /** By cell, role and detection time. */
+  public static List<SweepRow> of(List<SweepFinding> findings, TrialMeans means) {
+    Map<String, Map<Long, List<Level>>> cells = new TreeMap<>();
+    for (SweepFinding found : findings) {
+      for (Level level : found.levels()) {
+        cells
+            .computeIfAbsent(found.cell(), absent -> new TreeMap<>())
+            .computeIfAbsent(level.detectionMs(), absent -> new ArrayList<>())
+            .add(level);
+      }
+    }
+    List<SweepRow> rows = new ArrayList<>();
+    cells.forEach(
+        (cell, times) -> {
+          long pauseMs = findings.get(0).pauseMs();
+          for (Role role : Role.values()) {
+            times.values().forEach(levels -> rows.add(of(cell, role, pauseMs, levels, means)));
+          }
+        });
+    return rows;
+  }
+
+  private static SweepRow of(
+      String cell, Role role, long pauseMs, List<Level> levels, TrialMeans means) {
+    List<List<Pause>> pauses =
+        levels.stream()
+            .map(level -> level.pauses().stream().filter(pause -> pause.role() == role).toList())
+            .filter(own -> !own.isEmpty())
+            .toList();
+    return new SweepRow(
+        cell,
+        levels.get(0).detectionMs(),
+        role,
+        pauseMs,
+        (int) levels.stream().filter(level -> !level.pauses().isEmpty()).count(),
+        pauses.stream().flatMap(List::stream).toList(),
+        meanStall(pauses, means),
+        Overheads.row(cell, role.kill, levels.stream().map(Level::kills).toList(), means));
+  }
+
+  private static Figure meanStall(List<List<Pause>> clusters, TrialMeans means) {
+    if (clusters.isEmpty()) {
+      return Figure.missing("ms", "no pause was done");
+    }
+    if (means.widens()) {
+      return means.mean(
+          clusters.stream()
+              .map(own -> own.stream().mapToDouble(pause -> pause.stallNs() / 1e6).toArray())
+              .toArray(double[][]::new));
+    }
+    // Earlier rules stored no interval, and averaged before converting the unit.
+    LongSummaryStatistics stallsNs =
+        clusters.stream().flatMap(List::stream).mapToLong(Pause::stallNs).summaryStatistics();
+    return Figure.of(stallsNs.getAverage() / 1e6, "ms", (int) stallsNs.getCount());
+  }
+
+  int count(Predicate<Pause> which) {
+    return (int) pauses.stream().filter(which).count();
+  }
+
+  Figure total(Predicate<Pause> which) {
+    return Figure.of(count(which), "pauses", clusters).withRemark("of " + sample());
+  }
+
+  /** The share of pauses with an outcome, and its Wilson interval. */
+  Figure share(Predicate<Pause> which) {
+    if (pauses.isEmpty()) {
+      return Figure.missing("%", "no pause was done");
+    }
+    int count = count(which);
+    ConfidenceInterval interval = IntervalUtils.getWilsonScoreInterval(pauses.size(), count, 0.95);
+    return new Figure(
+            PERCENT * count / pauses.size(),
+            "%",
+            count == 0 ? 0 : PERCENT * interval.getLowerBound(),
+            count == pauses.size() ? PERCENT : PERCENT * interval.getUpperBound(),
+            false,
+            clusters,
+            count + " of " + sample())
+        .withIntervalKind(LoadFigures.coverage(clusters));
+  }
+
+  Figure pauseStall() {
+    return overClusters(stall, sample());
+  }
+
+  int kills() {
+    return crashes.mean().forks();
+  }
+
+  Figure outage() {
+    return overClusters(crashes.mean(), kills() + " kills");
+  }
+
+  private Figure overClusters(Figure mean, String trials) {
+    return mean.value() == null
+        ? mean
+        : new Figure(
+                mean.value(),
+                "ms",
+                mean.low(),
+                mean.high(),
+                mean.atLeast(),
+                clusters,
+                "mean of " + trials)
+            .withIntervalKind(mean.intervalKind());
+  }
+
+  private String sample() {
+    return pauses.size() + " pauses of " + pauseMs + " ms";
+  }
+}

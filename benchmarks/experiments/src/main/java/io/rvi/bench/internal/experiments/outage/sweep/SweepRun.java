@@ -1,0 +1,184 @@
+package io.rvi.bench.internal.experiments.outage.sweep;
+
+import static io.rvi.bench.internal.experiments.outage.OutageCluster.TOPIC;
+
+import io.rvi.api.NodeId;
+import io.rvi.api.TopicDescription;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.OutageFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.experiments.outage.OutageCluster;
+import io.rvi.bench.internal.experiments.outage.Timers;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Role;
+import io.rvi.bench.internal.trial.BoundedWait;
+import io.rvi.bench.internal.trial.Clusters;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.PartitionPoller;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.Outage;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One detection time on a fresh cluster: pauses, then kills, which leave cold JVMs behind. */
+final class SweepRun {
+  private static final long BETWEEN_POLLS_MS = 10;
+
+  /** What is done at each detection time; {@code pauses} and {@code kills} are per role. */
+  record Spec(
+      Duration pause,
+      int pauses,
+      int kills,
+      double ratePerSecond,
+      Duration warmUp,
+      Duration resumeMax) {}
+
+  private final Cell cell;
+  private final Spec spec;
+  private final long seed;
+  private final Random random;
+  private final long detectionMs;
+  private final Duration quiet;
+  private final List<SweepFinding.Pause> pauses = new ArrayList<>();
+  private final List<OutageFinding.Trial> kills = new ArrayList<>();
+  private @Nullable AckAudit audit;
+
+  /** The cell's settings hold the detection time. */
+  SweepRun(Cell cell, Spec spec, long seed) {
+    this.cell = cell;
+    this.spec = spec;
+    this.seed = seed;
+    this.random = new Random(seed);
+    this.detectionMs = CellSettings.failureDetection(cell).toMillis();
+    this.quiet = Timers.of(cell).quiet();
+  }
+
+  /** A failure is recorded beside what was measured before it. */
+  SweepFinding.Level run(TrialContext context, Plan.Extra extra) throws InterruptedException {
+    String failure = StepWork.failure(() -> measure(context, extra));
+    return new SweepFinding.Level(detectionMs, pauses, kills, audit, failure);
+  }
+
+  private void measure(TrialContext context, Plan.Extra extra)
+      throws StartException, TrialException, IOException, InterruptedException {
+    String files = SweepFinding.files(detectionMs);
+    try (OutageCluster session =
+        OutageCluster.start(
+            context.lab(),
+            cell,
+            context.tuning(),
+            spec.ratePerSecond(),
+            spec.resumeMax(),
+            context.file(extra, files + ".history"),
+            seed)) {
+      try {
+        TimeUnit.NANOSECONDS.sleep(spec.warmUp().toNanos());
+        for (Role role : shuffled(spec.pauses())) {
+          pauses.add(pause(session, role));
+        }
+        for (Role role : shuffled(spec.kills())) {
+          kills.add(session.trial(role.kill));
+        }
+      } finally {
+        LoadedCluster.Ended ended = session.loaded().end();
+        audit = ended.audit();
+        List<Long> eventsNs = new ArrayList<>();
+        pauses.forEach(pause -> eventsNs.add(pause.pausedNs()));
+        kills.forEach(kill -> eventsNs.add(kill.times().injectedNs()));
+        Step step = new Step.CellStep(extra.cell(), extra.fork());
+        ended.files().write(context.raw(), step, files, eventsNs);
+      }
+    }
+  }
+
+  private List<Role> shuffled(int each) {
+    List<Role> roles = new ArrayList<>();
+    for (Role role : Role.values()) {
+      roles.addAll(Collections.nCopies(each, role));
+    }
+    Collections.shuffle(roles, random);
+    return roles;
+  }
+
+  /** Starts from a whole cluster, so that every pause has the same chance to raise an alarm. */
+  private SweepFinding.Pause pause(OutageCluster session, Role role)
+      throws TrialException, StartException, InterruptedException {
+    Cluster cluster = session.loaded().cluster();
+    OpenLoop loop = session.loaded().loop();
+    session.loaded().awaitLevel("before a pause");
+    LoadedCluster.awaitAck(loop, loop.elapsedNs(), "no append was acknowledged before a pause");
+    long phaseNs = session.awaitPhase();
+    NodeId victim = Clusters.leaderFirst(cluster, TOPIC, random).get(role == Role.LEADER ? 0 : 1);
+    PauseReaction alarms =
+        new PauseReaction(victim, partition(cluster.observer().describe(TOPIC)).epoch());
+
+    session.loaded().faultBegins();
+    long pausedNs = loop.elapsedNs();
+    Injected paused = Harm.pause(cluster, List.of(victim));
+    CompletableFuture<TopicDescription> atEnd;
+    try {
+      long untilNs = loop.elapsedNs() + spec.pause().toNanos();
+      Clusters.evidence(paused);
+      TimeUnit.NANOSECONDS.sleep(untilNs - loop.elapsedNs());
+      // Not awaited, since it needs the victim's answer. An evicted node can rejoin within a poll.
+      atEnd = cluster.observer().describe(TOPIC);
+    } finally {
+      paused.heal();
+    }
+    long resumedNs = loop.elapsedNs();
+    // A session can still expire after the pause, while its owner reconnects.
+    PartitionPoller polls =
+        PartitionPoller.start(
+            cluster,
+            TOPIC,
+            BETWEEN_POLLS_MS,
+            loop::elapsedNs,
+            (partition, nowNs) -> {
+              alarms.see(partition);
+              return true;
+            });
+    try (polls) {
+      TimeUnit.NANOSECONDS.sleep(quiet.toNanos());
+      LoadedCluster.awaitAck(loop, loop.elapsedNs(), "no append was acknowledged after a pause");
+    }
+    alarms.see(partition(atEnd));
+    alarms.see(partition(cluster.observer().describe(TOPIC)));
+    long watchedNs = loop.elapsedNs();
+    // The load must have recorded every acknowledgement up to then, or verify would disagree.
+    LoadedCluster.awaitAck(loop, watchedNs, "no append was acknowledged after a pause");
+    long stallNs = Outage.after(loop.operations(), pausedNs, watchedNs).orElseThrow().lengthNs();
+    return new SweepFinding.Pause(
+        role,
+        victim.toString(),
+        phaseNs,
+        pausedNs,
+        resumedNs,
+        watchedNs,
+        stallNs,
+        alarms.failover(),
+        alarms.eviction());
+  }
+
+  private static TopicDescription.Partition partition(CompletableFuture<TopicDescription> poll)
+      throws TrialException, InterruptedException {
+    return BoundedWait.result(poll, LoadedCluster.SERVING_MAX, "a poll")
+        .partitions()
+        .get(LoadedCluster.PARTITION);
+  }
+}

@@ -1,0 +1,169 @@
+package io.rvi.bench.internal.experiments.rate;
+
+import static io.rvi.bench.internal.figures.description.Figures.ms;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.experiment.RateTable.Row;
+import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.TrialRow;
+import io.rvi.bench.internal.stored.csv.Csv;
+import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
+import io.rvi.bench.internal.stored.plan.RateGroups;
+import io.rvi.bench.load.Outcome;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
+
+/** The columns of the rate tables. */
+final class RateColumns {
+  private RateColumns() {}
+
+  /** One row per cell and rate. */
+  static Columns<Row> rates(RateTable table) {
+    Columns<Row> c = new Columns<>(row -> "rate/" + row.cell() + "/" + row.rate() + ".");
+    c.about(row -> row.rate() + " appends/s");
+    c.show("cell", Row::cell).csv("cell");
+    c.show("offered", Row::rate)
+        .csv("rate")
+        .text(row -> row.rate() + "/s" + (row.step() ? " (step)" : ""));
+    c.csv("step", Row::step);
+    c.show("trials", Row::trials)
+        .csv("trials")
+        .citeAs("trials", count(Row::trials, "trials"))
+        .means("Trials that were offered this rate.");
+    c.show("held", Row::held)
+        .csv("held")
+        .citeAs("held", count(Row::held, "trials"))
+        .means("Trials that kept up with this rate within the p99 bound.")
+        .text(RateColumns::held);
+    c.csv("missed", Row::missed)
+        .citeAs("missed", count(Row::missed, "trials"))
+        .means("Trials that did not reach this rate.");
+    c.csv("bracket", row -> bracket(row, table));
+    c.show("achieved", Row::achieved)
+        .csv("achieved")
+        .cite("achieved")
+        .means("Appends committed per second at this offered rate.");
+    addPercentiles(c);
+    c.show("failed", Row::failures)
+        .citeAs("failures", count(Row::failures, "records"))
+        .means("Appends that failed at this offered rate.");
+    c.show("sender late", Row::latenessP99)
+        .csv("lateness_p99_ms")
+        .cite("lateness.p99")
+        .means("The p99 of how late the load generator sent.")
+        .wide();
+    for (Outcome outcome : Outcome.values()) {
+      c.csv(name(outcome), row -> row.outcomes().get(outcome));
+    }
+    c.show("marks", row -> String.join("; ", row.marks()))
+        .csv("marks")
+        .text(row -> Figures.markNames(LegacyQualifiers.marks(row.marks())))
+        .wide();
+    c.show("remark", Row::remark).csv("remark");
+    return c;
+  }
+
+  private static void addPercentiles(Columns<Row> c) {
+    c.show("p50", Row::p50)
+        .csv("p50_ms")
+        .cite("p50")
+        .means("Median append latency at this offered rate.");
+    c.csv("p50_low", row -> row.p50().low());
+    c.csv("p50_high", row -> row.p50().high());
+    c.show("p99", Row::p99)
+        .csv("p99_ms")
+        .cite("p99")
+        .means("The p99 of append latency at this offered rate.");
+    c.csv("p99_low", row -> row.p99().low());
+    c.csv("p99_high", row -> row.p99().high());
+    c.show("p99.9", Row::p999)
+        .csv("p999_ms")
+        .cite("p99.9")
+        .means("The p99.9 of append latency at this offered rate.")
+        .wide();
+    c.csv("at_least", row -> row.p50().atLeast() || row.p99().atLeast() || row.p999().atLeast());
+  }
+
+  /** A count over a rate's trials; none if the rate was never offered. */
+  private static Function<Row, Optional<Figure>> count(ToDoubleFunction<Row> count, String unit) {
+    return row ->
+        Optional.of(Figure.of(count.applyAsDouble(row), unit, row.trials()))
+            .filter(figure -> row.trials() > 0);
+  }
+
+  private static String held(Row row) {
+    String missed = row.missed() > 0 ? " (" + row.missed() + " missed)" : "";
+    return row.trials() == 0 ? "-" : row.held() + missed;
+  }
+
+  static String name(Outcome outcome) {
+    return outcome.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether a rate is the highest that its cell sustained, or the next higher one. */
+  private static String bracket(RateTable.Row row, RateTable table) {
+    return table.sustained().stream()
+        .filter(one -> one.cell().equals(row.cell()))
+        .map(
+            one ->
+                isAt(one.rate(), row) ? "sustained" : isAt(one.next(), row) ? "not sustained" : "")
+        .findFirst()
+        .orElse("");
+  }
+
+  private static boolean isAt(Figure figure, RateTable.Row row) {
+    Double value = figure.value();
+    return value != null && value == row.rate();
+  }
+
+  /** One row per rate of a cluster, in the order offered. */
+  static String trialsCsv(Plan run, RatePlan plan, List<RateFinding> clusters) {
+    Csv<TrialRow<RateFinding, RateFinding.Rung>> csv = new Csv<>();
+    ToIntFunction<RateFinding.Rung> group = rung -> RateGroups.size(run, rung.rate());
+    csv.column("cell", row -> row.cluster().cell())
+        .column("fork", row -> row.cluster().fork())
+        .column("trial", TrialRow::number)
+        .column("rate", row -> row.trial().rate())
+        .column("step", row -> row.trial().step())
+        .column("verdict", row -> RungVerdict.of(row.trial().load(), plan))
+        .column(
+            "achieved",
+            row -> group.applyAsInt(row.trial()) * row.trial().load().achievedPerSecond())
+        .column(
+            "intended", row -> group.applyAsInt(row.trial()) * row.trial().load().counts().total())
+        .column("p50_ms", row -> ms(row.trial().load().p50().valueNs()))
+        .column("p99_ms", row -> ms(row.trial().load().p99().valueNs()))
+        .column("p99_carried", row -> row.trial().load().p99().carried())
+        .column("p999_ms", row -> ms(row.trial().load().p999().valueNs()))
+        .column("p999_carried", row -> row.trial().load().p999().carried())
+        .column("at_least", row -> atLeast(row.trial().load()))
+        .column("service_p50_ms", row -> ms(row.trial().load().serviceP50Ns()))
+        .column("lateness_p99_ms", row -> ms(row.trial().load().latenessP99Ns()));
+    for (Outcome outcome : Outcome.values()) {
+      csv.column(
+          name(outcome),
+          row -> group.applyAsInt(row.trial()) * row.trial().load().counts().of(outcome));
+    }
+    csv.column(
+        "raw", row -> row.cluster().raw() + RateFinding.Rung.raw(row.trial().rate()) + ".csv.gz");
+    return csv.text(TrialRow.of(clusters, RateFinding::rungs));
+  }
+
+  /** The lowest percentile that falls among the failed appends; empty if none does. */
+  private static String atLeast(LoadFinding load) {
+    return load.p50().atLeast()
+        ? "p50"
+        : load.p99().atLeast() ? "p99" : load.p999().atLeast() ? "p99.9" : "";
+  }
+}

@@ -1,0 +1,212 @@
+package io.rvi.bench.internal.experiments.rate;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.ExperimentKind;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.rate.RateClimb;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedLoad;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.stored.plan.RateGroups;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+
+/** Raises the offered rate until the cluster no longer sustains it. */
+public final class RateExperiment implements Experiment {
+  /** Lower rates give too few samples for a percentile; higher ones exceed a single sender. */
+  private static final int RATE_MIN = 10;
+
+  private static final int RATE_MAX = 100_000;
+
+  public static final Setting<List<Integer>> RATES =
+      new Setting<>(
+          "rates",
+          KeyChecks.listOf(SettingType.INT),
+          "100, 200, 500, 1000, 2000, 5000, 10000",
+          "The rates that the rate sweep tries, in appends per second and in ascending order. The"
+              + " sweep stops at the first rate that a backend misses.",
+          RateExperiment::validateRates);
+
+  public static final Setting<Duration> TIME =
+      new Setting<>(
+          "rateTime",
+          SettingType.DURATION,
+          "10s",
+          "How long the sweep runs at each rate. The first third is not counted. Below "
+              + RateGroups.STEP_MIN.toSeconds()
+              + "s, sustained rates are marked SHORT STEPS.",
+          value ->
+              value.toMillis() < 1_000 || value.toMillis() > 600_000 ? "must be 1s to 10min" : "");
+
+  public static final Setting<Duration> LATENCY_MAX =
+      new Setting<>(
+          "rateLatencyMax",
+          SettingType.DURATION,
+          "50ms",
+          "The highest p99 latency at which a rate counts as sustained.",
+          value -> value.isZero() || value.toMillis() > 60_000 ? "must be 1us to 60s" : "");
+
+  public static final Setting<Integer> STEPS =
+      KeyChecks.range(
+          "rateSteps",
+          2,
+          0,
+          10,
+          "How often the rate sweep bisects the gap between the highest sustained rate and the"
+              + " next rate that it tried.");
+
+  public static final Setting<List<Integer>> REPLICAS =
+      KeyChecks.counts("rateReplicas", "3", "Replica counts for the rate sweep.");
+
+  @Override
+  public String name() {
+    return RateAnalysis.NAME;
+  }
+
+  @Override
+  public String summary() {
+    return "rate sweep";
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(RATES, TIME, LATENCY_MAX, STEPS, REPLICAS);
+  }
+
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of("minInSync", "latencyRepetitions");
+  }
+
+  @Override
+  public Map<String, String> replacedKeys() {
+    return Map.of("replicas", REPLICAS.key(), "ratePerSecond", RATES.key(), "duration", TIME.key());
+  }
+
+  private static String validateRates(List<Integer> rates) {
+    for (int i = 0; i < rates.size(); i++) {
+      if (rates.get(i) < RATE_MIN || rates.get(i) > RATE_MAX) {
+        return "must be " + RATE_MIN + " to " + RATE_MAX + " appends a second";
+      }
+      if (i > 0 && rates.get(i) <= rates.get(i - 1)) {
+        return "must ascend, and " + rates.get(i) + " comes after " + rates.get(i - 1);
+      }
+    }
+    return "";
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    ExperimentChoice.Rate rate = config.experiments().rate();
+    if (config.experiments().has(ExperimentKind.RATE)
+        && Collections.max(rate.rates()) * Estimates.seconds(rate.time()) > KeyChecks.APPENDS_MAX) {
+      throw config.refusal(
+          TIME,
+          "at the highest of rates more than "
+              + KeyChecks.APPENDS_MAX
+              + " appends; lower one of them");
+    }
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    ExperimentChoice.Rate chosen = config.experiments().rate();
+    RatePlan plan =
+        new RatePlan(
+            draft.designs(chosen.replicas(), config.grid().mainFlush()),
+            chosen.rates(),
+            chosen.time(),
+            config.load().warmup(),
+            chosen.latencyMax(),
+            chosen.steps(),
+            Math.max(config.repetitions(), config.experiments().latency().repetitions()));
+    if (plan.ladder().stream().noneMatch(plan::carries)) {
+      throw new ConfigException(
+          "rateTime: at none of rates are there the "
+              + RatePlan.appendsMin()
+              + " appends that a p99 takes in two thirds of it; raise it, or add a higher rate");
+    }
+    draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), all.slow(), plan));
+  }
+
+  /** A sweep that holds every rate but the last, and then bisects just below that. */
+  @Override
+  public List<PlannedLoad> loadsAtOwnRates(Plan plan) {
+    RatePlan own = plan.rate();
+    if (own == null) {
+      return List.of();
+    }
+    double seconds = Estimates.seconds(own.warmUp().plus(own.length()));
+    List<PlannedLoad.Phase> phases = new ArrayList<>();
+    own.ladder().forEach(rate -> phases.add(new PlannedLoad.Phase(rate, seconds)));
+    phases.add(new PlannedLoad.Phase(Collections.max(own.ladder()), own.steps() * seconds));
+    String keys = "rates, rateTime or rateSteps";
+    return own.cells().stream()
+        .map(
+            cell ->
+                new PlannedLoad(List.of(cell), phases, cell.topology() == Topology.EMBEDDED, keys))
+        .toList();
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    if (!(step instanceof Step.RateStep own)) {
+      return Optional.empty();
+    }
+    RateFollowUp sweep = new RateFollowUp(plan, own);
+    if (plan.steps().stream().anyMatch(sweep::follows)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Task(
+            "at most " + sweep.loads() + " rates",
+            sweep.secondsAlone(),
+            Estimates.scalableWarmUp(plan.shape(), own.cell()),
+            trial -> sweep.run(trial, null).progress()));
+  }
+
+  @Override
+  public List<FollowUp> followUps(Plan plan, Step.LoadStep step) {
+    return plan.steps().stream()
+        .filter(Step.RateStep.class::isInstance)
+        .map(one -> new RateFollowUp(plan, (Step.RateStep) one))
+        .filter(sweep -> sweep.follows(step))
+        .map(FollowUp.class::cast)
+        .toList();
+  }
+
+  static String progress(RateFinding finding, RatePlan plan) {
+    NavigableMap<Integer, RungVerdict> verdicts = RateClimb.verdicts(finding, plan);
+    Integer held = RateClimb.highestHeld(verdicts);
+    return String.format(
+        Locale.ROOT,
+        "%d rates up to %d/s; %s a p99 of at most %s%s",
+        verdicts.size(),
+        verdicts.isEmpty() ? 0 : verdicts.lastKey(),
+        held == null ? "none held" : held + "/s held",
+        Figure.of(plan.latencyMax().toNanos() / 1e6, "ms", 1).text(),
+        finding.failure() == null ? "" : "; FAILED: " + finding.failure());
+  }
+}

@@ -1,0 +1,67 @@
+package io.rvi.bench.internal.experiments.rate;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.internal.figures.SharedClusters;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.internal.trial.TrialContext;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A sweep, which follows the latency repetition of the same number if that has JVMs for it. */
+record RateFollowUp(Plan plan, Step.RateStep step) implements FollowUp {
+  /** Writing a rate's data back to disk, and reading it. */
+  private static final double BETWEEN_RATES_S = 1.5;
+
+  /** Whether it runs at the end of this step. */
+  boolean follows(Step other) {
+    return other instanceof Step.LoadStep load
+        && load.fork() == step.fork()
+        && load.cells().stream().anyMatch(loaded -> new SharedClusters(plan).hosts(loaded, cell()));
+  }
+
+  /** The most rates that it offers. Estimates assume all, because a miss takes long to drain. */
+  int loads() {
+    return rates().ladder().size() + rates().steps();
+  }
+
+  private RatePlan rates() {
+    return Objects.requireNonNull(plan.rate());
+  }
+
+  @Override
+  public String name() {
+    return step.name();
+  }
+
+  @Override
+  public Cell cell() {
+    return step.cell();
+  }
+
+  @Override
+  public double seconds() {
+    return Estimates.RESTART_S
+        + Estimates.furtherWarmUp(plan.shape()) / 2
+        + loads() * (Estimates.seconds(rates().length()) + BETWEEN_RATES_S);
+  }
+
+  /** Its likely duration on a fresh cluster. */
+  double secondsAlone() {
+    return Estimates.start(cell(), 1)
+        + Estimates.warmUp(plan.shape(), cell())
+        + (loads() - 1) * Estimates.furtherWarmUp(plan.shape())
+        + loads() * (Estimates.seconds(rates().length()) + Estimates.HEAL_S);
+  }
+
+  @Override
+  public Ending run(TrialContext context, @Nullable WarmJvms jvms) throws InterruptedException {
+    RateFinding found = new RateRun(context, step, plan).run(jvms);
+    context.found().rate.add(found);
+    return new Ending(RateExperiment.progress(found, rates()), found.failure() != null);
+  }
+}

@@ -1,0 +1,169 @@
+package io.rvi.bench.internal.experiments.rate;
+
+import io.rvi.api.LogClient;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.experiment.internal.marks.SliceMarks;
+import io.rvi.bench.experiment.internal.rate.RateClimb;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.RateGroups;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.internal.trial.BoundedWait;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.FollowUp;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.StepWork;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.DirtyPages;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one rate search: offers each rate in turn as an open loop on one topic, and writes the raw
+ * files. After each rate, it waits until every append has completed and all replicas are in sync.
+ */
+final class RateRun {
+  /**
+   * How long to wait for appends that are in flight past their deadline, which should not happen.
+   */
+  private static final Duration END_MAX = Duration.ofSeconds(60);
+
+  /** Enough slices per load that a single stall does not decide the trend. */
+  private static final int PARTS = 5;
+
+  private final TrialContext context;
+  private final Step.RateStep step;
+  private final Plan run;
+  private final RatePlan plan;
+  private final List<RateFinding.Rung> rungs = new ArrayList<>();
+
+  RateRun(TrialContext context, Step.RateStep step, Plan run) {
+    this.context = context;
+    this.step = step;
+    this.run = run;
+    this.plan = Objects.requireNonNull(run.rate());
+  }
+
+  /**
+   * Runs the step. A failure is returned in the finding, with the rates that were offered before
+   * it.
+   *
+   * @param jvms null to start a fresh cluster
+   */
+  RateFinding run(FollowUp.@Nullable WarmJvms jvms) throws InterruptedException {
+    String failure =
+        StepWork.failure(
+            jvms == null ? this::onFreshCluster : () -> climb(jvms.topic(step.cell()), false));
+    return new RateFinding(step.cell().name(), step.fork(), rungs, failure);
+  }
+
+  private void onFreshCluster()
+      throws StartException, TrialException, IOException, InterruptedException {
+    Layout layout = Layouts.of(run.shape());
+    try (Cluster cluster = context.lab().start(context.steadySpec(step.cell()));
+        LogClient client = cluster.connect("load", Map.of());
+        TopicClients clients =
+            new TopicClients(
+                cluster,
+                client,
+                LoadTrial.TOPIC,
+                layout,
+                step.cell().recordBytes(),
+                context.seed())) {
+      Topics.create(client, LoadTrial.TOPIC, layout.partitions(), step.cell().replicas());
+      WarmUpLimits limits = run.shape().warmUpLimits(plan.warmUp());
+      ClusterWarmUp warmUp = new ClusterWarmUp(cluster, limits, clients.partitions().subList(0, 1));
+      climb(new FollowUp.WarmTopic(cluster, clients, warmUp), true);
+    }
+  }
+
+  /** JVMs that have already run throughput bursts need a full warm-up only for the first rate. */
+  private void climb(FollowUp.WarmTopic topic, boolean isFresh)
+      throws StartException, TrialException, IOException, InterruptedException {
+    RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
+    for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
+      int rate = next.getAsInt();
+      climb.took(rate, offer(topic, rate, climb.isStep(rate), isFresh || rungs.isEmpty()));
+      // Also after the last rate, which was not sustained if a replica never catches up.
+      LoadedCluster.awaitLevel(topic.cluster(), topic.clients().topic(), "after " + rate + "/s");
+    }
+  }
+
+  private RungVerdict offer(FollowUp.WarmTopic topic, int rate, boolean isStep, boolean warmsFully)
+      throws StartException, TrialException, IOException, InterruptedException {
+    String prefix = RateFinding.Rung.raw(rate);
+    Cluster cluster = topic.cluster();
+    TopicClients clients = topic.clients();
+    int group = RateGroups.size(run, rate);
+    Shape shape =
+        new Shape(
+            (double) rate / group,
+            plan.uncounted(),
+            plan.counted(),
+            Duration.ZERO,
+            Duration.ZERO,
+            0);
+    try (LoadTrial trial =
+        new LoadTrial(cluster, clients, step.cell(), shape, context.seed(), group)) {
+      topic.warmUp().prepare(trial.openLoop(), trial.closedLoop());
+      WarmUpCurve curve =
+          warmsFully
+              ? topic.warmUp().apply(trial.openLoop())
+              : topic.warmUp().applyAnotherRate(trial.openLoop());
+      if (Rules.of(run).groupsHighRates() && plan.clusters() >= SliceMarks.TREND_REPETITIONS_MIN) {
+        trial.keepParts(PARTS);
+      }
+      LoadedCluster.awaitLevel(cluster, clients.topic(), "before " + rate + "/s");
+      clients.spreadLeaders();
+      DirtyPages.writeBack(cluster);
+      OperationLog operations = trial.latencyRound();
+      // Late appends are recorded with their final outcome, in both findings and raw files.
+      boolean ended = BoundedWait.until(() -> haveEnded(operations), END_MAX);
+      LoadFinding load =
+          trial.finish(
+              context.raw(),
+              step,
+              prefix,
+              name -> context.raw().file(step, prefix + "." + name),
+              curve,
+              null,
+              null);
+      rungs.add(new RateFinding.Rung(rate, isStep, load));
+      if (!ended) {
+        throw new TrialException("appends at " + rate + "/s never ended", null);
+      }
+      return RungVerdict.of(load, plan);
+    }
+  }
+
+  private static boolean haveEnded(OperationLog operations) {
+    for (int i = 0; i < operations.size(); i++) {
+      if (operations.outcome(i) == Outcome.TIMED_OUT) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,141 @@
+package io.rvi.bench.internal.experiments.rate;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.RateFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RateTable;
+import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.internal.marks.SliceMarks;
+import io.rvi.bench.experiment.internal.rate.RateClimb;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.stored.plan.RateGroups;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.stats.IntervalKind;
+import io.rvi.bench.stats.Mark;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The rate that a typical cluster sustains, and the marks of a sustained rate. */
+public final class SustainedRate {
+  private static final String UNIT = "records/s";
+
+  private SustainedRate() {}
+
+  /**
+   * One cluster's limit lies between the highest rate that it held and the next that it tried.
+   *
+   * @param next null if it held them all
+   */
+  private record Limit(RateFinding.Rung held, @Nullable Integer next) {}
+
+  /** The median of the clusters' limits by cell name, for the cells that have findings. */
+  public static Map<String, Figure> medians(Plan run, Findings findings) {
+    Map<String, Figure> medians = new LinkedHashMap<>();
+    RatePlan plan = run.rate();
+    if (plan != null && Rules.of(run).groupsHighRates()) {
+      for (Cell cell : plan.cells()) {
+        List<RateFinding> found =
+            findings.rate().stream().filter(one -> one.cell().equals(cell.name())).toList();
+        if (!found.isEmpty()) {
+          medians.put(cell.name(), median(run, plan, found));
+        }
+      }
+    }
+    return medians;
+  }
+
+  /** The interval spans the held rates' lower bound to the next rates' upper bound. */
+  private static Figure median(Plan run, RatePlan plan, List<RateFinding> found) {
+    List<Limit> limits = found.stream().flatMap(one -> limit(one, plan).stream()).toList();
+    if (limits.size() < found.size()) {
+      return Figure.missing(
+          UNIT, "a repetition failed, or held no rate with enough appends for a p99");
+    }
+    LoadFigures figures = new LoadFigures(run);
+    Figure held = figures.median(limits, limit -> limit.held().rate(), UNIT);
+    double value = Objects.requireNonNull(held.value());
+    Figure median = Figure.atLeast(value, UNIT, limits.size());
+    if (limits.stream().allMatch(limit -> limit.next() != null)) {
+      Figure next = figures.median(limits, limit -> Objects.requireNonNull(limit.next()), UNIT);
+      median = new Figure(value, UNIT, held.low(), next.high(), false, limits.size(), "");
+      if (held.intervalKind() == IntervalKind.RANGE && next.intervalKind() == IntervalKind.RANGE) {
+        median = median.withIntervalKind(IntervalKind.RANGE);
+      }
+    }
+    return marked(run, median, limits.stream().map(limit -> limit.held().load()).toList());
+  }
+
+  /** Whether the sweep offered each rate too briefly to call any of them sustained. */
+  static boolean hasShortSteps(Plan run) {
+    RatePlan plan = run.rate();
+    return plan != null && plan.length().compareTo(RateGroups.STEP_MIN) < 0;
+  }
+
+  /**
+   * Adds the mark for short steps. The run went as planned, so its verdict never sees this mark.
+   */
+  static Figure limited(Plan run, Figure rate) {
+    return hasShortSteps(run) && rate.value() != null
+        ? rate.withMarks(List.of(Mark.SHORT_STEPS))
+        : rate;
+  }
+
+  /** The same for all sustained rates of a table, and the next higher ones. */
+  static RateTable limited(Plan run, RateTable table) {
+    return new RateTable(
+        table.latencyMaxMs(),
+        table.rows(),
+        table.sustained().stream()
+            .map(
+                one ->
+                    new RateTable.Sustained(
+                        one.cell(),
+                        limited(run, one.rate()),
+                        limited(run, one.next()),
+                        one.marks()))
+            .toList());
+  }
+
+  /** Marks a rate by the loads that show that it held. */
+  static Figure marked(Plan run, Figure rate, List<LoadFinding> held) {
+    return new LoadFigures(run)
+        .marked(rate, held, load -> marks(run, load))
+        .withMarks(SliceMarks.ofTrend(held));
+  }
+
+  private static Optional<Limit> limit(RateFinding found, RatePlan plan) {
+    NavigableMap<Integer, RungVerdict> verdicts = RateClimb.verdicts(found, plan);
+    Integer held = found.failure() == null ? RateClimb.highestHeld(verdicts) : null;
+    return found.rungs().stream()
+        .filter(rung -> held != null && rung.rate() == held && rung.load().p99().carried())
+        .findAny()
+        .map(rung -> new Limit(rung, verdicts.higherKey(rung.rate())));
+  }
+
+  /**
+   * The marks of a rate that held. A disturbed tail can make a rate fail, but cannot make it hold.
+   * Nor can the sender's CPU time, which at a high rate is the client's work for each append.
+   */
+  private static List<Mark> marks(Plan run, LoadFinding load) {
+    return atLimit(load, load.p50()).stream()
+        .filter(mark -> mark != Mark.SENDER_BUSY || !Rules.of(run).groupsHighRates())
+        .toList();
+  }
+
+  /** Full CPUs and a missed rate are what a search for the limit expects, so neither marks it. */
+  static List<Mark> atLimit(LoadFinding load, Percentile percentile) {
+    return load.marks(percentile).stream()
+        .filter(mark -> mark != Mark.CPU_STARVED && mark != Mark.SATURATED)
+        .toList();
+  }
+}

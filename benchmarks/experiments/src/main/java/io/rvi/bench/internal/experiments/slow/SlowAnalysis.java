@@ -1,0 +1,98 @@
+package io.rvi.bench.internal.experiments.slow;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Claims.Claim;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.cell.SlowLevels;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.analysis.StepOrder;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.judgements.CellVerdict;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+
+/** Orders the levels of slowness, and judges their trials. */
+public final class SlowAnalysis implements ExperimentAnalysis {
+  /** The name in key {@code experiment}. */
+  public static final String NAME = "slow";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<Step> steps(Plan plan, StepOrder order) {
+    SlowPlan own = plan.slow();
+    if (own != null && Rules.of(plan).pairsLoads()) {
+      return SlowSteps.paired(own, order);
+    }
+    return own == null
+        ? List.of()
+        : order.repeated(
+            own.clusters(),
+            own.cells(),
+            (cell, fork) -> {
+              List<SlowLevel> levels =
+                  order.shuffled(
+                      own.levels().stream()
+                          .filter(one -> SlowLevels.appliesTo(one, cell))
+                          .toList());
+              return levels.isEmpty() ? List.of() : List.of(new Step.SlowStep(cell, fork, levels));
+            });
+  }
+
+  @Override
+  public List<Claim> claims(RunData run) {
+    return new SlowClaims(run.plan(), run.findings()).judge();
+  }
+
+  @Override
+  public void judge(RunData run, RunVerdict verdict) {
+    for (SlowFinding found : run.findings().slow()) {
+      CellVerdict cell =
+          verdict.cell(
+              name(), found.cell(), "slow, " + found.cell() + ", cluster " + (found.fork() + 1));
+      cell.addTrial(found.failure(), found.audit());
+      List<List<Mark>> marks =
+          run.findings().slow().stream()
+              .filter(other -> other.cell().equals(found.cell()))
+              .map(SlowFinding::marks)
+              .toList();
+      cell.addMarks(found.marks().stream().filter(Mark.ofMedian(marks)::contains).toList());
+      for (SlowFinding.Level level : found.levels()) {
+        String label = level.level().label();
+        cell.part(label)
+            .addIf(
+                level.voidBecause() != null,
+                Severity.DEGRADED,
+                label + " void",
+                level.voidBecause());
+      }
+    }
+    SlowPlan plan = run.plan().slow();
+    for (Cell cell : plan == null ? List.<Cell>of() : plan.cells()) {
+      verdict
+          .cell(name(), cell.name(), "slow, " + cell.name())
+          .addIfApart(SlowRatios.wasApart(run, cell));
+    }
+    // These trials only explain the others, so a mark or a void level stays with their figures.
+    for (SlowFinding found : SlowReporter.matched(run)) {
+      String where = "slow, " + found.cell() + ", matched windows, cluster " + (found.fork() + 1);
+      verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());
+    }
+  }
+
+  @Override
+  public ExperimentReport report() {
+    return new SlowReporter();
+  }
+}

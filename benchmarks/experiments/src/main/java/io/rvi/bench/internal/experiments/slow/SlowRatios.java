@@ -1,0 +1,114 @@
+package io.rvi.bench.internal.experiments.slow;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.internal.documents.RatioTable;
+import io.rvi.bench.internal.figures.PairedRatio;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The settled median of each level, one backend over the other, from clusters that took turns. */
+public final class SlowRatios {
+  private SlowRatios() {}
+
+  static RatioTable of(RunData run) {
+    RatioTable table = new RatioTable();
+    SlowPlan plan = run.plan().slow();
+    if (plan == null) {
+      return table;
+    }
+    for (Cell cell : plan.cells()) {
+      // Ids name the other backend only, so only its first design is compared.
+      Set<String> seen = new HashSet<>();
+      for (Cell other : plan.cells()) {
+        if (Pairing.areCounterparts(cell, other)
+            && other.backend().compareTo(cell.backend()) < 0
+            && seen.add(other.backend())) {
+          plan.levels().forEach(level -> add(table, run, cell, other, level));
+        }
+      }
+    }
+    return table;
+  }
+
+  /** Whether some repetition had a cell and another backend's counterpart in different sets. */
+  public static boolean wasApart(RunData run, Cell cell) {
+    SlowPlan plan = run.plan().slow();
+    return plan != null
+        && plan.cells().stream()
+            .filter(other -> Pairing.areCounterparts(cell, other))
+            .anyMatch(other -> PairedRatio.wereApart(sets(run, cell), sets(run, other)));
+  }
+
+  private static List<PairedRatio.Series> sets(RunData run, Cell cell) {
+    return found(run, cell).stream()
+        .flatMap(
+            found ->
+                run
+                    .read(found.raw() + SlowSet.FILE, SlowSet.class)
+                    .map(own -> new PairedRatio.Series(found.fork(), own.set(), List.of()))
+                    .stream())
+        .toList();
+  }
+
+  private static void add(RatioTable table, RunData run, Cell cell, Cell other, SlowLevel level) {
+    table.add(
+        new RatioTable.Terms(
+            SlowReporter.SLOW
+                + "/"
+                + cell.name()
+                + "/"
+                + level.label()
+                + ".p50.settled.against-"
+                + other.backend(),
+            cell.name() + ", " + level.label(),
+            other.name(),
+            "Settled median append latency under a slowdown, over another backend's in the same repetition.",
+            Mark.union(marks(run, cell), marks(run, other))),
+        series(run, cell, level),
+        series(run, other, level),
+        forks ->
+            Measurement.ofTrials(SlowReporter.SLOW, cell.name(), forks)
+                .comparing(List.of(other.name()))
+                .part(level.label())
+                .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
+                .with(Basis.Trait.SPEED)
+                .under(Measurement.Condition.FAILURE_DETECTION));
+  }
+
+  private static List<SlowFinding> found(RunData run, Cell cell) {
+    return run.findings().slow().stream().filter(one -> one.cell().equals(cell.name())).toList();
+  }
+
+  private static List<Mark> marks(RunData run, Cell cell) {
+    return Mark.ofMedian(found(run, cell).stream().map(SlowFinding::marks).toList());
+  }
+
+  private static List<PairedRatio.Series> series(RunData run, Cell cell, SlowLevel level) {
+    List<PairedRatio.Series> series = new ArrayList<>();
+    for (SlowFinding found : found(run, cell)) {
+      Optional<SlowSet> set = run.read(found.raw() + SlowSet.FILE, SlowSet.class);
+      for (SlowFinding.Level made : found.levels()) {
+        if (set.isPresent() && made.level().equals(level) && made.voidBecause() == null) {
+          Long p50Ns = made.settled().p50Ns();
+          series.add(
+              new PairedRatio.Series(
+                  found.fork(),
+                  set.get().set(),
+                  List.of(p50Ns == null ? Double.POSITIVE_INFINITY : p50Ns.doubleValue())));
+        }
+      }
+    }
+    return series;
+  }
+}

@@ -1,0 +1,185 @@
+package io.rvi.bench.internal.experiments.slow;
+
+import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.SlowTable;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.SlowTables;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.samples.OperationLines;
+import io.rvi.bench.internal.stored.samples.OperationTimes;
+import io.rvi.bench.report.DerivedTables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reports the effects of slow followers, pauses and a cut link. */
+public final class SlowReporter implements ExperimentReport {
+  static final String SLOW = "slow";
+
+  /** Follows the level in the ids of figures that were measured with matched windows. */
+  static final String MATCHED = "-matched";
+
+  private static final List<String> LEGEND =
+      List.of(
+          "delay-D: one follower's links are delayed by D each way; xK: those of K"
+              + " followers. pauses-D: a follower is frozen for D in every second. link-cut:"
+              + " the leader is partitioned from one follower only.",
+          "Values are medians over clusters. settled: excluding the first detection"
+              + " timeout. acked: the lowest share of settled appends that were acknowledged."
+              + " kept: the acknowledgement rate relative to before. evictions: removals from"
+              + " the in-sync set.");
+
+  private static List<SlowTable.Row> rows(RunData run) {
+    return run.derived(SlowTable.class, SlowTables::of).rows();
+  }
+
+  /** The clusters with matched windows; none in a bundle from before rules version 5. */
+  public static List<SlowFinding> matched(RunData run) {
+    return run.stored(SLOW, SlowFinding.class);
+  }
+
+  private static List<SlowTable.Row> matchedRows(RunData run) {
+    return SlowTables.ofClusters(run.plan(), matched(run)).rows();
+  }
+
+  private static List<SlowTable.Row> counted(List<SlowTable.Row> rows) {
+    return rows.stream().filter(row -> row.trials() > 0).toList();
+  }
+
+  @Override
+  public List<DescribedFigure> figures(RunData run) {
+    List<SlowTable.Row> matched = matchedRows(run);
+    List<DescribedFigure> figures =
+        new ArrayList<>(SlowColumns.levels("").described(counted(rows(run)), row -> how(run, row)));
+    figures.addAll(
+        SlowColumns.levels(MATCHED)
+            .described(
+                counted(matched),
+                row ->
+                    how(run, row)
+                        .part(row.level().label() + MATCHED)
+                        .on(WindowSplit.matchedCell(run.plan(), row))
+                        .under("matched windows")));
+    figures.addAll(
+        WindowSplit.columns()
+            .described(
+                WindowSplit.of(run.plan(), rows(run), matched),
+                split -> how(run, split.configured())));
+    figures.addAll(SlowRatios.of(run).figures());
+    return figures;
+  }
+
+  private static Measurement how(RunData run, SlowTable.Row row) {
+    return Measurement.ofTrials(SLOW, row.cell(), row.trials())
+        .part(row.level().label())
+        .atRate(run.plan().slow(), SlowPlan::ratePerSecond)
+        .with(Basis.Trait.SPEED)
+        .under(Measurement.Condition.FAILURE_DETECTION);
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    Map<String, String> files = new TreeMap<>();
+    if (!run.findings().slow().isEmpty()) {
+      files.put(DerivedTables.SLOW, SlowColumns.levels("").csvText(rows(run)));
+      files.put(DerivedTables.SLOW_TRIALS, SlowColumns.trialsCsv(run.findings().slow()));
+    }
+    List<SlowTable.Row> matched = matchedRows(run);
+    if (!matched.isEmpty()) {
+      List<WindowSplit> splits = WindowSplit.of(run.plan(), rows(run), matched);
+      files.put("slow-matched.csv", SlowColumns.levels(MATCHED).csvText(matched));
+      files.put("slow-windows.csv", WindowSplit.columns().csvText(splits));
+    }
+    return files;
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    if (run.findings().slow().isEmpty()) {
+      return List.of();
+    }
+    List<String> notes = problems(run.findings().slow());
+    List<SlowTable.Row> rows = rows(run);
+    notes.addAll(LEGEND);
+    String caption = "Append latency and changes of role, by disturbance";
+    List<Section> sections = new ArrayList<>();
+    sections.add(SlowColumns.levels("").section("Slow followers", caption, rows, notes));
+    sections.addAll(
+        SlowRatios.of(run)
+            .sections("Slow followers in pairs", "Settled median, one backend over the other"));
+    if (!matched(run).isEmpty()) {
+      List<SlowTable.Row> matched = matchedRows(run);
+      sections.add(
+          SlowColumns.levels(MATCHED)
+              .section(
+                  "Slow followers with matched windows", caption, matched, problems(matched(run))));
+      sections.add(
+          WindowSplit.columns()
+              .section(
+                  "Protocol and windows",
+                  "What a delay added to the median, by cause",
+                  WindowSplit.of(run.plan(), rows, matched),
+                  WindowSplit.LEGEND));
+    }
+    return sections;
+  }
+
+  private static List<String> problems(List<SlowFinding> clusters) {
+    List<String> notes = new ArrayList<>();
+    for (SlowFinding one : clusters) {
+      notes.addAll(Figures.note(one.cell(), one.fork(), "FAILED", one.failure()));
+      for (SlowFinding.Level level : one.levels()) {
+        String what = level.level().label() + " void";
+        notes.addAll(Figures.note(one.cell(), one.fork(), what, level.voidBecause()));
+      }
+    }
+    return notes;
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    run.findings().slow().forEach(finding -> check(finding, finding.raw(), check));
+    for (SlowFinding finding : matched(run)) {
+      check(finding, "raw/" + RunData.place(finding.cell(), finding.fork()), check);
+    }
+  }
+
+  private static void check(SlowFinding finding, String directory, RawCheck check) {
+    if (finding.audit() != null) {
+      check.audit(directory + "slow.history", finding.audit());
+      check.file(directory + "slow.csv.gz", file -> checkLevels(file, finding));
+    }
+  }
+
+  private static List<String> checkLevels(Path file, SlowFinding finding) throws IOException {
+    List<OperationLines.Line> lines = new ArrayList<>();
+    OperationLines.read(file, lines::add);
+    List<String> complaints = new ArrayList<>();
+    for (SlowFinding.Level level : finding.levels()) {
+      SlowFinding.Times at = level.times();
+      long settledNs =
+          Math.min(at.effectiveNs() + finding.detectionMs() * 1_000_000, at.healedNs());
+      List<SlowFinding.Window> stored = List.of(level.before(), level.during(), level.settled());
+      List<SlowFinding.Window> again =
+          List.of(
+              new OperationTimes(lines::forEach, at.fromNs(), at.injectedNs()).window(),
+              new OperationTimes(lines::forEach, at.effectiveNs(), at.healedNs()).window(),
+              new OperationTimes(lines::forEach, settledNs, at.healedNs()).window());
+      if (!again.equals(stored)) {
+        String what = level.level().label() + " (before, during, settled)";
+        complaints.add("the appends of " + what + " are " + again + ", not " + stored);
+      }
+    }
+    return complaints;
+  }
+}

@@ -1,0 +1,377 @@
+package io.rvi.bench.internal.experiments.slow;
+
+import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.check.internal.Payloads;
+import io.rvi.bench.experiment.AckAudit;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.SlowFinding;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.experiment.internal.cell.SlowLevels;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.LoadedCluster;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.OpenResources;
+import io.rvi.bench.internal.trial.PairedGroup;
+import io.rvi.bench.internal.trial.PartitionPoller;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.Wiring;
+import io.rvi.bench.lab.fault.FaultKind;
+import io.rvi.bench.lab.fault.FaultSpec;
+import io.rvi.bench.lab.fault.Harm;
+import io.rvi.bench.lab.fault.Injected;
+import io.rvi.bench.lab.fault.Proof;
+import io.rvi.bench.lab.fault.Scene;
+import io.rvi.bench.load.Arrivals;
+import io.rvi.bench.load.OpenLoop;
+import io.rvi.bench.load.Operation;
+import io.rvi.bench.load.OperationLog;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLimits;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one slow-follower step: starts a fresh cluster, applies each level (a link delay, repeated
+ * pauses or a cut link) in order, checks the history and writes the raw files.
+ */
+public final class SlowRun implements PairedGroup.Member {
+  private static final String TOPIC = "slow";
+
+  /** The ISR and leader change at the pace of failure detection. Faster polling would add load. */
+  private static final long BETWEEN_LOOKS_MS = 50;
+
+  private final TrialContext context;
+  private final Step.SlowStep step;
+  private final Step place;
+  private final SlowPlan plan;
+  private final WarmUpLimits limits;
+  private final Duration detection;
+  private final List<Made> made = new ArrayList<>();
+  private List<SlowFinding.Level> levels = List.of();
+  private @Nullable AckAudit audit;
+  private @Nullable OutcomeCounts counts;
+  private @Nullable WarmUpCurve curve;
+  private final OpenResources held = new OpenResources();
+  private @Nullable Primed primed;
+  private @Nullable LoadedCluster loaded;
+  private @Nullable Scene scene;
+
+  private record Primed(
+      Cluster cluster, LogClient client, ClusterWarmUp warmUp, WarmUpLoad paced) {}
+
+  /** Prepares the step. */
+  public SlowRun(TrialContext context, Step.SlowStep step, SlowPlan plan, WarmUpLimits limits) {
+    this(context, step, step, plan, limits);
+  }
+
+  /** Prepares a step whose raw files go to the directory of {@code place}. */
+  SlowRun(
+      TrialContext context, Step.SlowStep step, Step place, SlowPlan plan, WarmUpLimits limits) {
+    this.place = place;
+    this.context = context;
+    this.step = step;
+    this.plan = plan;
+    this.limits = limits;
+    this.detection = CellSettings.failureDetection(step.cell());
+  }
+
+  /** A level that has been applied. Its latencies are computed after the load has ended. */
+  private record Made(
+      SlowLevel level,
+      String what,
+      Proof proof,
+      SlowFinding.Times times,
+      SlowFinding.Roles rolesBefore,
+      SlowFinding.Roles rolesDuring) {
+    SlowFinding.Level with(OperationLog operations, long detectionNs) {
+      long settledNs = Math.min(times.effectiveNs() + detectionNs, times.healedNs());
+      return new SlowFinding.Level(
+          level,
+          what,
+          proof.evidence(),
+          proof.landed() ? null : "did not land",
+          times,
+          rolesBefore,
+          rolesDuring,
+          SlowTiming.window(operations, times.fromNs(), times.injectedNs()),
+          SlowTiming.window(operations, times.effectiveNs(), times.healedNs()),
+          SlowTiming.window(operations, settledNs, times.healedNs()));
+    }
+  }
+
+  /**
+   * Runs several steps on clusters that are up at the same time. Each level is applied to one
+   * cluster after another while the others are idle, so that all see similar host conditions.
+   */
+  public static List<SlowFinding> run(List<SlowRun> runs, MemoryBudget memory, Random order)
+      throws InterruptedException {
+    List<SlowLevel> levels =
+        runs.stream().flatMap(run -> run.step.levels().stream()).distinct().toList();
+    Map<SlowRun, String> failures =
+        PairedGroup.runInTurn(
+            memory.split(
+                runs,
+                run -> MemoryBudget.Need.of(run.spec(), run.step.cell()),
+                List.of(run -> run.step.cell().replicas())),
+            order,
+            number ->
+                together -> {
+                  together.each(run -> run.prime(new SlowSet(number)));
+                  together.each(SlowRun::startLoad);
+                  for (SlowLevel level : levels) {
+                    together.shuffled(run -> run.takeTurn(level));
+                  }
+                });
+    return runs.stream().map(run -> run.finding(failures.get(run))).toList();
+  }
+
+  private SlowFinding finding(@Nullable String failure) {
+    return new SlowFinding(
+        step.cell().name(),
+        step.fork(),
+        context.seed(),
+        detection.toMillis(),
+        levels,
+        audit,
+        counts,
+        failure,
+        curve);
+  }
+
+  private ClusterSpec spec() {
+    return context.steadySpec(step.cell()).withWiring(Wiring.PROXIED);
+  }
+
+  /** Warms up on another topic, because the history must hold every record of the measured one. */
+  private void prime(SlowSet set)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Files.writeString(context.raw().file(place, SlowSet.FILE), RunFiles.write(set));
+    Cluster cluster = held.add(context.lab().start(spec()));
+    Cell cell = step.cell();
+    // One client for both loads: a new connection would deoptimize the nodes' network code.
+    LogClient client = cluster.connect("load", Map.of());
+    Topics.create(client, TOPIC, cell.replicas());
+    Topics.createBeside(cluster, client, LoadTrial.TOPIC, cell.replicas(), TOPIC);
+    ReplicatedLog log = client.open(LoadTrial.TOPIC, 0);
+    Payloads payloads = new Payloads(cell.recordBytes(), context.seed());
+    Operation append = index -> log.append(payloads.stamped(index));
+    Duration deadline = CellSettings.deadline(cell);
+    WarmUpLoad paced =
+        WarmUpLoad.openLoop(append, new Arrivals.Constant(plan.ratePerSecond()), deadline);
+    ClusterWarmUp warmUp = new ClusterWarmUp(cluster, limits, List.of(log));
+    warmUp.prepare(paced, WarmUpLoad.closedLoop(append, deadline));
+    primed = new Primed(cluster, client, warmUp, paced);
+  }
+
+  private void startLoad() throws TrialException, IOException, InterruptedException {
+    Primed own = Objects.requireNonNull(primed);
+    curve = own.warmUp().apply(own.paced());
+    Duration length = limits.min().plus(lengthMax(step.levels()));
+    LoadedCluster running =
+        held.add(
+            new LoadedCluster(
+                own.cluster(),
+                own.client(),
+                step.cell(),
+                TOPIC,
+                new CheckedLoad.Schedule(plan.ratePerSecond(), length),
+                context.raw().file(place, "slow.history")));
+    loaded = running;
+    scene = running.scene(context.seed());
+    Thread.sleep(limits.min().toMillis());
+    running.hold();
+  }
+
+  private void takeTurn(SlowLevel level)
+      throws TrialException, StartException, InterruptedException {
+    if (step.levels().contains(level)) {
+      LoadedCluster running = Objects.requireNonNull(loaded);
+      running.release();
+      made.add(make(level, running, Objects.requireNonNull(scene)));
+      running.hold();
+    }
+  }
+
+  /** Evaluates the levels that were applied, even after a failure. */
+  @Override
+  public void close() throws StartException, IOException, InterruptedException {
+    try {
+      if (loaded != null) {
+        conclude(loaded.end());
+      }
+    } finally {
+      held.close();
+    }
+  }
+
+  private Made make(SlowLevel level, LoadedCluster loaded, Scene scene)
+      throws TrialException, StartException, InterruptedException {
+    loaded.awaitLevel("before " + level.label());
+    OpenLoop loop = loaded.loop();
+    // Acknowledgements arrive in order, so after this one no backlog from the last level remains.
+    LoadedCluster.awaitAck(
+        loop, loop.elapsedNs(), "no append was acknowledged before " + level.label());
+    RoleCount roles = new RoleCount();
+    try (PartitionPoller looks =
+        PartitionPoller.start(
+            loaded.cluster(),
+            TOPIC,
+            BETWEEN_LOOKS_MS,
+            loop::elapsedNs,
+            (partition, nowNs) -> {
+              roles.look(partition);
+              return true;
+            })) {
+      long fromNs = loop.elapsedNs();
+      Thread.sleep(SlowLevels.before(plan).toMillis());
+      LoadedCluster.awaitAck(loop, fromNs, "no append was acknowledged before " + level.label());
+      SlowFinding.Roles before = roles.take(looks.lookEveryMaxNs());
+      long injectedNs = loop.elapsedNs();
+      loaded.faultBegins();
+      Done done = hold(level, loaded, scene, injectedNs);
+      SlowFinding.Roles during = roles.take(looks.lookEveryMaxNs());
+      loaded.awaitLevel("after " + level.label());
+      SlowFinding.Times times =
+          new SlowFinding.Times(
+              fromNs, injectedNs, done.effectiveNs(), done.healedNs(), loop.elapsedNs());
+      return new Made(level, done.what(), done.proof(), times, before, during);
+    }
+  }
+
+  /** The description, evidence and times of an injected fault. */
+  private record Done(String what, Proof proof, long effectiveNs, long healedNs) {}
+
+  private Done hold(SlowLevel level, LoadedCluster loaded, Scene scene, long injectedNs)
+      throws StartException, InterruptedException {
+    OpenLoop loop = loaded.loop();
+    long untilNs = injectedNs + SlowLevels.length(plan, level).toNanos();
+    try {
+      if (level.kind() == SlowLevel.Kind.PAUSES) {
+        return pauseAgainAndAgain(level, loaded, scene, untilNs);
+      }
+      Injected injected = inject(level, scene);
+      long effectiveNs = loop.elapsedNs();
+      sleepUntil(loop, untilNs);
+      Proof proof = injected.landed();
+      long healedNs = loop.elapsedNs();
+      injected.heal();
+      return new Done(injected.what(), proof, effectiveNs, healedNs);
+    } catch (LabException e) {
+      long nowNs = loop.elapsedNs();
+      Proof none = new Proof(false, "could not be done: " + e.getMessage());
+      return new Done(level.label(), none, nowNs, nowNs);
+    }
+  }
+
+  /** Pauses the same followers repeatedly until the level ends. */
+  private static Done pauseAgainAndAgain(
+      SlowLevel level, LoadedCluster loaded, Scene scene, long untilNs)
+      throws StartException, InterruptedException {
+    OpenLoop loop = loaded.loop();
+    List<NodeId> victims = pickFollowers(level.followers(), scene);
+    long beganNs = loop.elapsedNs();
+    int pauses = 0;
+    boolean landed = true;
+    do {
+      Injected pause = Harm.pause(loaded.cluster(), victims);
+      Thread.sleep(level.millis());
+      landed &= pause.landed().landed();
+      pause.heal();
+      pauses++;
+      sleepUntil(loop, Math.min(untilNs, beganNs + pauses * SlowLevels.PAUSE_EVERY_NS));
+    } while (loop.elapsedNs() < untilNs);
+    Proof proof =
+        new Proof(landed, pauses + " times in the stopped state" + (landed ? "" : ", or not"));
+    return new Done("pauses " + victims, proof, beganNs, loop.elapsedNs());
+  }
+
+  private static void sleepUntil(OpenLoop loop, long untilNs) throws InterruptedException {
+    long leftMs = (untilNs - loop.elapsedNs()) / 1_000_000;
+    if (leftMs > 0) {
+      Thread.sleep(leftMs);
+    }
+  }
+
+  private void conclude(LoadedCluster.Ended ended) throws IOException {
+    audit = ended.audit();
+    counts = ended.load().counts();
+    levels =
+        made.stream()
+            .map(level -> level.with(ended.load().operations(), detection.toNanos()))
+            .toList();
+    List<Long> eventsNs = made.stream().map(level -> level.times().injectedNs()).toList();
+    ended.files().write(context.raw(), place, "slow", eventsNs);
+  }
+
+  /**
+   * Injects a level that lasts until it is healed, which is any kind except pauses.
+   *
+   * @throws LabException if the cluster's current state does not allow it
+   */
+  private static Injected inject(SlowLevel level, Scene scene) {
+    int followers = level.followers();
+    String aim = followers == 1 ? "follower" : "follower(" + followers + ")";
+    FaultSpec spec =
+        switch (level.kind()) {
+          case DELAY ->
+              new FaultSpec("slow-link", Map.of("aim", aim, "delay", level.millis() + "ms"));
+          case LINK_CUT -> new FaultSpec("cut", Map.of("aim", "leader", "to", aim));
+          case PAUSES -> throw new IllegalStateException("pauses are several faults, not one");
+        };
+    return FaultKind.fault(spec).inject(scene);
+  }
+
+  /**
+   * Picks random followers to pause.
+   *
+   * @throws LabException if there is no leader or there are too few followers
+   */
+  private static List<NodeId> pickFollowers(int followers, Scene scene) {
+    NodeId leader =
+        scene
+            .cluster()
+            .leader(scene.topic(), scene.partition())
+            .orElseThrow(() -> new LabException("no leader"));
+    List<NodeId> picked = new ArrayList<>(scene.running());
+    picked.remove(leader);
+    if (picked.size() < followers) {
+      throw new LabException("not so many followers: " + picked);
+    }
+    while (picked.size() > followers) {
+      picked.remove(scene.random().nextInt(picked.size()));
+    }
+    return picked;
+  }
+
+  /** An upper bound on the time that these levels take in sequence on one cluster. */
+  private Duration lengthMax(List<SlowLevel> some) {
+    // Each level waits twice for the replicas to catch up, and once for an acknowledgement.
+    Duration waits = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(LoadedCluster.SERVING_MAX);
+    return some.stream()
+        .map(level -> SlowLevels.before(plan).plus(SlowLevels.length(plan, level)).plus(waits))
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+}

@@ -1,0 +1,48 @@
+package io.rvi.bench.internal.experiments.slow;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SlowLevel;
+import io.rvi.bench.experiment.SlowPlan;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.cell.SlowLevels;
+import io.rvi.bench.internal.analysis.StepOrder;
+import io.rvi.bench.internal.stored.plan.Rules;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The steps of a repetition, which run as one paired trial. */
+public final class SlowSteps {
+  private SlowSteps() {}
+
+  /** A step with the given levels that apply to the cell, in their order. */
+  public static Step.SlowStep step(Cell cell, int fork, List<SlowLevel> levels) {
+    return new Step.SlowStep(
+        cell, fork, levels.stream().filter(one -> SlowLevels.appliesTo(one, cell)).toList());
+  }
+
+  /** The cells of a repetition have their levels in the same order. */
+  static List<Step> paired(SlowPlan slow, StepOrder order) {
+    List<Step> steps = new ArrayList<>();
+    for (int fork = 0; fork < slow.clusters(); fork++) {
+      List<SlowLevel> levels = order.shuffled(slow.levels());
+      for (Cell cell : order.shuffled(slow.cells())) {
+        Step.SlowStep step = step(cell, fork, levels);
+        if (!step.levels().isEmpty()) {
+          steps.add(step);
+        }
+      }
+    }
+    return steps;
+  }
+
+  /** The steps whose clusters take turns with that of {@code own}, itself included. */
+  public static List<Step.SlowStep> together(Plan plan, Step.SlowStep own) {
+    return !Rules.of(plan).pairsLoads() || !plan.steps().contains(own)
+        ? List.of(own)
+        : plan.steps().stream()
+            .filter(one -> one instanceof Step.SlowStep && one.fork() == own.fork())
+            .map(Step.SlowStep.class::cast)
+            .toList();
+  }
+}

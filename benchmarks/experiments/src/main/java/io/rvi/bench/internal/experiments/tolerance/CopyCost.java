@@ -1,0 +1,81 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.plan.Predictions;
+import io.rvi.bench.model.Cost;
+import io.rvi.bench.model.Tolerance;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The copies that each protocol stores and sends to survive crashes. All of it is theory. */
+final class CopyCost {
+  /** The highest number of crashes in the table of costs. */
+  private static final int CRASHES_MAX = 3;
+
+  /** The metric, under {@code cost}, of the copies that a healthy cluster waits for. */
+  static final String AT_ACK = "copies.acknowledged";
+
+  private static final String STORED = "Copies of each record that are stored, in theory.";
+  private static final String SENT = "Copies of each record that the leader sends, in theory.";
+
+  private CopyCost() {}
+
+  static List<DescribedFigure> figures(Plan plan) {
+    List<DescribedFigure> figures = new ArrayList<>();
+    for (Cell cell : plan.cells().stream().filter(Cell::declaresProtocol).toList()) {
+      int losses =
+          (Replication.of(cell) == Replication.IN_SYNC_SET
+                  ? Tolerance.ofInSyncSet(cell.replicas(), 1)
+                  : Tolerance.ofMajority(cell.replicas()))
+              .permanentLossFull();
+      figures.add(theory(cell.name(), "copies.stored", cell.replicas(), "bytes/byte", STORED));
+      figures.add(theory(cell.name(), "copies.sent", cell.replicas() - 1.0, "bytes/byte", SENT));
+      figures.add(
+          theory(
+              cell.name(),
+              AT_ACK,
+              Replication.of(cell) == Replication.IN_SYNC_SET
+                  ? cell.replicas()
+                  : Predictions.smallestAckSet(cell),
+              "copies",
+              "Copies that a record is certain to have when a healthy cluster acknowledges it, in theory."));
+      figures.add(
+          theory(
+              cell.name(),
+              "permanent-loss-full.theory",
+              losses,
+              "losses",
+              "Disks that can be lost without losing a fully replicated record, in theory."));
+    }
+    for (int crashes = 1; crashes <= CRASHES_MAX; crashes++) {
+      figures.addAll(figures("in-sync-w" + crashes, Cost.ofInSyncSet(crashes)));
+      figures.addAll(figures("majority-w" + crashes, Cost.ofMajority(crashes)));
+    }
+    return figures;
+  }
+
+  private static List<DescribedFigure> figures(String cell, Cost cost) {
+    return List.of(
+        theory(
+            cell,
+            "replicas",
+            cost.replicas(),
+            "replicas",
+            "Replicas that the protocol needs to survive this many crashes."),
+        theory(cell, "copies.stored", cost.replicas(), "bytes/byte", STORED),
+        theory(cell, "copies.sent", cost.egressCopies(), "bytes/byte", SENT));
+  }
+
+  private static DescribedFigure theory(
+      String cell, String metric, double value, String unit, String meaning) {
+    Figure figure = Figure.of(value, unit, 0).withRemark("theory, not measured");
+    return Measurement.ofTrials(ToleranceFigures.NAME, cell, 0)
+        .theory(Figures.cite("cost/" + cell + "/" + metric, figure), meaning);
+  }
+}

@@ -1,0 +1,22 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.experiment.CrashFinding;
+
+/** Names the raw files of crash trials. */
+public final class CrashFiles {
+  private CrashFiles() {}
+
+  /** The base name of the raw files of a finding's trial, by its index in {@code allTrials}. */
+  public static String baseName(boolean isColocated, CrashFinding finding, int trial) {
+    boolean isLast = trial == finding.allTrials().size() - 1;
+    return isLast ? baseName(isColocated) : trialName(isColocated, trial + 1);
+  }
+
+  public static String baseName(boolean isColocated) {
+    return isColocated ? "colocated" : "crash";
+  }
+
+  public static String trialName(boolean isColocated, int number) {
+    return baseName(isColocated) + "-trial" + number;
+  }
+}

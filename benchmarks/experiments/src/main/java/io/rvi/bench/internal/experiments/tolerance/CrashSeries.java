@@ -1,0 +1,151 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.api.NodeId;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.CrashVariant;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.TrialException;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The crash trials of one repetition, each on a fresh cluster, and their raw files. */
+public final class CrashSeries {
+
+  private final TrialContext context;
+  private final Shape shape;
+  private final int fork;
+  private final boolean isColocated;
+  private final int restoredLeaders;
+  private final Cell cell;
+  private final RepeatedCrashes trials;
+
+  /** Further work on the cluster of the last trial, whose nodes are all running. */
+  interface FollowUp {
+    void run(Cluster cluster)
+        throws StartException, TrialException, IOException, InterruptedException;
+  }
+
+  CrashSeries(
+      TrialContext context,
+      Shape shape,
+      Cell cell,
+      int fork,
+      boolean isColocated,
+      int restoredLeaders) {
+    this.context = context;
+    this.shape = shape;
+    this.cell = cell;
+    this.fork = fork;
+    this.isColocated = isColocated;
+    this.restoredLeaders = restoredLeaders;
+    this.trials = new RepeatedCrashes(Machines.theory(cell, isColocated));
+  }
+
+  /** Runs trials until the count is settled or undecided. */
+  void run(UnaryOperator<ClusterSpec> tuning, FollowUp followUp)
+      throws StartException, TrialException, IOException, InterruptedException {
+    try {
+      while (!trials.isOver()) {
+        runOnFreshCluster(tuning.apply(context.spec(cell).startingOften()), followUp);
+      }
+    } finally {
+      giveLastTrialTheBaseName();
+    }
+  }
+
+  private void runOnFreshCluster(ClusterSpec spec, FollowUp followUp)
+      throws StartException, TrialException, IOException, InterruptedException {
+    String name = CrashFiles.trialName(isColocated, trials.size() + 1);
+    try (Cluster cluster = context.lab().start(spec)) {
+      try {
+        runTrial(cluster, name);
+      } catch (TrialException | StartException e) {
+        keepLogsAfter(e, cluster, name);
+        throw e;
+      }
+      if (trials.isLatestUnexpected()) {
+        keepLogs(cluster, name);
+      }
+      if (trials.isOver()) {
+        followUp.run(cluster);
+      }
+    }
+  }
+
+  /** Readers of a bundle expect the finding's own files under these names. */
+  private void giveLastTrialTheBaseName() throws IOException {
+    String prefix = CrashFiles.trialName(isColocated, trials.size()) + ".";
+    try (Stream<Path> files =
+        Files.list(Objects.requireNonNull(file(prefix + "history").getParent()))) {
+      for (Path file : files.toList()) {
+        String name = file.getFileName().toString();
+        if (name.startsWith(prefix)) {
+          String extension = name.substring(prefix.length());
+          Files.move(file, file(CrashFiles.baseName(isColocated) + "." + extension));
+        }
+      }
+    }
+  }
+
+  /** What the finished trials show; null if there is none. */
+  @Nullable CrashFinding finding() {
+    return trials.size() == 0 ? null : trials.finding();
+  }
+
+  private void runTrial(Cluster cluster, String name)
+      throws StartException, TrialException, IOException, InterruptedException {
+    Shape own = Loads.withRate(shape, trials.rate(shape.ratePerSecond()));
+    Machines machines = new Machines(cluster, isColocated);
+    CrashVariant variant = Variants.crash(fork, cell);
+    CrashTrial.Result result =
+        new CrashTrial(machines, cell, own, variant, context.seed(), restoredLeaders)
+            .run(file(name + ".history"));
+    trials.add(result.finding());
+    Step step = new Step.CellStep(cell, fork);
+    result.load().files().write(context.raw(), step, name, killsNs(result.finding()));
+  }
+
+  private void keepLogsAfter(Exception failure, Cluster cluster, String name) {
+    try {
+      keepLogs(cluster, name);
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  private void keepLogs(Cluster cluster, String name) throws IOException {
+    for (NodeId node : cluster.nodes()) {
+      Optional<String> log = cluster.logTail(node);
+      if (log.isPresent()) {
+        Files.writeString(file(name + "." + node + ".log"), Fleet.redact(log.get()));
+      }
+    }
+  }
+
+  private Path file(String name) throws IOException {
+    return context.raw().file(new Step.CellStep(cell, fork), name);
+  }
+
+  /** When replicas were killed, in nanoseconds since the start of the load. */
+  private static List<Long> killsNs(CrashFinding found) {
+    Stream<Long> alone = found.allKills().stream().map(CrashFinding.Kill::atMs);
+    Stream<Long> together =
+        Stream.ofNullable(found.crowds()).flatMap(List::stream).map(CrashFinding.Crowd::atMs);
+    return Stream.concat(alone, together).map(atMs -> atMs * 1_000_000).toList();
+  }
+}

@@ -1,0 +1,97 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LossFinding;
+import io.rvi.bench.experiment.LossFinding.Revival;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Whether service returns after as many disk losses as the records survive. */
+public enum DiskRecovery {
+  /** After L_full losses. */
+  IN_SYNC(
+      "permanent-loss-full",
+      "all replicas but one lost their disks while in sync, and restarted empty",
+      "acknowledged appends and served every record again"),
+  /** After L losses. */
+  WORST_CASE(
+      "permanent-loss",
+      "all replicas crashed, as many as the worst case tolerates lost their disks, and only the others restarted",
+      "served every record again");
+
+  private final String metric;
+  private final String scenario;
+  private final String success;
+
+  DiskRecovery(String metric, String scenario, String success) {
+    this.metric = metric;
+    this.scenario = scenario;
+    this.success = success;
+  }
+
+  /** One trial's outcome in words. */
+  public static String outcome(Revival revival) {
+    if (revival.lost() > 0) {
+      return "records lost";
+    }
+    return revival.served() ? "serves again" : "stays offline";
+  }
+
+  /** The metric of the trials in which service returned. */
+  String served() {
+    return metric + ".served";
+  }
+
+  /** The metric of the trials that tried it. */
+  String tried() {
+    return metric + ".restarts";
+  }
+
+  /** The metric of the records that the restarted cluster lacked. */
+  String lost() {
+    return metric + ".lost";
+  }
+
+  List<Revival> trials(RunData run, Cell cell) {
+    return CellFilter.found(run.findings(), cell, CellFinding::loss).stream()
+        .flatMap(this::revival)
+        .toList();
+  }
+
+  private Stream<Revival> revival(LossFinding loss) {
+    return Stream.ofNullable(this == IN_SYNC ? loss.replaced() : loss.revived());
+  }
+
+  /** None if no trial tried it. */
+  List<DescribedFigure> figures(RunData run, Cell cell) {
+    List<Revival> trials = trials(run, cell);
+    if (trials.isEmpty()) {
+      return List.of();
+    }
+    Measurement how =
+        Measurement.ofTrials(ToleranceFigures.NAME, cell.name(), trials.size())
+            .under(
+                Measurement.Condition.FAILURE_DETECTION,
+                Measurement.Condition.SERVICE_KEPT_RUNNING);
+    String id = ToleranceFigures.NAME + "/" + cell.name() + "/";
+    long served = trials.stream().filter(one -> one.served() && one.lost() == 0).count();
+    long lost = trials.stream().mapToLong(Revival::lost).sum();
+    return List.of(
+        how.total(
+            Figures.cite(id + tried(), Figure.of(trials.size(), "trials", 1)),
+            "Trials in which " + scenario + "."),
+        how.total(
+            Figures.cite(id + served(), Figure.of((double) served, "trials", 1)),
+            "Trials in which the cluster " + success + " after " + scenario + "."),
+        how.total(
+            Figures.cite(id + lost(), Figure.of((double) lost, "records", 1)),
+            "Acknowledged records missing from the log that was served after " + scenario + "."));
+  }
+}

@@ -1,0 +1,48 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.samples.OperationTimes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Committed records over the time of each cell's first crash trial. */
+final class Timeline {
+  private static final int INTERVAL_MS = 100;
+  private static final int INTERVALS_MAX = 600;
+
+  private Timeline() {}
+
+  static List<DescribedFigure> figures(RunData run, CellFinding finding) throws IOException {
+    String path = RawCheck.directory(finding.cell(), 0) + "crash.csv.gz";
+    if (finding.fork() != 0 || !run.has(path)) {
+      return List.of();
+    }
+    int[] acked = new int[INTERVALS_MAX];
+    int last = -1;
+    for (long ackNs : OperationTimes.acksNs(run.path(path))) {
+      long interval = ackNs / (INTERVAL_MS * 1_000_000L);
+      if (interval < INTERVALS_MAX) {
+        last = (int) interval;
+        acked[last]++;
+      }
+    }
+    List<DescribedFigure> figures = new ArrayList<>();
+    Measurement how = ToleranceFigures.crashes(finding.cell(), 1);
+    for (int i = 0; i <= last; i++) {
+      String id = String.format(Locale.ROOT, "timeline/%s/f00.acked.%03d", finding.cell(), i);
+      figures.add(
+          how.statistic(
+              Figures.cite(id, Figure.of(acked[i], "records in " + INTERVAL_MS + " ms", 1)),
+              "Records acknowledged in one interval of the first crash trial."));
+    }
+    return figures;
+  }
+}

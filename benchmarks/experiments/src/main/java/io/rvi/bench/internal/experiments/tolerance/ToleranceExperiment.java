@@ -1,0 +1,304 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.config.ExperimentChoice;
+import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.Task;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.Predictions;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.internal.trial.Estimates;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Feature;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Counts the crashes and disk losses that each cell of the grid tolerates. */
+public final class ToleranceExperiment implements Experiment {
+  /** The value of {@code minInSync} that leaves it to the backend's own key. */
+  public static final String AS_SET = "as-set";
+
+  public static final Setting<Boolean> CRASHES =
+      Setting.of(
+          "crashes",
+          SettingType.BOOLEAN,
+          "true",
+          "Whether to kill replicas to count the crashes survived.");
+
+  public static final Setting<List<String>> MIN_IN_SYNC =
+      new Setting<>(
+          "minInSync",
+          KeyChecks.listOf(SettingType.NAME),
+          AS_SET,
+          "The values of min.insync.replicas that the tolerance experiment measures: numbers,"
+              + " majority, or as-set for the backend's own value. The slow, rate and durability"
+              + " experiments measure these values as well as the backend's own. So does the"
+              + " outage experiment, at the replica counts in outageReplicas.",
+          ToleranceExperiment::validateMinInSync);
+
+  public static final Setting<Integer> LOSS_RECORDS =
+      KeyChecks.range(
+          "lossRecords",
+          50,
+          0,
+          10_000,
+          "The number of records that a disk-loss trial writes to each topic. 0 skips these"
+              + " trials.");
+
+  private static final String NONE = "none";
+  private static final String EVERY = "every";
+
+  public static final Setting<List<String>> COLOCATED =
+      new Setting<>(
+          "colocatedReplicas",
+          KeyChecks.listOf(SettingType.NAME),
+          "3",
+          "The replica counts at which crashes are also measured with ZooKeeper on the replicas'"
+              + " machines. Give numbers, every or none.",
+          ToleranceExperiment::validateColocated);
+
+  private static final double PREVIEW_RATE_PER_SECOND_MAX = 50;
+
+  /** A kill after which writes resume, with the load around it. */
+  private static final double KILL_S = 1.2;
+
+  /** Appends of a loss trial, its kills, and the disks read after each. */
+  private static final double LOSS_S = 2.5;
+
+  /** Two kills are detected, and a stop is watched for five detection times. */
+  private static final int DETECTIONS_PER_TRIAL = 7;
+
+  @Override
+  public String name() {
+    return ToleranceAnalysis.NAME;
+  }
+
+  @Override
+  public String summary() {
+    return "crashes and disk losses";
+  }
+
+  @Override
+  public Set<String> benchmarks() {
+    return Set.of("FailuresTolerated");
+  }
+
+  @Override
+  public List<Setting<?>> keys() {
+    return List.of(CRASHES, MIN_IN_SYNC, LOSS_RECORDS, COLOCATED);
+  }
+
+  @Override
+  public Set<String> borrowedKeys() {
+    return Set.of(OneJvm.KEY.key());
+  }
+
+  private static String validateColocated(List<String> values) {
+    boolean areKnown =
+        values.equals(List.of(NONE))
+            || values.equals(List.of(EVERY))
+            || values.stream().allMatch(text -> text.matches("[1-9]"));
+    return areKnown
+        ? KeyChecks.validateList(values)
+        : "must be numbers from 1 to 9, every, or none";
+  }
+
+  @Override
+  public void check(RunConfig config) {
+    KeyChecks.requireAmongReplicas(config, COLOCATED, colocatedReplicas(config));
+  }
+
+  private static List<Integer> colocatedReplicas(RunConfig config) {
+    List<String> values = config.value(COLOCATED);
+    return values.contains(EVERY)
+        ? config.grid().replicas()
+        : values.stream().filter(text -> !text.equals(NONE)).map(Integer::valueOf).toList();
+  }
+
+  private static String validateMinInSync(List<String> values) {
+    boolean areKnown =
+        values.equals(List.of(AS_SET))
+            || values.stream()
+                .allMatch(text -> text.equals(ExperimentChoice.MAJORITY) || text.matches("[1-9]"));
+    return areKnown
+        ? KeyChecks.validateList(values)
+        : "must be numbers from 1 to 9, majority, or as-set";
+  }
+
+  @Override
+  public void plan(PlanDraft draft) {
+    RunConfig config = draft.config();
+    for (Grid.Point point : draft.points()) {
+      if (config.load().crashes() && isLeftToTheory(config, point)) {
+        draft.grid(point, draft.variants(point));
+      } else if (config.load().crashes()) {
+        List<Cell> cells =
+            draft.variants(point).stream()
+                .map(cell -> Repetitions.withCrashes(cell, true))
+                .toList();
+        draft.grid(point, cells);
+        if (!Variants.killsInTurn(cells.get(0))) {
+          draft.skips(
+              point.backend(), "crashes in turn above 3 replicas", Feature.FIXED_MEMBERSHIP);
+        }
+        if (config.experiments().lossRecords() > 0
+            && !draft.skips(point.backend(), "disk losses", BackendSupport::lacksOfflineReading)
+            && !cells.get(0).declaresProtocol()) {
+          draft.note(point.backend() + " skips disk losses: they need a declared protocol");
+        }
+        if (colocatedReplicas(config).contains(point.replicas())
+            && point.flush() == config.grid().mainFlush()) {
+          cells.forEach(cell -> planColocated(draft, cell));
+        }
+      }
+    }
+  }
+
+  /**
+   * A crash leaves the page cache intact, so fsync changes no count. The default preview saves
+   * those trials, unless the user has asked for the flush class.
+   */
+  private static boolean isLeftToTheory(RunConfig config, Grid.Point point) {
+    return point.flush() != config.grid().mainFlush()
+        && config.value(OneJvm.KEY)
+        && !config.origin(CommonSettings.FLUSH).isUsers();
+  }
+
+  /** Its only trials without a step are the co-located ones. */
+  @Override
+  public int coordinators(Trial trial) {
+    return trial.step() == null ? Colocation.servers(trial.cells().get(0).replicas()) : 1;
+  }
+
+  private static void planColocated(PlanDraft draft, Cell cell) {
+    RunConfig config = draft.config();
+    if (cell.has(Cell.Trait.CONTROLLERS)) {
+      draft.note(cell.backend() + " skips machine failures: rvi does not kill its controllers");
+    }
+    if (!cell.declaration().zooKeeper()) {
+      return;
+    }
+    if (!config.ownsZooKeeper()) {
+      draft.note(
+          cell.backend() + " skips machine failures: an external ZooKeeper cannot be co-located");
+      return;
+    }
+    Shape shape =
+        new Shape(
+            crashRate(config.load().ratePerSecond(), config.value(OneJvm.KEY)),
+            Duration.ZERO,
+            Duration.ZERO,
+            Duration.ZERO,
+            config.load().resumeMax(),
+            0);
+    int servers = Colocation.servers(cell.replicas());
+    double seconds =
+        Estimates.start(cell, servers)
+            + 2 * Estimates.READ_BACK_S
+            + crash(shape, cell, Colocation.theory(cell))
+            + Estimates.SERVER_S * servers;
+    for (int fork = 0; fork < config.repetitions(); fork++) {
+      draft.trial(
+          cell,
+          fork,
+          extra ->
+              new Task(
+                      Colocation.machines(cell),
+                      seconds,
+                      trial -> TrialLines.of(new ColocatedTrial(trial, shape, extra).run()))
+                  .early());
+    }
+  }
+
+  @Override
+  public Optional<Task> task(Plan plan, Step step) {
+    if (!(step instanceof Step.CellStep planned)) {
+      return Optional.empty();
+    }
+    Step.CellStep own = Repetitions.of(plan).step(planned);
+    Shape shape =
+        Loads.withRate(
+            Repetitions.of(plan).shape(planned),
+            crashRate(plan.shape().ratePerSecond(), Pairing.isInOneJvm(plan)));
+    Cell cell = own.cell();
+    if (Pairing.haltsNodes(plan)) {
+      // The plan lists a step for each cell, but the first cell's step does the work of all.
+      List<Cell> cells = CellFilter.cells(plan, step);
+      return Optional.of(new HaltedCrashes(shape, cells, own.fork()).task())
+          .filter(task -> cells.indexOf(cell) == 0);
+    }
+    LossSteps steps = LossSteps.of(plan, own.fork());
+    return Optional.of(
+        new Task(
+            "",
+            cell.crashes() ? seconds(shape, cell, own.fork(), steps) : 0,
+            trial -> TrialLines.of(new CellTrial(trial, shape, cell, own.fork(), steps).run())));
+  }
+
+  private static double seconds(Shape shape, Cell cell, int fork, LossSteps steps) {
+    return Estimates.start(cell, 1)
+        + 2 * Estimates.READ_BACK_S
+        + crash(shape, cell, Predictions.tolerance(cell).writesResume())
+        + (RestoredCrash.precedes(Variants.crash(fork, cell), cell)
+            ? 2 * KILL_S + Estimates.restart(cell)
+            : 0)
+        + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, steps) : 0);
+  }
+
+  /** A rate that suits warm nodes in one JVM would overload cold processes, or many clusters. */
+  private static double crashRate(double ratePerSecond, boolean isForOneJvm) {
+    return isForOneJvm ? Math.min(ratePerSecond, PREVIEW_RATE_PER_SECOND_MAX) : ratePerSecond;
+  }
+
+  private static double crash(Shape shape, Cell cell, int writesResume) {
+    return KILL_S * cell.replicas()
+        + stop(shape, cell, writesResume)
+        + DETECTIONS_PER_TRIAL * Estimates.extraDetection(cell)
+        + Estimates.server(cell) * cell.replicas();
+  }
+
+  private static double stop(Shape shape, Cell cell, int writesResume) {
+    return writesResume < cell.replicas() - 1 ? Estimates.seconds(shape.resumeMax()) : 0;
+  }
+
+  private static double loss(Shape shape, Cell cell, LossSteps steps) {
+    boolean starts = steps.revives(cell) || Variants.triesLeftBehind(steps.variant());
+    // Restarted replicas wait for those that acknowledged and are still down.
+    boolean waits =
+        steps.revives(cell)
+            ? Predictions.tolerance(cell).permanentLoss() > 0
+            : starts && Predictions.smallestAckSet(cell) < cell.replicas();
+    return LOSS_S
+        + (waits ? Estimates.seconds(CellSettings.recoveryWait(cell)) : 0)
+        + (starts
+            ? Estimates.server(cell) * cell.replicas() + Estimates.seconds(shape.resumeMax()) / 2
+            : 0)
+        + (steps.replacesDisks(cell) ? replacement(shape, cell) : 0);
+  }
+
+  /** A majority stops, which takes a window of evidence. */
+  private static double replacement(Shape shape, Cell cell) {
+    return Estimates.start(cell, 1)
+        + Estimates.restart(cell)
+        + 2 * Estimates.READ_BACK_S
+        + (Replication.of(cell) == Replication.MAJORITY ? Estimates.seconds(shape.resumeMax()) : 0);
+  }
+}

@@ -1,0 +1,165 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.check.Checker;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.LossFinding;
+import io.rvi.bench.experiment.ToleranceTable;
+import io.rvi.bench.internal.documents.ExperimentReport;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.report.DerivedTables;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the crashes and disk losses that each cell tolerated, and what that costs. */
+public final class ToleranceReporter implements ExperimentReport {
+  @Override
+  public List<DescribedFigure> headlineFigures(RunData run) {
+    List<DescribedFigure> figures = new ArrayList<>();
+    run.table().rows().forEach(row -> figures.addAll(ToleranceFigures.of(row)));
+    figures.addAll(ColocatedColumns.figures(run));
+    run.plan()
+        .cells()
+        .forEach(cell -> ToleranceFigures.followerStall(run, cell).ifPresent(figures::add));
+    return figures;
+  }
+
+  @Override
+  public List<Section> tables(RunData run) {
+    return ColocatedColumns.sections(run);
+  }
+
+  @Override
+  public List<DescribedFigure> figures(RunData run) throws IOException {
+    List<DescribedFigure> figures = new ArrayList<>(CopyCost.figures(run.plan()));
+    for (CellFinding finding : run.findings().cells()) {
+      if (finding.crash() != null) {
+        figures.addAll(ToleranceFigures.kills(finding, finding.crash()));
+        figures.addAll(Timeline.figures(run, finding));
+      }
+    }
+    for (Cell cell : run.plan().cells()) {
+      for (DiskRecovery recovery : DiskRecovery.values()) {
+        figures.addAll(recovery.figures(run, cell));
+      }
+    }
+    for (Row row : run.table().rows()) {
+      FigureId id = new FigureId("tolerance", row.cell(), "loss-share.max95");
+      if (row.faults().lostShareMax95() != null) {
+        figures.add(
+            ToleranceFigures.crashes(row.cell(), row.faults().trials())
+                .total(
+                    CitedFigure.of(id, row.faults().lostShareMax95(), ""),
+                    "Upper 95% bound on the share of crash trials that lose a record, given that none did."));
+      }
+    }
+    return figures;
+  }
+
+  @Override
+  public Map<String, String> files(RunData run) {
+    if (run.plan().cells().stream().noneMatch(Cell::crashes)) {
+      return Map.of();
+    }
+    ToleranceTable table = run.derived(ToleranceTable.class, ToleranceTables::of);
+    return Map.of(
+        DerivedTables.TOLERANCE, ToleranceColumns.cells().text(table.rows()),
+        DerivedTables.TOLERANCE_TRIALS, ToleranceColumns.trialsCsv(run.findings().cells()));
+  }
+
+  @Override
+  public List<String> sources(FigureId id) {
+    return switch (id.experiment()) {
+      case "cost" -> id.metric().endsWith(".measured") ? List.of() : List.of(RunFiles.PLAN);
+      case "tolerance" ->
+          List.of(
+              id.metric().endsWith(".theory")
+                  ? RunFiles.PLAN
+                  : RawCheck.files(
+                      id.cell(),
+                      id.metric().startsWith("colocated.")
+                          ? "(colocated|tolerance).*"
+                          : "(crash|loss).*"));
+      case "outage", "timeline" -> List.of(RawCheck.files(id.cell(), "crash.*"));
+      default -> List.of();
+    };
+  }
+
+  @Override
+  public void check(RunData run, RawCheck check) {
+    for (Colocation.Finding found : Colocation.findings(run)) {
+      if (found.crash() != null) {
+        checkTrials(check, RawCheck.directory(found.cell(), found.fork()), true, found.crash());
+      }
+    }
+    for (CellFinding finding : run.findings().cells()) {
+      String raw = RawCheck.directory(finding.cell(), finding.fork());
+      if (finding.crash() != null) {
+        checkTrials(check, raw, false, finding.crash());
+      }
+      LossFinding loss = finding.loss();
+      if (loss != null) {
+        for (LossFinding.Stage stage : loss.stages()) {
+          String after = "-after-" + stage.losses() + ".history";
+          check.file(raw + "loss-full" + after, lost(stage.lostFull()));
+          check.file(raw + "loss-least" + after, lost(stage.lostLeast()));
+        }
+        checkRevival(check, raw + "loss-least-left-behind.history", loss.leftBehind());
+        checkRevival(check, raw + "loss-least-revived.history", loss.revived());
+        checkReplacement(check, raw + "loss-replaced-served.history", loss.replaced());
+      }
+    }
+  }
+
+  private static void checkTrials(
+      RawCheck check, String raw, boolean isColocated, CrashFinding found) {
+    List<CrashFinding> trials = found.allTrials();
+    for (int i = 0; i < trials.size(); i++) {
+      check.audit(
+          raw + CrashFiles.baseName(isColocated, found, i) + ".history", trials.get(i).audit());
+    }
+  }
+
+  private static RawCheck.FileCheck lost(long stored) {
+    return file -> RawCheck.lost(Checker.check(file).lost(), stored);
+  }
+
+  /** Its history has only the reads, so it cannot show that writes stopped. */
+  private static void checkReplacement(
+      RawCheck check, String path, LossFinding.@Nullable Revival replaced) {
+    if (replaced != null) {
+      check.file(path, lost(replaced.lost()));
+      if (replaced.served()) {
+        check.file(
+            path,
+            file ->
+                RawCheck.expect(
+                    Checker.check(file).unavailable() == 0,
+                    "does not show that the log was served"));
+      }
+    }
+  }
+
+  private static void checkRevival(
+      RawCheck check, String path, LossFinding.@Nullable Revival revival) {
+    if (revival != null) {
+      String complaint = "says otherwise whether the log was served";
+      boolean served = revival.served();
+      check.file(path, lost(revival.lost()));
+      check.file(
+          path,
+          file -> RawCheck.expect((Checker.check(file).unavailable() == 0) == served, complaint));
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package io.rvi.bench.internal.experiments.tolerance;
+
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.CrashFinding;
+import io.rvi.bench.experiment.LossFinding;
+import io.rvi.bench.internal.figures.CrashCounts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The progress line of a repetition. A narrow terminal drops its last clauses. */
+final class TrialLines {
+  private TrialLines() {}
+
+  static String of(Colocation.Finding found) {
+    return "co-located, " + join(found.crash(), null, found.failure());
+  }
+
+  static String of(CellFinding found) {
+    return join(found.crash(), found.loss(), found.failure());
+  }
+
+  /** Of several cells it gives only the sum, because a table of their counts follows. */
+  static String of(List<CellFinding> found) {
+    List<CrashFinding> trials =
+        CrashCounts.allTrials(
+            found.stream().flatMap(one -> Stream.ofNullable(one.crash())).toList());
+    return found.stream()
+        .flatMap(one -> Stream.ofNullable(one.failure()))
+        .findFirst()
+        .map(failure -> "FAILED: " + failure)
+        .orElse(losses(trials));
+  }
+
+  private static String losses(List<CrashFinding> trials) {
+    return trials.stream().mapToLong(one -> one.audit().lost()).sum()
+        + " of "
+        + trials.stream().mapToLong(one -> one.audit().atRisk()).sum()
+        + " acked records lost";
+  }
+
+  private static String join(
+      @Nullable CrashFinding crash, @Nullable LossFinding loss, @Nullable String failure) {
+    List<String> clauses = new ArrayList<>();
+    if (crash != null) {
+      clauses.add(
+          "crashes survived: "
+              + (crash.undecided() == null ? CrashCounts.least(crash) : CrashCounts.UNDECIDED));
+      List<CrashFinding> trials = crash.allTrials();
+      clauses.add(losses(trials) + (trials.size() > 1 ? " in " + trials.size() + " trials" : ""));
+    }
+    if (loss != null) {
+      clauses.add("worst-case disk losses survived: " + loss.permanentLoss());
+      LossFinding.Revival replaced = loss.replaced();
+      if (replaced != null) {
+        clauses.add("from one disk: " + DiskRecovery.outcome(replaced));
+      }
+    }
+    if (failure != null) {
+      clauses.add("FAILED: " + failure);
+    }
+    return String.join("; ", clauses);
+  }
+}

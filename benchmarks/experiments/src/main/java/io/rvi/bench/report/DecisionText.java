@@ -1,0 +1,36 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Items;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.documents.report.Summary;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The decision table as lines of a terminal. */
+public final class DecisionText {
+  private final DecisionTable table;
+
+  /** A table to print. */
+  public DecisionText(DecisionTable table) {
+    this.table = table;
+  }
+
+  /** The stamp, the measured figures, and the marks and notes. */
+  public List<String> lines(int width) {
+    if (table.rows().stream().noneMatch(DecisionTable.Row::tried)) {
+      return List.of();
+    }
+    Summary summary = Summary.of(table, DecisionFigures.of(table));
+    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(table.stamp())));
+    blocks.addAll(summary.table());
+    blocks.add(new Items(summary.warnings(false)));
+    for (DecisionTable.Row row : table.rows()) {
+      row.marks().forEach(mark -> blocks.add(new Paragraph("! " + row.cell() + ": " + mark)));
+    }
+    blocks.add(Items.of(table.notes()));
+    return TextRenderer.render(blocks, width);
+  }
+}

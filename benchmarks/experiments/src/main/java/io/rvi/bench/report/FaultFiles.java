@@ -1,0 +1,110 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.campaign.FaultFinding;
+import io.rvi.bench.campaign.FaultStep;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.experiments.faults.FaultsReporter;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.fault.FaultSchedule;
+import io.rvi.bench.result.Json;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The files of a run's fault trials. Each trial's record and history are raw data, from which the
+ * verdicts, the table and the CSV are derived.
+ */
+public final class FaultFiles {
+  /** The planned trials, written before the run starts. */
+  public static final String PLAN_PATH = "config/faults.json";
+
+  /** Every trial with its verdict. */
+  public static final String JSON_PATH = RunFiles.FAULT_TRIALS;
+
+  /** One row per injected fault. */
+  public static final String CSV_PATH = "derived/faults.csv";
+
+  private static final String RECORD = "faults.json";
+
+  private FaultFiles() {}
+
+  /** The path of one of a trial's files, relative to {@code raw/}. */
+  public static String rawPath(FaultStep step, String name) {
+    return RunData.place(step.cell(), step.fork()) + name;
+  }
+
+  /** The path of a trial's record, relative to {@code raw/}. */
+  public static String recordPath(FaultStep step) {
+    return rawPath(step, RECORD);
+  }
+
+  /** The planned trials as JSON, to be written before the first one starts. */
+  public static String plan(List<FaultStep> steps) {
+    return RunFiles.write(new Planned(steps.stream().map(PlannedTrial::of).toList()));
+  }
+
+  /**
+   * The trials with their verdicts as JSON.
+   *
+   * @param findings in the order of the plan
+   */
+  public static String json(List<FaultFinding> findings) {
+    return RunFiles.write(new FaultsReporter.Judged(findings));
+  }
+
+  /**
+   * The decision table as JSON, with the trials, if any, in the field {@code faults}.
+   *
+   * @param findings in the order of the plan
+   */
+  public static String withTable(DecisionTable table, List<FaultFinding> findings) {
+    if (findings.isEmpty()) {
+      return RunFiles.write(table);
+    }
+    ObjectNode root = (ObjectNode) Json.parse(RunFiles.write(table));
+    root.set("faults", Json.parse(json(findings)).path("trials"));
+    return Json.text(root);
+  }
+
+  /**
+   * Every fault as CSV.
+   *
+   * @param findings in the order of the plan
+   */
+  public static String csv(List<FaultFinding> findings) {
+    return FaultsReporter.csv(findings);
+  }
+
+  /** The planned trials of a run. */
+  record Planned(List<PlannedTrial> trials) {}
+
+  /**
+   * One planned trial.
+   *
+   * @param cell the name of its cell
+   * @param fork the repetition, from 0
+   * @param seed picks a fault's target when several nodes qualify
+   * @param faults one line per fault, with its start, duration and kind
+   * @param lengthMs the duration of the load
+   */
+  record PlannedTrial(
+      String cell,
+      int fork,
+      long seed,
+      List<String> faults,
+      long lengthMs,
+      int ratePerSecond,
+      int recordBytes) {
+    static PlannedTrial of(FaultStep step) {
+      return new PlannedTrial(
+          step.cell(),
+          step.fork(),
+          step.plan().faults().seed(),
+          step.plan().faults().entries().stream().map(FaultSchedule.Entry::toText).toList(),
+          step.plan().length().toMillis(),
+          step.plan().ratePerSecond(),
+          step.plan().recordBytes());
+    }
+  }
+}

@@ -1,0 +1,208 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.experiment.Claims;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.experiments.jmh.JmhAnalysis;
+import io.rvi.bench.internal.judgements.StoredValues;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Validity;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Recomputes a bundle's results and compares them with the stored ones. Percentiles are recomputed
+ * from the recorded operations, and the decision table and figures from the plan and findings. It
+ * is not a failure if this version derives a figure or column that the bundle lacks. The report is
+ * not compared, because another version may have worded it; {@link ReportFiles} regenerates it.
+ */
+public final class Rederivation {
+  /** The path of the Markdown report in a bundle. */
+  public static final String MARKDOWN_PATH = "report/report.md";
+
+  /** The path of the HTML report in a bundle. */
+  public static final String HTML_PATH = "report/report.html";
+
+  private static final String DOES_NOT_FOLLOW = ": does not follow from plan and raw files";
+
+  private final Bundle bundle;
+
+  /**
+   * Creates a check of one bundle.
+   *
+   * @param bundle a complete and unmodified bundle
+   */
+  public Rederivation(Bundle bundle) {
+    this.bundle = bundle;
+  }
+
+  /**
+   * Returns the differences, each naming its file. A bundle without findings has none.
+   *
+   * @throws BundleException if a file cannot be read
+   */
+  public List<String> verify() throws BundleException {
+    List<String> complaints = new ArrayList<>();
+    if (!bundle.has(RunJson.FINDINGS_PATH)) {
+      return complaints;
+    }
+    try {
+      RunReport report = RunReport.of(bundle);
+      complaints.addAll(report.check());
+      // The samples of a fork that was removed from the results look like those of a warm-up.
+      if (bundle.validity() != Validity.INVALID && JmhAnalysis.lacksForks(report.run())) {
+        complaints.add("raw/jmh.json: lacks a planned fork, although the bundle is not INVALID");
+      }
+      if (complaints.isEmpty()) {
+        complaints.addAll(compare(report.derive()));
+        compareMeanings(report, complaints);
+      }
+    } catch (BundleException e) {
+      throw e;
+    } catch (IOException | IllegalArgumentException e) {
+      complaints.add("plan and raw files cannot be read: " + e.getMessage());
+    }
+    return List.copyOf(complaints);
+  }
+
+  /** Compares the measured and derived values, ignoring their wording. */
+  private List<String> compare(Derived derived) throws BundleException {
+    List<String> complaints = new ArrayList<>();
+    if (!StoredValues.match(
+        RunJson.TABLE_PATH,
+        RunJson.write(RunJson.table(bundle.read(RunJson.TABLE_PATH))),
+        RunJson.write(derived.table()))) {
+      complaints.add(RunJson.TABLE_PATH + DOES_NOT_FOLLOW);
+    }
+    compare(FigureFiles.JSON_PATH, FigureFiles.CSV_PATH, derived.figures(), complaints);
+    // An older bundle may lack some of these files, which is not a failure.
+    for (Map.Entry<String, String> file : derived.tables().entrySet()) {
+      String path = "derived/" + file.getKey();
+      if (bundle.has(path) && !isSame(file.getKey(), bundle.read(path), file.getValue())) {
+        complaints.add(path + DOES_NOT_FOLLOW);
+      }
+    }
+    if (bundle.has(FigureFiles.CURVES_JSON_PATH)) {
+      compare(
+          FigureFiles.CURVES_JSON_PATH, FigureFiles.CURVES_CSV_PATH, derived.curves(), complaints);
+    }
+    return complaints;
+  }
+
+  private void compareMeanings(RunReport report, List<String> complaints) throws IOException {
+    Set<FigureId> stored = new HashSet<>();
+    for (String path : FigureFiles.JSON_PATHS) {
+      if (bundle.has(path)) {
+        bundle.figures(path).forEach(figure -> stored.add(figure.id()));
+      }
+    }
+    Optional<Qualifiers> qualifiers = MeaningFiles.qualifiers(bundle);
+    if (qualifiers.isPresent() && !qualifiers.get().equals(report.qualifiers(stored::contains))) {
+      complaints.add(MeaningFiles.QUALIFIERS + DOES_NOT_FOLLOW);
+    }
+    if (!bundle.has(MeaningFiles.BASIS) && !bundle.has(MeaningFiles.PROBLEMS)) {
+      return;
+    }
+    Map<FigureId, Basis> bases = report.bases();
+    bases.keySet().retainAll(stored);
+    Map<FigureId, Basis> held = MeaningFiles.bases(bundle);
+    if (!facts(held).equals(facts(bases)) || !haveSameUnits(held, bases)) {
+      complaints.add(MeaningFiles.BASIS + DOES_NOT_FOLLOW);
+    }
+    if (!bundle.has(MeaningFiles.PROBLEMS)
+        || !Problem.reasons(MeaningFiles.problems(bundle)).equals(bundle.reasons())) {
+      complaints.add(MeaningFiles.PROBLEMS + ": does not give the reasons in the manifest");
+    }
+  }
+
+  /** The parts of a basis that are not wording, which a later version may improve. */
+  private record Facts(Optional<Sample> sample, Basis.Subject subject) {
+    static Facts of(Basis basis) {
+      return new Facts(Optional.ofNullable(basis.sample()), basis.subject());
+    }
+  }
+
+  private static Map<FigureId, Facts> facts(Map<FigureId, Basis> bases) {
+    return bases.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, one -> Facts.of(one.getValue())));
+  }
+
+  /** Citations print the stored unit. Version 1 of the file has none. */
+  private static boolean haveSameUnits(Map<FigureId, Basis> held, Map<FigureId, Basis> derived) {
+    return derived.entrySet().stream()
+        .allMatch(
+            one -> {
+              Basis stored = held.get(one.getKey());
+              return stored == null
+                  || stored.unit() == null
+                  || stored.unit().equals(one.getValue().unit());
+            });
+  }
+
+  private static boolean isSame(String name, String held, String derived) {
+    return name.equals(DerivedTables.CLAIMS)
+        ? areClaimsUpheld(held, derived)
+        : StoredValues.match(name, held, derived);
+  }
+
+  /**
+   * Whether every stored verdict is derived again. Claims that the bundle did not judge are
+   * skipped: the version that wrote it may have known fewer experiments, or worded the reason
+   * differently.
+   *
+   * @param held the bundle's claims, as JSON
+   * @param derived the recomputed claims, as JSON
+   */
+  static boolean areClaimsUpheld(String held, String derived) {
+    Map<String, JsonNode> now =
+        Json.parse(derived)
+            .path("claims")
+            .valueStream()
+            .collect(Collectors.toMap(Rederivation::id, c -> c));
+    return Json.parse(held)
+        .path("claims")
+        .valueStream()
+        .filter(claim -> !claim.path("status").asString().equals(Claims.Status.NOT_RUN.name()))
+        .allMatch(claim -> StoredValues.match(claim, now.getOrDefault(id(claim), Json.object())));
+  }
+
+  private static String id(JsonNode claim) {
+    return claim.path("id").asString();
+  }
+
+  private void compare(String json, String csv, List<CitedFigure> derived, List<String> complaints)
+      throws BundleException {
+    // Versions differ in the order of their figures, and later ones derive more.
+    Map<FigureId, CitedFigure> byId =
+        derived.stream().collect(Collectors.toMap(CitedFigure::id, figure -> figure));
+    List<CitedFigure> figures =
+        bundle.figures(json).stream()
+            .map(stored -> byId.get(stored.id()))
+            .filter(Objects::nonNull)
+            .toList();
+    if (!StoredValues.match(
+        json, FigureFiles.json(bundle.figures(json)), FigureFiles.json(figures))) {
+      complaints.add(json + DOES_NOT_FOLLOW);
+    }
+    if (!StoredValues.match(csv, bundle.read(csv), FigureFiles.csv(figures))) {
+      complaints.add(csv + DOES_NOT_FOLLOW);
+    }
+  }
+}

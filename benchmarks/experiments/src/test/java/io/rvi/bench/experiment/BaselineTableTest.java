@@ -1,0 +1,177 @@
+package io.rvi.bench.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.internal.figures.BaselineTable;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.trial.Baselines;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.load.SlowestTimes;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.report.ReportFiles;
+import io.rvi.bench.report.SideTable;
+import io.rvi.bench.result.CitedFigure;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which baseline a latency is compared with, and how the parts are shown and cited. */
+final class BaselineTableTest {
+  private static final Cell ISR = SlowFindings.cell("isr", 3);
+  private static final SlowLevel LEVEL = SlowFindings.delay(20, 1);
+  private static final Plan SLOW = SlowFindings.plan(List.of(LEVEL));
+  private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Plan DELAYED =
+      Plan.of(
+          "test",
+          1,
+          1,
+          new Shape(500, SECOND, SECOND, Duration.ZERO, SECOND, null, "10ms"),
+          List.of(ISR),
+          null);
+
+  @Test
+  void shouldSplitALatencyOverDelayedLinks() {
+    Findings findings = latency(baseline("floor-n3-a2-none-64-delayed", 20));
+
+    assertThat(table(DELAYED, findings).rows())
+        .containsExactly(List.of(ISR.name(), "delay 10ms", "p50", "25.0 ms", "20.0 ms", "5.00 ms"));
+    assertThat(DecisionTables.of(DELAYED, findings).rows().get(0).load().floorRatio().value())
+        .isEqualTo(1.25);
+  }
+
+  @Test
+  void shouldNotCompareDelayedLinksWithTheUndelayedBaselineOfAnOlderBundle() {
+    Findings findings =
+        latency(new FloorFinding("floor-n3-a2-none-64", 0, 1, 1, 1_000_000, 1, null));
+    DecisionTable.Load load = DecisionTables.of(DELAYED, findings).rows().get(0).load();
+
+    assertThat(BaselineTable.of(DELAYED, findings).rows()).isEmpty();
+    assertThat(load.floorP50().value()).isEqualTo(1);
+    assertThat(load.floorRatio().value()).isNull();
+  }
+
+  /** Only one of three repetitions stalls, which a median of their p99s does not see. */
+  @ParameterizedTest
+  @CsvSource({"1000, true, 30", "3000, false, 2", "1000, false,", "900, true,"})
+  void shouldPoolTheP99OfShortBaselines(
+      int appends, boolean hasTimes, @Nullable Double expectedMs, @TempDir Path bundle)
+      throws Exception {
+    List<FloorFinding> runs = new ArrayList<>();
+    for (int fork = 0; fork < 3; fork++) {
+      long tailNs = fork == 0 ? 30_000_000 : 2_000_000;
+      long[] times =
+          LongStream.range(0, appends).map(i -> i < appends * 0.9 ? 1_000_000 : tailNs).toArray();
+      runs.add(
+          new FloorFinding(
+              "floor-n3-a2-none-64-delayed",
+              fork,
+              1,
+              1,
+              1_000_000,
+              1,
+              null,
+              tailNs,
+              (long) appends,
+              null,
+              hasTimes ? SlowestTimes.of(appends, times, times).stored() : null));
+    }
+
+    assertThat(Derived.of(bundle, DELAYED, new Findings(List.of(), runs, List.of(), true)).curves())
+        .filteredOn(one -> one.id().metric().equals("floor.response.p99"))
+        .map(CitedFigure::value)
+        .isEqualTo(Stream.ofNullable(expectedMs).toList());
+  }
+
+  @Test
+  void shouldReportAFailedBaselineInsteadOfSubtractingZero() {
+    SideTable table =
+        table(DELAYED, latency(Baselines.failed("floor-n3-a2-none-64-delayed", 0, "disk full")));
+
+    assertThat(table.rows().get(0)).endsWith("25.0 ms", "n/a", "n/a");
+    assertThat(table.notes().get(0)).contains("FAILED", "disk full");
+  }
+
+  @Test
+  void shouldCiteEachPartOfASlowFollowerLatency(@TempDir Path bundle) throws Exception {
+    Findings findings = slow(SlowFindings.QUIET, true);
+    Map<String, CitedFigure> byId =
+        Derived.of(bundle, SLOW, findings).curves().stream()
+            .collect(Collectors.toMap(figure -> figure.id().toString(), figure -> figure));
+
+    assertThat(
+            table(SLOW, findings).ids().stream()
+                .flatMap(ids -> ids.stream().skip(3))
+                .map(byId::get))
+        .extracting(CitedFigure::value)
+        .containsExactly(42.0, 40.0, 2.0, 84.0, 80.0, 4.0);
+  }
+
+  @Test
+  void shouldMarkLatencyAndOverheadOnlyAfterAnUnsteadyWarmUp() {
+    assertThat(table(SLOW, slow(SlowFindings.QUIET, false)).rows().get(0))
+        .endsWith("42.0 ms [n]", "40.0 ms", "2.00 ms [n]");
+    assertThat(ReportFiles.sideTables(SLOW, slow(SlowFindings.QUIET, false)))
+        .filteredOn(table -> !table.ids().isEmpty())
+        .hasSize(2)
+        .allSatisfy(table -> assertThat(table.notes()).contains("[n] NOT STEADY"));
+    assertThat(table(SLOW, slow(SlowFindings.QUIET, true)).rows().get(0))
+        .endsWith("42.0 ms", "40.0 ms", "2.00 ms");
+  }
+
+  @Test
+  void shouldGiveNoOverheadAfterAnEviction() {
+    SideTable table = table(SLOW, slow(new SlowFinding.Roles(1, 0, 0, 0, 100, 1), true));
+
+    assertThat(table.rows().get(0)).endsWith("42.0 ms", "40.0 ms", "n/a");
+    assertThat(table.notes().get(0)).contains("in-sync set changed");
+  }
+
+  private static SideTable table(Plan plan, Findings findings) {
+    return ReportFiles.sideTables(plan, findings).stream()
+        .filter(table -> table.title().equals("Baseline and overhead"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static FloorFinding baseline(String name, long p50Ms) {
+    return new FloorFinding(name, 0, 1, 1, p50Ms * 1_000_000, 1, null, p50Ms * 2_000_000, 500L);
+  }
+
+  private static Findings latency(FloorFinding baseline) {
+    OutcomeCounts none = new OutcomeCounts(Map.of());
+    Percentile p50 = new Percentile(0.5, 25_000_000, false, true, 3_000);
+    LoadFinding load =
+        new LoadFinding(500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null);
+    return new Findings(
+        List.of(new CellFinding(ISR.name(), 0, load, null, null, null)),
+        List.of(baseline),
+        List.of(),
+        true);
+  }
+
+  private static Findings slow(SlowFinding.Roles roles, boolean steady) {
+    List<SlowFinding.Level> levels = SlowFindings.one(ISR, LEVEL, 40, roles, 10).levels();
+    SlowFinding found =
+        new SlowFinding(
+            ISR.name(), 0, 1, 600, levels, null, null, null, new WarmUpCurve(List.of(), steady));
+    List<FloorFinding> bothRules =
+        List.of(
+            baseline("floor-n3-a1-none-64-delay-20ms", 1),
+            baseline("floor-n3-a2-none-64-delay-20ms", 40));
+    return new Findings(
+        List.of(), bothRules, List.of(), List.of(), List.of(found), List.of(), true);
+  }
+}

@@ -1,0 +1,61 @@
+package io.rvi.bench.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Percentile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The ratio of an append's median latency to the baseline's. */
+final class FloorRatioTest {
+  private static final Cell CELL =
+      new Cell("raft", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false);
+
+  /** The ratio for medians of 2.0 to 2.9 ms over baselines of 1.0 to 1.09 ms, one pair per fork. */
+  private static Figure ratio(int forks) {
+    OutcomeCounts none = new OutcomeCounts(Map.of());
+    List<CellFinding> cells = new ArrayList<>();
+    List<FloorFinding> floors = new ArrayList<>();
+    for (int fork = 0; fork < forks; fork++) {
+      Percentile p50 = new Percentile(0.5, 2_000_000 + fork * 100_000L, false, true, 3_000);
+      LoadFinding load =
+          new LoadFinding(500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null);
+      cells.add(new CellFinding(CELL.name(), fork, load, null, null, null));
+      floors.add(
+          new FloorFinding(
+              Floors.under(CELL).name(), fork, 1, 1, 1_000_000 + fork * 10_000L, 1_000, null));
+    }
+    Duration second = Duration.ofSeconds(1);
+    Shape shape = new Shape(500, second, second, Duration.ZERO, second, null, null);
+    Plan plan = Plan.of("test", 7, forks, shape, List.of(CELL), null);
+    DecisionTable table = DecisionTables.of(plan, new Findings(cells, floors, List.of(), true));
+    return table.rows().get(0).load().floorRatio();
+  }
+
+  @Test
+  void shouldHaveAnIntervalFromTenForksOn() {
+    Figure ratio = ratio(Tables.FORKS_FOR_INTERVAL);
+
+    assertThat(ratio.value()).isBetween(2.34, 2.35);
+    assertThat(ratio.low()).isBetween(2.0, 2.3);
+    assertThat(ratio.high()).isBetween(2.4, 2.9);
+    assertThat(ratio.forks()).isEqualTo(10);
+  }
+
+  @Test
+  void shouldHaveNoneOfFewer() {
+    Figure ratio = ratio(Tables.FORKS_FOR_INTERVAL - 1);
+
+    assertThat(ratio.value()).isBetween(2.3, 2.32);
+    assertThat(ratio.low()).isNull();
+    assertThat(ratio.high()).isNull();
+  }
+}

@@ -1,0 +1,44 @@
+package io.rvi.bench.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.DecisionText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A run of only outages has no load or crash trials, but its report still lists its cells. */
+final class TrialsAloneTest {
+  private static final Shape SHAPE =
+      new Shape(250, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 50);
+  private static final Cell CELL =
+      new Cell("isr", 3, Flush.NONE, 1024, Topology.PROCESSES, Map.of(), false);
+
+  private final Plan plan =
+      Plan.of(
+          "test",
+          1,
+          1,
+          SHAPE,
+          List.of(),
+          new OutagePlan(List.of(new OutagePlan.Scope(CELL, 1, 1, null)), 100));
+  private final DecisionTable table =
+      DecisionTables.of(plan, new Findings(List.of(), List.of(), List.of(), true));
+
+  @Test
+  void shouldHaveARowForEachCell() {
+    assertThat(table.rows())
+        .singleElement()
+        .satisfies(row -> assertThat(row.cell()).isEqualTo("isr-n3-none-1024"))
+        .satisfies(row -> assertThat(row.marks()).isEmpty());
+  }
+
+  @Test
+  void shouldNotPrintATableOfWhatWasNotTried() {
+    assertThat(new DecisionText(table).lines(200)).isEmpty();
+  }
+}

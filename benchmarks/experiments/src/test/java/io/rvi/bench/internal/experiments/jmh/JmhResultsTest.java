@@ -1,0 +1,351 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** From JMH's JSON to figures, tables, the scores file and the verdict. */
+final class JmhResultsTest {
+
+  private static final Cell ISR = cell("isr");
+  private static final Combination PAIRED =
+      new Combination(
+          "io.rvi.LatencyByReplicas.trial",
+          Map.of(
+              Combination.BACKENDS, "isr+raft", "ratePerSecond", "150", "settings", "linger=1ms"),
+          List.of(ISR, cell("raft")),
+          3);
+  private static final Combination FAILURES =
+      new Combination("io.rvi.FailuresTolerated.trial", Map.of("backend", "isr"), List.of(ISR), 2);
+  private static final Combination APPENDS =
+      new Combination("io.rvi.AppendLatency.append", Map.of("backend", "isr"), List.of(ISR), 1);
+
+  @TempDir private Path bundle;
+
+  @Test
+  void shouldGiveThreeForksAnIntervalAndTwoNone() {
+    Map<String, List<Double>> three =
+        Map.of(
+            "isr.n3.p50", List.of(0.9, 1.0, 1.1),
+            "raft.n3.p50", List.of(2.0, 2.0, 2.0),
+            "mark.raft.n3.p50.not-steady", List.of(1.0),
+            "raft.n3.p50.against-isr", List.of(2.0, 2.0, 2.0));
+
+    // Student's 4.303 for two degrees of freedom, times 0.1 / sqrt(3), is 0.248.
+    assertThat(results(PAIRED, three).scores().get(0).cited().shortInterval())
+        .isEqualTo("0.752 to 1.25");
+    assertThat(results(PAIRED, Map.of("isr.n3.p50", List.of(0.9, 1.1))).scores())
+        .singleElement()
+        .matches(score -> !Figures.hasInterval(score.cited()));
+  }
+
+  @Test
+  void shouldSummarizeAWorkloadAndMarkOnlyTheAffectedFigures() {
+    Combination load =
+        new Combination(
+            "io.rvi.OpenLoopLatency.trial",
+            Map.of(
+                "ratePerSecond", "250", "seconds", "1", "consumers", "2", "settings", "linger=1ms"),
+            List.of(ISR),
+            1);
+    Map<String, List<Double>> figures =
+        Map.of(
+            "p50",
+            List.of(1.0),
+            "end-to-end.p50",
+            List.of(3.0),
+            "mark.end-to-end.p50.cpu-starved",
+            List.of(1.0));
+
+    assertThat(table(load, figures))
+        .contains(
+            "OpenLoopLatency: median latency|1 ms",
+            "OpenLoopLatency: p50 time to a consumer|3 ms*",
+            "OpenLoopLatency: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
+            "There were too few operations for a p99; raise -p seconds.");
+  }
+
+  @Test
+  void shouldSummarizeTheLossesOfAllTrials() {
+    assertThat(table(FAILURES, Map.of("lost", List.of(3.0, 4.0))))
+        .anyMatch(line -> line.contains("lost in FailuresTolerated: 7 on isr"));
+  }
+
+  @Test
+  void shouldMakeEachMainFigureAPrimaryScore() {
+    JmhResults results =
+        results(PAIRED, Map.of("raft.n3.p50", List.of(1.9, 2.0, 2.1), "warmup", List.of(9.0)));
+
+    JsonNode entries = Json.parse(ScoresFile.json(results.scores()));
+
+    assertThat(entries).hasSize(1);
+    JsonNode entry = entries.get(0);
+    assertThat(entry.path("benchmark").asString()).isEqualTo("io.rvi.LatencyByReplicas_p50.trial");
+    assertThat(entry.path("params").toString())
+        .isEqualTo(
+            "{\"backend\":\"raft\",\"jmhMode\":\"ss\",\"ratePerSecond\":\"150\",\"replicas\":\"3\",\"settings\":\"linger:1ms\"}");
+    assertThat(entry.at("/primaryMetric/score").asDouble()).isEqualTo(2.0);
+    assertThat(entry.at("/primaryMetric/scoreError").asDouble()).isCloseTo(0.248, within(0.001));
+    assertThat(entry.at("/primaryMetric/scoreUnit").asString()).isEqualTo("ms");
+    assertThat(entry.at("/primaryMetric/rawData").toString()).isEqualTo("[[1.9],[2.0],[2.1]]");
+  }
+
+  @Test
+  void shouldTakeTheLeastToleranceUnlessATrialIsUndecided() {
+    assertThat(
+            table(
+                FAILURES,
+                Map.of("writesResumeAfter", List.of(2.0, 1.0), "permanentLoss", List.of(0.0, 0.0))))
+        .contains("Crashes survived|1", "Disk losses survived, worst case|0");
+    assertThat(
+            table(
+                FAILURES,
+                Map.of("writesResumeAfter", List.of(2.0), "undecided", List.of(0.0, 1.0))))
+        .contains("The crashes survived by isr-n3-none-1024 are undecided.")
+        .noneMatch(line -> line.startsWith("Crashes survived"));
+  }
+
+  @Test
+  void shouldTellVariedParametersApartInIds() {
+    List<Combination> both =
+        Stream.of("linger=1ms", "linger=2ms")
+            .map(
+                text ->
+                    new Combination(
+                        "io.rvi.Failover.event",
+                        Map.of("event", "LEADER_KILL", "settings", text),
+                        List.of(ISR),
+                        1))
+            .toList();
+    ArrayNode json = Json.object().arrayNode();
+    both.forEach(one -> json.add(entry(one, Map.of("outage", List.of(600.0)))));
+
+    assertThat(new JmhResults(both, json).scores())
+        .map(score -> score.cited().id().metric())
+        .hasSize(2)
+        .doesNotHaveDuplicates()
+        .allMatch(metric -> metric.startsWith("Failover.outage.event=LEADER_KILL.settings="));
+  }
+
+  @Test
+  void shouldJudgeLostRecordsUnsafeAndAMissingForkInvalid() throws IOException {
+    assertThat(judge(List.of(0.0, 0.0)).problems()).isEmpty();
+    assertThat(judge(List.of(0.0, 4.0)).failure()).contains(Severity.UNSAFE);
+    assertThat(judge(List.of(0.0)).reasons())
+        .containsExactly("isr-n3-none-1024 under FailuresTolerated: FAILED: 1 of 2 forks");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "violations, 1, UNSAFE",
+    "unexplainedLoss, 1, UNSAFE",
+    "unavailable, 1, INVALID",
+    "isr.n3.unpaired, 1, DEGRADED",
+    "writesResumeAfter, 1, CONTRADICTED",
+    "permanentLoss, 1, CONTRADICTED",
+    "writesResumeAfter, 2,",
+    "violations, 0,"
+  })
+  void shouldJudgeATrialAsARunDoes(String label, double value, @Nullable Severity severity)
+      throws IOException {
+    assertThat(judge(Map.of("lost", List.of(0.0, 0.0), label, List.of(value, value))).problems())
+        .map(Problem::severity)
+        .isEqualTo(Stream.ofNullable(severity).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "avgt, ms/op, 0.612, 612, us",
+    "avgt, ns/op, 612000, 612, us",
+    "ss, min/op, 0.001, 60000, us",
+    "thrpt, ops/ms, 24, 24000, ops/s",
+    "thrpt, ops/hr, 7200, 2, ops/s"
+  })
+  void shouldGiveFiguresFixedUnitsAndLeaveTheScoresFileAsPrinted(
+      String mode, String printed, double value, double fixed, String unit) throws IOException {
+    ObjectNode entry = timed(mode, printed, value);
+    RunData run = store(plan(APPENDS), entry);
+
+    assertThat(JmhResults.of(run).scores())
+        .map(score -> tuple(score.figure().value(), score.figure().unit()))
+        .containsExactly(tuple(fixed, unit));
+    assertThat(
+            Json.parse(new JmhReporter().files(run).getOrDefault(ScoresFile.NAME, ""))
+                .at("/0/primaryMetric/score")
+                .asDouble())
+        .isEqualTo(value);
+  }
+
+  @Test
+  void shouldConvertSamplesButNotTheirCounts() throws IOException {
+    ObjectNode entry = timed("sample", "ms/op", 2);
+    ObjectNode primary = (ObjectNode) entry.path("primaryMetric");
+    primary.remove("rawData");
+    primary.set("rawDataHistogram", Json.parse("[[[[1.0, 3], [5.0, 1]]]]"));
+    primary.putObject("scorePercentiles").put("50.0", 1.0).put("99.0", 5.0);
+
+    assertThat(JmhResults.of(store(plan(APPENDS), entry)).scores())
+        .map(score -> score.figure().value())
+        .containsExactly(1000.0, 5000.0, 2000.0);
+  }
+
+  @Test
+  void shouldKeepTheUnitsOfABundleWhosePlanHasVersionOne() throws IOException {
+    ObjectNode old = (ObjectNode) Json.parse(plan(APPENDS));
+    old.put("version", 1).remove(List.of("conditions", "changedParameters"));
+
+    RunData run = store(old.toString(), timed("avgt", "ms/op", 0.612));
+
+    assertThat(JmhResults.of(run).scores())
+        .map(score -> tuple(score.figure().value(), score.figure().unit()))
+        .containsExactly(tuple(0.612, "ms"));
+  }
+
+  @Test
+  void shouldGiveTheVisualizerLargeNumbersAndShortLabels() {
+    JmhResults results =
+        results(
+            PAIRED,
+            Map.of(
+                "raft.n3.p99", List.of(1.86, 1.86, 1.86), "raft.n3.p50.against-isr", List.of(1.4)));
+
+    JsonNode entries = Json.parse(VisualizerFile.json(results, List.of("settings", "backends")));
+
+    assertThat(entries.findValuesAsString("scoreUnit")).containsExactly("us", "%");
+    assertThat(entries.findValuesAsString("score")).containsExactly("1860.0", "140.0");
+    assertThat(entries.at("/0/primaryMetric/rawData").toString())
+        .isEqualTo("[[1860.0],[1860.0],[1860.0]]");
+    assertThat(entries.at("/0/params").toString())
+        .isEqualTo("{\"replicas\":\"3\",\"backend\":\"raft\",\"settings\":\"linger:1ms\"}");
+  }
+
+  @Test
+  void shouldCountAForkThatLacksAnIterationAsFailed() {
+    ObjectNode entry = timed("avgt", "us/op", 5).put("measurementIterations", 2);
+    RunVerdict verdict = new RunVerdict();
+
+    JmhAnalysis.judge(
+        new JmhResults(List.of(APPENDS), Json.object().arrayNode().add(entry)),
+        Losses.NONE,
+        verdict);
+
+    assertThat(verdict.failure()).contains(Severity.INVALID);
+  }
+
+  @Test
+  void shouldBlameANotedLossOnItsCellAlone() {
+    JmhResults results = results(PAIRED, Map.of("warmup", List.of(1.0, 1.0, 1.0)));
+    String directory = Combination.directory(PAIRED.benchmark(), PAIRED.params());
+    List<String> cells = List.of(Losses.name(directory, ISR.name()), Losses.name("Other-1", "any"));
+    RunVerdict verdict = new RunVerdict();
+
+    JmhAnalysis.judge(results, new Losses(Losses.VERSION, cells), verdict);
+
+    assertThat(verdict.problems())
+        .map(problem -> tuple(problem.severity(), problem.scope().cell()))
+        .containsExactly(tuple(Severity.UNSAFE, ISR.name()), tuple(Severity.UNSAFE, ""));
+  }
+
+  /** The result of one fork of {@link #APPENDS}, which JMH itself timed. */
+  private static ObjectNode timed(String mode, String unit, double value) {
+    ObjectNode entry = entry(APPENDS, Map.of("warmup", List.of(1.0))).put("mode", mode);
+    metric(entry.putObject("primaryMetric"), unit, List.of(value));
+    return entry;
+  }
+
+  private RunVerdict judge(List<Double> lost) throws IOException {
+    return judge(Map.of("lost", lost));
+  }
+
+  private RunVerdict judge(Map<String, List<Double>> secondary) throws IOException {
+    RunVerdict verdict = new RunVerdict();
+    new JmhAnalysis().judge(store(plan(FAILURES), entry(FAILURES, secondary)), verdict);
+    return verdict;
+  }
+
+  private static String plan(Combination combination) {
+    return RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(combination), List.of(), List.of()));
+  }
+
+  private RunData store(String asked, ObjectNode entry) throws IOException {
+    Files.writeString(
+        Files.createDirectories(bundle.resolve("config")).resolve(JmhPlan.FILE), asked);
+    Files.writeString(
+        Files.createDirectories(bundle.resolve("raw")).resolve(JmhPlan.FILE), "[" + entry + "]");
+    Shape shape = new Shape(1, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+    Plan plan = Plan.of("jmh", 1, 1, shape, List.of(), null);
+    return new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), bundle);
+  }
+
+  private static List<String> table(Combination combination, Map<String, List<Double>> secondary) {
+    return TextRenderer.render(
+            results(combination, secondary).summary(List.of("consumers"), true), 200)
+        .stream()
+        .map(line -> line.strip().replaceAll(" {2,}", "|"))
+        .toList();
+  }
+
+  private static JmhResults results(Combination combination, Map<String, List<Double>> secondary) {
+    return new JmhResults(
+        List.of(combination), Json.object().arrayNode().add(entry(combination, secondary)));
+  }
+
+  /** Each secondary result has a value for each fork that reported it. */
+  private static ObjectNode entry(Combination combination, Map<String, List<Double>> secondary) {
+    ObjectNode entry = Json.object().put("benchmark", combination.benchmark()).put("mode", "ss");
+    combination.params().forEach(entry.putObject("params").put("dataDir", "/home/ann")::put);
+    int forks = secondary.values().stream().mapToInt(List::size).max().orElseThrow();
+    metric(entry.putObject("primaryMetric"), "s/op", Collections.nCopies(forks, 30.0));
+    ObjectNode metrics = entry.putObject("secondaryMetrics");
+    secondary.forEach(
+        (label, values) ->
+            metric(
+                metrics.putObject(label),
+                label.contains("against") ? "x" : combination.equals(FAILURES) ? "records" : "ms",
+                values));
+    return entry;
+  }
+
+  private static void metric(ObjectNode metric, String unit, List<Double> values) {
+    metric
+        .put("score", values.stream().mapToDouble(one -> one).average().orElseThrow())
+        .put("scoreUnit", unit);
+    ArrayNode forks = metric.putArray("rawData");
+    values.forEach(value -> forks.addArray().add(value));
+  }
+
+  private static Cell cell(String backend) {
+    return new Cell(backend, 3, Flush.NONE, 1024, Topology.PROCESSES, Map.of(), false);
+  }
+}

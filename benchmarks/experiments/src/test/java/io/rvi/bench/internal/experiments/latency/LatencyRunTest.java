@@ -1,0 +1,280 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.api.Flush;
+import io.rvi.api.LogClient;
+import io.rvi.api.TopicDescription;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellCluster;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.LoadScope;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Progress;
+import io.rvi.bench.experiment.Runner;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Slices;
+import io.rvi.bench.experiment.Step;
+import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.internal.analysis.StepOrder;
+import io.rvi.bench.internal.engine.Trial;
+import io.rvi.bench.internal.engine.TrialRunner;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.internal.trial.ClusterWarmUp;
+import io.rvi.bench.internal.trial.FindingsLog;
+import io.rvi.bench.internal.trial.LoadTrial;
+import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.internal.trial.TopicClients;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.TrialContext;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.Heaps;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.PauseLog;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.report.RunJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clusters and baselines that are alive together, and replica counts that share a cluster. */
+@SuppressWarnings("deprecation") // Also covers the released facade.
+@Tag("slow")
+final class LatencyRunTest {
+  private static final Duration SHORT = Duration.ofMillis(300);
+  private static final Shape SHAPE =
+      new Shape(200, SHORT, SHORT, Duration.ZERO, Duration.ofSeconds(5), 0, null, null, null, 3);
+
+  @TempDir private Path directory;
+
+  @Test
+  void shouldPlanOneClusterForEachBackendSettingsAndRepetition() {
+    Cell isr1 = cell("isr", 1, Map.of());
+    Cell isr3 = cell("isr", 3, Map.of());
+    Cell strict = cell("isr", 3, Map.of(Cell.MIN_IN_SYNC, "2"));
+    Cell raft = cell("raft", 3, Map.of());
+
+    Plan plan = Plan.of("test", 1, 2, SHAPE, List.of(isr1, isr3, strict, raft), null);
+    List<Step> steps = plan.withRules(6).steps();
+
+    assertThat(steps).filteredOn(Step.CellStep.class::isInstance).hasSize(8);
+    assertThat(steps)
+        .filteredOn(Step.LoadStep.class::isInstance)
+        .hasSize(6)
+        .contains(
+            StepOrder.loadStep(List.of(isr1, isr3), 1),
+            StepOrder.loadStep(List.of(strict), 1),
+            StepOrder.loadStep(List.of(raft), 1));
+    List<Step.LoadStep> paired =
+        plan.steps().stream()
+            .filter(Step.LoadStep.class::isInstance)
+            .map(Step.LoadStep.class::cast)
+            .toList();
+    assertThat(paired)
+        .hasSize(2)
+        .allSatisfy(
+            step ->
+                assertThat(new LatencyRun(plan, step).clusters())
+                    .containsExactlyInAnyOrder(
+                        List.of(isr3, isr1), List.of(strict), List.of(raft)));
+    assertThat(paired)
+        .extracting(step -> new LatencyRun(plan, step).clusters().get(0))
+        .doesNotHaveDuplicates();
+    assertThat(plan.steps())
+        .as("released plans list their baselines; the load step measures them")
+        .anyMatch(Step.FloorStep.class::isInstance);
+  }
+
+  @Test
+  void shouldShareJvmsBetweenFlushClassesOnlyUnderRulesThatDo() {
+    Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
+
+    assertThat(plan.withRules(6).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(1);
+    assertThat(plan.withRules(4).steps()).filteredOn(Step.LoadStep.class::isInstance).hasSize(2);
+  }
+
+  @Test
+  void shouldPutEachFlushClassFirstEquallyOften() {
+    assertThat(
+            IntStream.range(0, 4)
+                .mapToObj(fork -> StepOrder.loadStep(bothFlushClasses("isr"), fork).cell().flush()))
+        .containsExactly(Flush.NONE, Flush.GROUP, Flush.GROUP, Flush.NONE);
+  }
+
+  @Test
+  void shouldSpreadTheBaselinesOverTheRepetitionsOfTheLoad() {
+    Cell cell = cell("isr", 1, Map.of());
+    LoadScope ten = new LoadScope(List.of(cell.name()), 10);
+    Plan plan =
+        Plan.ofAll("test", 1, 2, SHAPE, List.of(cell), new Plan.Trials(null, null, null, null, ten))
+            .withRules(6);
+
+    assertThat(plan.steps().stream().filter(Step.FloorStep.class::isInstance).map(Step::fork))
+        .containsExactly(2, 2, 7, 7);
+  }
+
+  @Test
+  void shouldMeasureEachFlushClassOnItsOwnClusterInTheSameJvms() throws Exception {
+    Step step = StepOrder.loadStep(bothFlushClasses("isr"), 0);
+    Plan plan = Plan.of("test", 1, 1, SHAPE, bothFlushClasses("isr"), null);
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      List<Cluster> started = new ArrayList<>();
+      List<Long> pids = new ArrayList<>();
+      lab.onStart(
+          cluster -> {
+            started.add(cluster);
+            pids.add(cluster.pid(cluster.nodes().get(0)).orElseThrow());
+          });
+      TrialRunner runner = new TrialRunner(lab, directory, ClusterSpec::startingOften, this::raw);
+
+      runner.run(plan.seed(), Trial.of(plan, step, 1).get(0));
+
+      List<CellFinding> found = runner.findings().cells();
+      assertThat(found).hasSize(2).extracting(CellFinding::failure).containsOnlyNulls();
+      assertThat(pids).containsOnly(pids.get(0));
+      assertThat(started)
+          .extracting(cluster -> cluster.spec().settings().get("flush"))
+          .containsExactlyInAnyOrder("none", "group");
+      assertThat(found).extracting(one -> slices(one).set()).containsOnly(0);
+      assertThat(found).extracting(one -> slices(one).cpu()).doesNotContainNull();
+      assertThat(runner.findings().floors())
+          .hasSize(2)
+          .allSatisfy(floor -> assertThat(floor.pacedOperations()).isEqualTo(60));
+    }
+  }
+
+  private static Slices slices(CellFinding found) {
+    return Objects.requireNonNull(Objects.requireNonNull(found.load()).slices());
+  }
+
+  @Test
+  void shouldRunBackendsOneAfterAnotherAndSaySoIfMemoryIsShort() throws Exception {
+    List<Cell> cells =
+        Stream.of("memory", "isr")
+            .map(backend -> Repetitions.withCrashes(cell(backend, 1, Map.of()), false))
+            .toList();
+    Plan plan = Plan.of("test", 1, 1, SHAPE, cells, null);
+    FindingsLog found = new FindingsLog();
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      new LatencyRun(plan, StepOrder.loadStep(cells, 0))
+          .run(
+              new TrialContext(
+                  lab, directory, UnaryOperator.identity(), this::raw, 1, found, phase -> {}),
+              new MemoryBudget(MemoryBudget.here().kernels(), 150 << 20));
+    }
+    RunVerdict verdict = new RunVerdict();
+
+    new LatencyAnalysis().judge(new RunData(plan, found.snapshot(true), null), verdict);
+
+    assertThat(found.cells).hasSize(2).extracting(one -> slices(one).set()).doesNotHaveDuplicates();
+    assertThat(verdict.problems())
+        .extracting(Problem::label)
+        .containsExactly("not paired", "not paired");
+  }
+
+  private static List<Cell> bothFlushClasses(String backend) {
+    Map<String, String> patient = Map.of("failureDetection", "3s");
+    return Stream.of(Flush.NONE, Flush.GROUP)
+        .map(flush -> new Cell(backend, 2, flush, 64, Topology.PROCESSES, patient, false))
+        .toList();
+  }
+
+  @Test
+  void shouldWarmOnceAndGiveEachCellOneFindingWithLoadAndCrashes() throws Exception {
+    Map<String, String> settings =
+        Map.of("memory.replication", "in-sync", "failureDetection", "100ms");
+
+    List<CellFinding> found = run(cell("memory", 1, settings), cell("memory", 2, settings));
+
+    assertThat(found).hasSize(2);
+    WarmUpCurve curve = Objects.requireNonNull(found.get(0).load()).warmUp();
+    Path stored = directory.resolve(cell("memory", 2, settings).name()).resolve("warm-up.json");
+    assertThat(RunJson.read(Files.readString(stored), WarmUpCurve.class).byStage())
+        .isEqualTo(curve);
+    for (CellFinding finding : found) {
+      assertThat(finding.failure()).isNull();
+      assertThat(finding.crash()).isNotNull();
+      LoadFinding load = Objects.requireNonNull(finding.load());
+      assertThat(load.p50().samples()).isEqualTo(60);
+      assertThat(load.warmUp()).isNotNull().isSameAs(curve);
+    }
+  }
+
+  @Test
+  void shouldFailACellThatCommitsNothing() throws Exception {
+    Cell refusing =
+        Repetitions.withCrashes(cell("memory", 1, Map.of("record.bytes.max", "1KiB")), false);
+
+    CellFinding finding = run(refusing).get(0);
+
+    assertThat(finding.load()).isNull();
+    assertThat(finding.failure())
+        .contains("committed nothing", "the first error was", "record.bytes.max");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"isr", "raft"})
+  void shouldPlaceTopicsTogetherWatchTheNodesAndFailWhenOneIsLost(String backend) throws Exception {
+    Map<String, String> patient = Map.of("failureDetection", "3s");
+    Cell cell = new Cell(backend, 3, Flush.NONE, 64, Topology.PROCESSES, patient, false);
+    try (Lab lab = Lab.open(directory);
+        Cluster cluster = lab.start(CellCluster.spec(cell).startingOften());
+        LogClient client = cluster.connect("load", Map.of())) {
+      Topics.create(client, "wide", 3);
+      Topics.createBeside(cluster, client, "narrow", 1, "wide");
+      TopicDescription.Partition wide = client.describe("wide").get().partitions().get(0);
+      assertThat(client.describe("narrow").get().partitions().get(0).replicas())
+          .containsExactly(wide.replicas().get(0));
+
+      Heaps.collect(cluster);
+      assertThat(PauseLog.of(cluster, wide.replicas().get(0))).content().contains("System.gc()");
+
+      try (TopicClients clients = new TopicClients(cluster, client, "wide", Layout.SINGLE, 64, 1);
+          LoadTrial trial = new LoadTrial(cluster, clients, cell, SHAPE, 1)) {
+        WarmUpCurve cold =
+            new ClusterWarmUp(cluster, SHAPE.warmUpLimits(), List.of()).apply(trial.closedLoop());
+        assertThat(cold.windows().get(0).compilationMs()).isPositive();
+
+        cluster.kill(wide.replicas().get(2));
+        String lost = "node " + wide.replicas().get(2) + " was lost under load";
+        assertThatThrownBy(trial::latencyRound).hasMessageContaining(lost);
+      }
+    }
+  }
+
+  private static Cell cell(String backend, int replicas, Map<String, String> settings) {
+    return new Cell(backend, replicas, Flush.NONE, 2_048, Topology.EMBEDDED, settings, true);
+  }
+
+  private List<CellFinding> run(Cell... cells) throws Exception {
+    try (Lab lab = Lab.open(directory.resolve("lab"))) {
+      return new Runner(lab, directory, UnaryOperator.identity(), this::raw, Progress.SILENT)
+          .run(Plan.of("test", 1, 1, SHAPE, List.of(cells), null))
+          .cells();
+    }
+  }
+
+  private Path raw(Step step, String name) throws IOException {
+    return Files.createDirectories(directory.resolve(step.name())).resolve(name);
+  }
+}

@@ -1,0 +1,136 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.CellFinding;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.SampleLoads;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.experiment.Slices;
+import io.rvi.bench.internal.experiments.latency.LatencyVerdicts;
+import io.rvi.bench.internal.figures.DecisionTables;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.load.OutcomeCounts;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.result.CitedFigure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Test;
+
+final class LatencyVerdictsTest {
+  private static final int FORKS = 20;
+
+  private static Cell cell(String backend) {
+    return new Cell(backend, 3, Flush.NONE, 100, Topology.PROCESSES, Map.of(), false);
+  }
+
+  private static List<CellFinding> findings(String backend, IntToDoubleFunction medianMs) {
+    List<CellFinding> findings = new ArrayList<>();
+    OutcomeCounts none = new OutcomeCounts(Map.of());
+    for (int fork = 0; fork < FORKS; fork++) {
+      long ns = (long) (medianMs.applyAsDouble(fork) * 1e6);
+      Percentile both = new Percentile(0.5, ns, false, true, 5_000);
+      LoadFinding load =
+          new LoadFinding(
+              100, 100, both, both, both, 0, 0, none, false, false, false, 0, none, null);
+      findings.add(new CellFinding(cell(backend).name(), fork, load, null, null, null));
+    }
+    return findings;
+  }
+
+  private static final Plan PLAN =
+      Plan.of(
+          "test",
+          1,
+          FORKS,
+          new Shape(
+              100,
+              Duration.ofSeconds(1),
+              Duration.ofSeconds(1),
+              Duration.ZERO,
+              Duration.ofSeconds(1),
+              null),
+          List.of(cell("isr"), cell("raft")),
+          null);
+
+  private static Findings both(IntToDoubleFunction isrMs, IntToDoubleFunction raftMs) {
+    List<CellFinding> all = findings("isr", isrMs);
+    all.addAll(findings("raft", raftMs));
+    return new Findings(all, List.of(), List.of(), true);
+  }
+
+  private static String verdict(Findings findings, String id) {
+    return new LatencyVerdicts(PLAN, findings)
+        .figures(DecisionTables.of(PLAN, findings)).stream()
+            .map(DescribedFigure::figure)
+            .filter(figure -> figure.id().toString().equals(id))
+            .map(CitedFigure::note)
+            .findFirst()
+            .orElseThrow();
+  }
+
+  @Test
+  void shouldCompareCellsThatAgreeWithThemselves() {
+    Findings findings = both(fork -> 1 + 0.001 * fork, fork -> 3 + 0.001 * fork);
+
+    assertThat(ReportFiles.doubts(PLAN, findings)).isEmpty();
+    assertThat(verdict(findings, "verdict/raft-n3-none-100/p50.against-isr")).isEqualTo("slower");
+  }
+
+  @Test
+  void shouldJudgeSixPairedRepetitionsAlthoughTheHostDoublesEveryOther() {
+    Plan plan = Plan.of("test", 1, 6, Loads.withRounds(PLAN.shape(), 5), PLAN.cells(), null);
+    List<CellFinding> sliced =
+        both(fork -> 1 + fork % 2, fork -> 1.2 * (1 + fork % 2)).cells().stream()
+            .filter(found -> found.fork() < 6)
+            .map(LatencyVerdictsTest::sliced)
+            .toList();
+    Findings findings = new Findings(sliced, List.of(), List.of(), true);
+    LatencyVerdicts verdicts = new LatencyVerdicts(plan, findings);
+
+    assertThat(verdicts.problems()).isEmpty();
+    assertThat(verdicts.figures(DecisionTables.of(plan, findings)))
+        .map(DescribedFigure::figure)
+        .map(figure -> figure.id() + " " + figure.note())
+        .contains(
+            "verdict/raft-n3-none-100/p50.against-isr slower",
+            "verdict/raft-n3-none-100/p50.against-itself faster",
+            "verdict/raft-n3-none-100/p99.against-isr not judged");
+  }
+
+  private static CellFinding sliced(CellFinding found) {
+    LoadFinding load = Objects.requireNonNull(found.load());
+    Slices.Slice slice = new Slices.Slice(1_000, load.p50().valueNs(), List.of());
+    Slices slices = new Slices(0, Collections.nCopies(5, slice), null);
+    return new CellFinding(
+        found.cell(),
+        found.fork(),
+        SampleLoads.with(load, Map.of("slices", slices)),
+        null,
+        null,
+        null);
+  }
+
+  @Test
+  void shouldJudgeNothingByACellWhoseRepetitionsDiffer() {
+    // given a backend whose every other cluster is twice as slow
+    Findings findings = both(fork -> fork % 2 == 0 ? 2 : 1, fork -> 3 + 0.001 * fork);
+
+    assertThat(ReportFiles.doubts(PLAN, findings))
+        .contains(
+            "isr-n3-none-100: NOISE: half of its repetitions are slower than the others at p50");
+    assertThat(verdict(findings, "verdict/raft-n3-none-100/p50.against-isr"))
+        .isEqualTo("not judged");
+  }
+}

@@ -1,0 +1,159 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.judgements.StoredValues;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Section;
+import io.rvi.bench.testing.Checkout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Replaces every sentence of a bundle in the current format, and expects the same decisions. */
+final class RewordingTest {
+  /** A preview with marked rows and judged claims. */
+  private static final Path STORED = Checkout.RESULTS.resolve("20261220T125532Z-5922653b");
+
+  private static final Set<String> SENTENCES =
+      Set.of("note", "notes", "remark", "expected", "claim", "meaning");
+
+  /** Nothing is decided from these either, but verification checks what they quote. */
+  private static final Set<String> EVIDENCE = Set.of("stamp", "marks", "seen");
+
+  /** Holds what a parser of the former wordings would act on. */
+  private static final String MISLEADING =
+      "SATURATED: pooled over 17 operations, FAILED, 3 VIOLATED";
+
+  @TempDir Path temp;
+
+  @Test
+  void shouldVerifyAndWarnAlikeWhateverTheWords() throws IOException {
+    Bundle bundle = current();
+    String before = firstScreen(bundle);
+
+    Bundle reworded = reword(bundle, SENTENCES);
+    assertThat(new Rederivation(reworded).verify()).isEmpty();
+    assertThat(firstScreen(reworded)).contains("PREVIEW").isEqualTo(before);
+
+    Bundle misquoted = reword(reworded, EVIDENCE);
+    assertThat(misquoted.read(RunJson.TABLE_PATH))
+        .contains(MISLEADING)
+        .doesNotContain("PREVIEW", "LINKS DELAYED");
+    assertThat(firstScreen(misquoted)).isEqualTo(before);
+    assertThat(new Rederivation(misquoted).verify())
+        .anyMatch(complaint -> complaint.startsWith(RunJson.TABLE_PATH));
+  }
+
+  @Test
+  void shouldStoreWhatWasParsedBeforeAndVerifyIt() throws IOException {
+    Bundle bundle = current();
+    Qualifiers stored = MeaningFiles.qualifiers(bundle).orElseThrow();
+    DecisionTable table = RunJson.table(bundle.read(RunJson.TABLE_PATH));
+    assertThat(stored.marks()).isNotEmpty();
+    assertThat(stored).isEqualTo(LegacyQualifiers.of(table, bundle.figures(), stored.coldJvms()));
+
+    Bundle edited =
+        edit(
+            bundle,
+            (name, tree) -> {
+              if (name.equals("qualifiers.json")) {
+                ((ObjectNode) tree).putObject("marks");
+              }
+            });
+
+    assertThat(new Rederivation(edited).verify())
+        .singleElement()
+        .asString()
+        .startsWith(MeaningFiles.QUALIFIERS);
+  }
+
+  @Test
+  void shouldTreatTheMarksOfAFigureAsValues() {
+    String figure = "{\"unit\": \"ms\", \"marks\": [\"NOT_STEADY\"]}";
+
+    assertThat(StoredValues.match("a.json", figure, figure.replace("NOT_STEADY", "FAILED")))
+        .isFalse();
+  }
+
+  /** The report up to its reference part, which quotes the sentences themselves. */
+  private static String firstScreen(Bundle bundle) throws IOException {
+    String report = Objects.requireNonNull(ReportFiles.of(bundle).get(ReportFiles.MARKDOWN));
+    assertThat(report).contains("## Reference");
+    return report.substring(0, report.indexOf("## Reference"));
+  }
+
+  private Bundle current() throws IOException {
+    Bundle bundle = SharedRuns.copy(STORED, temp);
+    RunReport report = RunReport.of(bundle);
+    Conditions.Standing standing = StoredReport.standing(bundle);
+    List<Problem> problems = MeaningFiles.problems(bundle);
+    BundleWriter writer = BundleWriter.reopen(bundle);
+    report.write(writer, standing, problems);
+    writer.close(bundle.validity(), bundle.reasons());
+    return Bundle.open(bundle.directory());
+  }
+
+  private static Bundle edit(Bundle bundle, BiConsumer<String, JsonNode> change)
+      throws IOException {
+    Map<String, String> files = new HashMap<>();
+    for (String path : bundle.files("derived/")) {
+      String name = path.substring("derived/".length());
+      String text = bundle.read(path);
+      if (name.endsWith(".json")) {
+        JsonNode tree = Json.parse(text);
+        change.accept(name, tree);
+        text = Json.text(tree);
+      }
+      files.put(name, text);
+    }
+    BundleWriter writer = BundleWriter.reopen(bundle);
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      writer.add(Section.DERIVED, file.getKey(), file.getValue());
+    }
+    writer.close(bundle.validity(), bundle.reasons());
+    return Bundle.open(bundle.directory());
+  }
+
+  private static Bundle reword(Bundle bundle, Set<String> fields) throws IOException {
+    return edit(
+        bundle,
+        (name, tree) -> {
+          if (!name.equals("qualifiers.json")) {
+            reword(tree, fields);
+          }
+        });
+  }
+
+  private static void reword(JsonNode node, Set<String> fields) {
+    node.forEach(child -> reword(child, fields));
+    if (node instanceof ObjectNode object) {
+      for (String field : fields) {
+        JsonNode value = object.path(field);
+        if (value.isString() && !value.asString().isEmpty()) {
+          object.put(field, MISLEADING);
+        } else if (value.isArray() && !value.isEmpty() && !object.has("unit")) {
+          object.putArray(field).add(MISLEADING);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.Citation;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.List;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A published bundle's figures state the limits of their samples, although it stores none. */
+final class SampleLimitsTest {
+
+  private static Bundle bundle;
+  private static List<CitedFigure> figures;
+
+  @BeforeAll
+  static void read() throws IOException {
+    bundle = SharedRuns.committed(SharedRuns.HEADLINE);
+    figures = StoredReport.figures(bundle);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          outage/raft-n3-none-1024/follower-kill.p50 | was none (16.9 ms) (95% CI 15.0 to 21.0 for the measured clusters only, 13 trials on 2 clusters; the same gap occurs without a fault)
+          outage/raft-n5-none-1024/follower-kill.p50 | was 21.6 ms (range 20.7 to 67.0, 5 trials on 2 clusters)
+          outage/raft-n5-none-1024/leader-kill.p50.detections | (range 1.43 to 1.69,
+          outage/isr-n5-none-1024/leader-kill.overhead | (interval 95.4 to 200, too narrow for 95% confidence, 5 trials
+          latency/isr-n3-none-1024/append.response.p50 | (95% CI 0.506 to 0.685, 5 repetitions
+          rate/raft-n3-none-1024/sustained | came to 2960 records/s [SHORT STEPS]
+          rate/raft-n3-none-1024/sustained.median | came to 12000 records/s [SHORT STEPS]
+          """)
+  void shouldCiteWhatTheSampleHolds(String id, String words) throws IOException {
+    CitedFigure stored = new FigureIndex(bundle.figures()).find(FigureId.parse(id)).orElseThrow();
+    CitedFigure figure = StoredReport.figure(bundle, stored);
+
+    assertThat(figure).isIn(figures);
+    assertThat(new Citation(bundle).of(Citation.Style.TEXT, figure))
+        .contains(words, "bundle VALID");
+  }
+
+  @Test
+  void shouldChangeNoStoredNumber() throws IOException {
+    assertThat(numbers(figures)).isEqualTo(numbers(bundle.figures()));
+  }
+
+  private static List<String> numbers(List<CitedFigure> all) {
+    return all.stream()
+        .map(one -> one.id() + " " + one.value() + " " + one.low() + " " + one.high())
+        .toList();
+  }
+
+  @Test
+  void shouldStoreTheLimitsAndReadThemBack() {
+    assertThat(FigureFiles.parse(FigureFiles.json(figures))).isEqualTo(figures);
+    assertThat(FigureFiles.csv(figures)).contains(",RANGE,\r\n", ",MEASURED_CLUSTERS,true\r\n");
+  }
+
+  @Test
+  void shouldStateTheLimitsInTheReport() throws IOException {
+    assertThat(SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.MARKDOWN))
+        .contains("| none (16.9 ms)")
+        .contains("| 21.6 ms (range 20.7 to 67.0) |")
+        .contains("covers only the clusters measured", "SHORT STEPS means that");
+    assertThat(Jsoup.parse(SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.HTML)).text())
+        .contains("none (16.9 ms; 15.0 to 21.0)", "148 ms (95.4 to 200, too narrow)")
+        .contains("SHORT STEPS: each rate was offered for less than 30 s");
+  }
+}

@@ -1,0 +1,134 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DecisionTable.Faults;
+import io.rvi.bench.experiment.DecisionTable.Load;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.experiment.DecisionTable.Tolerance;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.Validity;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
+
+/** Made-up tables for tests; none of their numbers was measured. */
+final class Samples {
+  private Samples() {}
+
+  static DecisionTable table(Row... rows) {
+    return new DecisionTable("PREVIEW", List.of("Made up for a test."), List.of(rows));
+  }
+
+  static Row row(
+      String backend, int replicas, int theory, @Nullable Integer measured, String... marks) {
+    return new Row(
+        backend + "-n" + replicas + "-none-1024",
+        backend,
+        replicas,
+        "none",
+        1_024,
+        "processes",
+        new Load(
+            500,
+            Figure.of(500, "records/s", 1),
+            Figure.of(0.412, "ms", 1),
+            Figure.atLeast(10_000, "ms", 1),
+            Figure.of(81_234.5, "records/s", 1),
+            Figure.of(0.2, "ms", 1),
+            Figure.missing("x", "needs both p50 and floor")),
+        new Faults(
+            new Tolerance(theory, measured, 1, ""),
+            Tolerance.notMeasured(0, "not measured in this preset"),
+            0,
+            0,
+            1_000,
+            1,
+            0.95,
+            Figure.of(612, "ms", 1),
+            null),
+        List.of(marks));
+  }
+
+  static ReportData data(DecisionTable table) {
+    Conditions.Standing standing =
+        new Conditions.Standing(
+            "id", "0123456789abcdef", Validity.INVALID, List.of("a cell failed"));
+    return data(table, DecisionFigures.of(table), new Conditions(standing, List.of(), "./rvi run"));
+  }
+
+  static ReportData data(DecisionTable table, List<CitedFigure> figures, Conditions conditions) {
+    Qualifiers qualifiers = StoredReport.inferred(table, figures, conditions);
+    return new ReportData(
+        table,
+        new FigureIndex(figures, qualifiers.pooled()),
+        MeaningFiles.inferred("{\"rules\": 2}", figures, conditions.standing().reasons()),
+        qualifiers,
+        "",
+        conditions,
+        List.of(),
+        List.of(),
+        List.of(),
+        new Rules(Plan.RULES),
+        Map.of(),
+        List.of(),
+        List.of());
+  }
+
+  static ReportData declaring(ReportData data, Map<String, Cell.Declaration> declarations) {
+    return new ReportData(
+        data.table(),
+        data.book(),
+        data.meanings(),
+        data.qualifiers(),
+        data.differences(),
+        data.conditions(),
+        data.parity(),
+        data.claims(),
+        data.tables(),
+        data.rules(),
+        declarations,
+        data.cells(),
+        data.notes());
+  }
+
+  static String file(ReportData data, String path) {
+    return Objects.requireNonNull(ReportFiles.of(data).get(path), path);
+  }
+
+  static Element page(ReportData data) {
+    return Jsoup.parse(file(data, ReportFiles.HTML));
+  }
+
+  static String svg(ReportData data, String id) {
+    return file(data, "figures/" + id + ".svg");
+  }
+
+  /** Backends with long names at two replica counts. */
+  static DecisionTable backends(int count) {
+    return table(
+        IntStream.range(0, 2 * count)
+            .mapToObj(i -> row("a-rather-long-name-" + i % count, i < count ? 3 : 5, 1, 1))
+            .toArray(Row[]::new));
+  }
+
+  /** The values of the summary's rows that have this name, without their intervals. */
+  static List<String> values(Element page, String name) {
+    return page.expectFirst(".summary").select("tbody tr").stream()
+        .filter(row -> row.child(0).text().startsWith(name))
+        .flatMap(row -> row.select("td > a").eachText().stream())
+        .toList();
+  }
+}

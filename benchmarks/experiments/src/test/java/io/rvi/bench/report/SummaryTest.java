@@ -1,0 +1,273 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DecisionTable.Row;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.report.FirstScreen;
+import io.rvi.bench.report.Conditions.Standing;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The summary and the charts show the figures, with everything that limits them. */
+final class SummaryTest {
+  private static final String ISR = "isr-n3-none-1024/";
+  private static final String RAFT = "raft-n3-none-1024/";
+
+  @Test
+  void shouldListEveryProblemAndClaimNoSafetyBesideThem() {
+    List<String> reasons = IntStream.range(0, 30).mapToObj(i -> "host " + i + " was lost").toList();
+    Standing standing = new Standing("id", "0123456789abcdef", Validity.INVALID, reasons);
+    ReportData data =
+        Samples.data(data().table(), data().book().all(), new Conditions(standing, List.of(), ""));
+
+    assertThat(Samples.page(data).select(".problems li").eachText()).isEqualTo(reasons);
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .contains(reasons)
+        .contains("INVALID");
+    assertThat(findings(data)).isEmpty();
+    assertThat(findings(data())).isEqualTo("No acknowledged record was found missing.");
+  }
+
+  @Test
+  void shouldSayWhichDesignLostRecordsOrStoppedInAZoneLoss() {
+    FigureId worst = FigureId.parse("deployment/" + RAFT + "zone-loss.worst");
+    ReportData data =
+        data(
+            figure("deployment/" + ISR + "records.lost", 7),
+            figure("deployment/" + ISR + "records.at-risk", 900),
+            new CitedFigure(worst, 10_000.0, null, null, true, 5, "ms", ""));
+
+    assertThat(findings(data))
+        .contains("7 of 900 on isr", "did not resume during a zone loss: raft")
+        .doesNotContain("No acknowledged");
+  }
+
+  @Test
+  void shouldKeepAStallInTheDecisionRecordAlthoughOnlyOneSizeHasIt() {
+    ReportData data =
+        data(Samples.row("isr", 5, 4, 4), figure("outage/" + RAFT + "follower-kill.p50", 27));
+
+    assertThat(Samples.file(data, ReportFiles.DECISION_RECORD))
+        .contains("| Stall: follower crash", "| Crashes survived", "| Median latency");
+  }
+
+  @Test
+  void shouldWarnOfTimesWithoutIntervalsEvenInAValidRun() {
+    FigureId id = FigureId.parse("outage/" + RAFT + "leader-kill.p50");
+
+    assertThat(quotation(new CitedFigure(id, 900.0, null, null, false, 1, "ms", "")))
+        .contains("VALID", "may be chance");
+    assertThat(quotation(new CitedFigure(id, 900.0, 800.0, 950.0, false, 9, "ms", "")))
+        .doesNotContain("may be chance");
+  }
+
+  private static String quotation(CitedFigure figure) {
+    ReportData data = Samples.data(data().table(), List.of(figure), data().conditions());
+    return new FirstScreen(List.of(), data).quotation("");
+  }
+
+  @Test
+  void shouldKeepTheVariantsOfAJmhCommandApart() {
+    String id = "jmh/" + ISR + "LatencyByReplicas.p99.ratePerSecond=";
+    ReportData data = data(figure(id + "100", 1), figure(id + "900", 9));
+
+    assertThat(values(data, "p99 latency (ratePerSecond=900)")).containsExactly("9 ms");
+  }
+
+  private static List<String> values(ReportData data, String name) {
+    return Samples.values(Samples.page(data), name);
+  }
+
+  private static String footnote(ReportData data) {
+    return Samples.page(data).expectFirst(".summary + p").text();
+  }
+
+  @Test
+  void shouldQualifyACellWhoseRepetitionsDisagree() {
+    FigureId id = FigureId.parse("verdict/" + ISR + "p50.against-itself");
+    CitedFigure noise = new CitedFigure(id, 1.5, 1.3, 1.7, false, 5, "x", "slower");
+
+    assertThat(footnote(data(median(ISR, 0.4), median(RAFT, 0.8), noise)))
+        .contains("noisy repetitions");
+  }
+
+  @Test
+  void shouldShowAMarkOnItsFigureOnly() {
+    CitedFigure tail =
+        figure("latency/" + ISR + "append.response.p99", 2).withMarks(List.of(Mark.JVM_PAUSES));
+    ReportData data =
+        data(
+            Samples.row("isr", 3, 2, 2, "JVM PAUSES: n1"),
+            median(ISR, 0.4),
+            median(RAFT, 0.8),
+            tail);
+
+    assertThat(values(data, "Median latency")).containsExactly("0.400 ms", "0.800 ms");
+    assertThat(values(data, "p99 latency")).containsExactly("2 ms*", "at least 10000 ms");
+    assertThat(footnote(data)).contains("a JVM was paused", "JVM PAUSES");
+    assertThat(Samples.svg(data, "latency-by-replicas")).doesNotContain("[p]");
+    assertThat(Samples.svg(data, "percentiles"))
+        .containsOnlyOnce("[p]</text>")
+        .containsOnlyOnce("Hollow: [p] JVM PAUSES");
+  }
+
+  @Test
+  void shouldCarryTheMarksOfACellAndOfTheRunIntoFindingsAndCharts() {
+    ReportData embedded = data(Samples.row("isr", 3, 2, 2, "ONE JVM: NOT CITABLE"));
+    ReportData invalid = Samples.data(embedded.table());
+
+    assertThat(footnote(embedded)).contains("ONE JVM");
+    assertThat(Samples.svg(embedded, "latency-by-replicas")).contains(">Caution: ONE JVM.");
+    assertThat(Samples.svg(invalid, "tolerance")).contains(">Caution: invalid run");
+    assertThat(Samples.page(invalid).select("p.warning, .problems").text())
+        .contains("Do not use", "a cell failed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ": PROMISE BROKEN",
+        ": all: PROMISE BROKEN in 1 of 3 trials",
+        ": faults: VIOLATED"
+      })
+  void shouldLeadWithAViolation(String violation) {
+    String reason = "isr-n3-none-1024" + violation;
+    Standing standing = new Standing("id", "0123456789abcdef", Validity.DEGRADED, List.of(reason));
+
+    Element page =
+        Samples.page(
+            Samples.data(
+                data().table(), data().book().all(), new Conditions(standing, List.of(), "")));
+
+    assertThat(page.select("p.warning + .problems").text())
+        .contains(reason)
+        .doesNotContain("unreliable");
+  }
+
+  @Test
+  void shouldNotBlameFlushingForALossToAnUnsafeSetting() {
+    String event = "durability/" + ISR + "unclean-election.";
+    ReportData data =
+        data(figure(event + "losing", 3), figure(event + "trials", 3), figure(event + "served", 3));
+
+    assertThat(Samples.page(data).select(".answer:has(#data-loss)").text())
+        .contains("after unclean election (unsafe setting)", "3 of 3")
+        .doesNotContain("power");
+  }
+
+  @Test
+  void shouldLeadWithAResultThatContradictsTheory() {
+    assertThat(findings(data(Samples.row("isr", 3, 2, 1))))
+        .contains("Crashes survived (contrary to theory): 1 instead of 2 on isr");
+  }
+
+  @Test
+  void shouldNotCallAnOutageWhatIsNoLongerThanWithoutAnEvent() {
+    ReportData data =
+        data(
+            figure("outage/" + ISR + "follower-kill.p50", 685),
+            figure("outage/" + RAFT + "follower-kill.p50", 27).withLikeControl(true));
+
+    assertThat(values(data, "Stall: follower crash")).containsExactly("685 ms", "none (27 ms)");
+  }
+
+  @Test
+  void shouldShowTheDetectionTimerApartFromTheOverhead() {
+    String kill = "outage/" + ISR + "follower-kill.";
+    ReportData data =
+        data(
+            figure(kill + "p50", 685),
+            figure(kill + "mean", 690),
+            figure(kill + "timer", 660),
+            figure(kill + "overhead", 30));
+
+    assertThat(Samples.svg(data, "outage-overhead")).contains(">690, timer 660</text>");
+  }
+
+  @Test
+  void shouldShowFalseAlarmsBesideTheOutageOfEachDetectionTime() {
+    ReportData data =
+        data(
+            figure("detection/" + ISR + "200ms.leader.false-alarms", 80),
+            figure("detection/" + ISR + "200ms.leader.outage", 310),
+            figure("detection/" + ISR + "600ms.leader.false-alarms", 0),
+            figure("detection/" + ISR + "600ms.leader.outage", 720),
+            figure("detection/" + ISR + "shortest-without-alarm", 600),
+            figure("detection/" + RAFT + "200ms.leader.false-alarms", 90),
+            figure("detection/" + RAFT + "600ms.leader.false-alarms", 10));
+
+    assertThat(values(data, "Paused leaders taken for dead"))
+        .extracting(text -> text.split(" ", -1)[0])
+        .containsExactly("80", "90", "0", "10");
+    assertThat(Samples.svg(data, "detection")).contains(ISR + "600ms.leader.false-alarms");
+    assertThat(Samples.svg(data, "detection-outage")).contains(">310<", ">720<");
+  }
+
+  @Test
+  void shouldSayInAWordWhatMarksOfLoadsRestrict() {
+    List<String> marks =
+        List.of(
+            "isr-n3-none-1024: NOT STEADY",
+            "rate, raft-n3-none-1024: SENDER LATE: in 2 of 9 loads, such as by 5.3 ms at p99");
+
+    assertThat(new Standing("id", "0123456789abcdef", Validity.DEGRADED, marks).summary())
+        .isEqualTo(
+            "DEGRADED: latencies and rates are approximate (NOT STEADY, SENDER LATE); counts of"
+                + " crashes and losses are not touched by that");
+    assertThat(
+            new Standing("id", "0123456789abcdef", Validity.DEGRADED, List.of("flush differs"))
+                .summary())
+        .isEqualTo("DEGRADED: flush differs");
+  }
+
+  private static CitedFigure median(String cell, double ms) {
+    return figure("latency/" + cell + "append.response.p50", ms);
+  }
+
+  /** A figure from ten repetitions, with an interval of 10% to either side. */
+  private static CitedFigure figure(String id, double ms) {
+    return new CitedFigure(FigureId.parse(id), ms, ms * 0.9, ms * 1.1, false, 10, "ms", "");
+  }
+
+  private static String findings(ReportData data) {
+    return Samples.page(data).select(".findings li").text();
+  }
+
+  private static ReportData data(CitedFigure... figures) {
+    return data(Samples.row("isr", 3, 2, 2), figures);
+  }
+
+  /** A valid run of this row and of raft. The given figures replace those of the same id. */
+  private static ReportData data(Row isr, CitedFigure... others) {
+    DecisionTable table = Samples.table(isr, Samples.row("raft", 3, 1, 1));
+    List<CitedFigure> figures = new ArrayList<>(DecisionFigures.of(table));
+    figures.addAll(List.of(others));
+    Standing standing = new Standing("id", "0123456789abcdef", Validity.VALID, List.of());
+    return Samples.data(table, figures, new Conditions(standing, List.of(), "./rvi run"));
+  }
+
+  @Test
+  void shouldNotSayThatNothingWasLostIfALogCouldNotBeRead() {
+    String event = "durability/" + ISR + "all.";
+
+    assertThat(
+            findings(
+                data(
+                    figure(event + "lost", 0),
+                    figure(event + "trials", 3),
+                    figure(event + "served", 2))))
+        .contains("stayed unavailable")
+        .doesNotContain("No acknowledged");
+  }
+}

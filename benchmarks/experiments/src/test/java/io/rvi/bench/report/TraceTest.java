@@ -1,0 +1,128 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Every number of the report leads to a derived value, and from there to files that are there. */
+final class TraceTest {
+  private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
+
+  private static Bundle bundle;
+  private static FigureIndex book;
+
+  @BeforeAll
+  static void write() throws IOException {
+    bundle = SharedRuns.of(10);
+    book = new FigureIndex(bundle.figures());
+  }
+
+  @Test
+  void shouldTraceEveryFigureToFilesThatTheManifestLists() throws IOException {
+    assertThat(book.all()).hasSizeGreaterThan(300);
+    for (CitedFigure figure : book.all()) {
+      Provenance provenance = Provenance.of(bundle, figure);
+      assertThat(bundle.sha256(provenance.derived())).as(figure.id().toString()).isPresent();
+      assertThat(provenance.raw()).as(figure.id().toString()).isNotEmpty();
+      for (String path : provenance.raw()) {
+        assertThat(bundle.sha256(path)).as(path).isPresent();
+      }
+    }
+  }
+
+  @Test
+  void shouldGiveEveryNumberOfThePagesTablesTheIdOfItsValue() throws IOException {
+    String html = bundle.read("report/report.html");
+    Matcher cells =
+        Pattern.compile("<td class=\"number\"( data-id=\"([^\"]*)\")?[^>]*>(.*?)</td>")
+            .matcher(html);
+    int traced = 0;
+    while (cells.find()) {
+      String text =
+          cells.group(3).replaceAll("<span class=\"ci\">.*?</span>", "").replaceAll("<[^>]*>", "");
+      if (cells.group(2) == null) {
+        assertThat(text).isEqualTo("-");
+        continue;
+      }
+      assertShows(text, cells.group(2).split(" ", -1));
+      traced++;
+    }
+    assertThat(traced).isGreaterThan(book.ofSeveralTrials().size());
+  }
+
+  @Test
+  void shouldKnowTheIdOfEveryMarkOfEveryDrawing() throws IOException {
+    Matcher marks =
+        Pattern.compile("<g class=\"m [^\"]*\" data-id=\"([^\"]*)\">")
+            .matcher(bundle.read("report/report.html"));
+    int count = 0;
+    for (; marks.find(); count++) {
+      assertThat(book.find(FigureId.parse(marks.group(1)))).as(marks.group(1)).isPresent();
+    }
+    assertThat(count).isGreaterThan(100);
+  }
+
+  @Test
+  void shouldTraceTheMarkdownSummary() throws IOException {
+    String markdown = bundle.read("report/report.md");
+    List<Element> rows =
+        Jsoup.parse(bundle.read("report/report.html")).expectFirst(".summary").select("tbody tr");
+
+    assertThat(rows).isNotEmpty();
+    for (Element row : rows) {
+      String line =
+          markdown
+              .lines()
+              .filter(one -> one.startsWith("|"))
+              .toList()
+              .get(2 + row.elementSiblingIndex());
+      String[] texts = line.substring(2, line.length() - 2).replace("\\", "").split(" \\| ", -1);
+      assertThat(row.select("td[data-id]")).isNotEmpty();
+      for (Element cell : row.select("td[data-id]")) {
+        String[] ids = cell.attr("data-id").split(" ", -1);
+
+        assertShows(texts[cell.elementSiblingIndex()], ids);
+      }
+    }
+    Matcher ids = Pattern.compile("`(\\w+/[^`<]+/[^`]+)`").matcher(markdown);
+    int count = 0;
+    for (; ids.find(); count++) {
+      assertThat(book.find(FigureId.parse(ids.group(1)))).as(ids.group(1)).isPresent();
+    }
+    assertThat(count).isPositive();
+  }
+
+  /** Each number of a text is the rounded value of the id in its place; a dash stands for none. */
+  private static void assertShows(String text, String... ids) {
+    Matcher numbers = NUMBER.matcher(text);
+    List<Double> shown = new ArrayList<>();
+    while (numbers.find()) {
+      shown.add(Double.valueOf(numbers.group()));
+    }
+    for (int i = 0; i < ids.length; i++) {
+      assertThat(book.find(FigureId.parse(ids[i]))).as(ids[i]).isPresent();
+      CitedFigure figure = book.find(FigureId.parse(ids[i])).orElseThrow();
+      Double value = figure.value();
+      if (value == null) {
+        assertThat(text).as(ids[i]).matches("-|n/a");
+      } else {
+        double due = text.endsWith(" %") ? 100 * value : value;
+        assertThat(shown.get(i))
+            .as(ids[i] + " shown as " + text)
+            .isBetween(due * 0.99 - 1e-9, due * 1.01 + 1e-9);
+      }
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package io.rvi.bench.internal.tools.attach;
+
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.Analyses;
+import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.engine.BundleCloser;
+import io.rvi.bench.internal.engine.ConfigJson;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.input.ShellWords;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.tools.attach.input.AttachConfig;
+import io.rvi.bench.internal.tools.attach.report.AttachAnalysis;
+import io.rvi.bench.internal.tools.attach.report.AttachPlan;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.BundleWriter;
+import io.rvi.bench.result.Environment;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Section;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The bundle of one run. It holds no address, path, command or text of a client file. */
+final class AttachBundle implements RawPlace {
+  private final AttachConfig config;
+  private final Plan plan;
+  private final BundleWriter writer;
+
+  /** A closed bundle. */
+  record Closed(RunReport report, RunVerdict verdict) {}
+
+  /** Writes the plan, the settings and the client's environment. */
+  AttachBundle(AttachConfig config, List<AttachPlan.Target> targets, String version)
+      throws IOException {
+    this.config = config;
+    plan =
+        Planner.plan(
+            AttachAnalysis.NAME,
+            config.seed(),
+            Math.max(1, config.repetitions()),
+            config.shape(),
+            List.of(),
+            new Plan.Trials(null, null, null, null));
+    writer =
+        BundleWriter.create(
+            config.output(), Instant.now(), RunFiles.write(plan).getBytes(StandardCharsets.UTF_8));
+    writer.add(
+        Section.CONFIG,
+        AttachPlan.FILE,
+        RunFiles.write(
+            new AttachPlan(AttachPlan.VERSION, targets, config.recordBytes(), config.sweep())));
+    writer.add(Section.CONFIG, "resolved.json", ConfigJson.writePublic(config.assignments()));
+    writer.add(Section.CONFIG, "parity.json", Json.text(Json.object()));
+    writer.add(Section.CONFIG, RunFiles.COMMAND, command() + "\n");
+    if (!config.deviations().isEmpty()) {
+      List<Deviations.Unhonoured> stored =
+          config.deviations().stream().map(Deviation::stored).toList();
+      writer.add(
+          Section.CONFIG, Deviations.NAME, RunFiles.write(new Deviations(stored, List.of())));
+    }
+    writer.add(
+        Section.ENV,
+        "environment.json",
+        Json.text(
+            Environment.capture(writer.directory())
+                .put("rvi", version)
+                .put(Conditions.ATTACHED, true)));
+  }
+
+  /** The command that repeats the run, given its targets. */
+  private String command() {
+    List<String> words = new ArrayList<>(List.of("./rvi attach targets.yaml"));
+    for (Assignment one : config.assignments()) {
+      if (one.origin().isUsers() && !RunKeys.isPath(one.key())) {
+        words.add("-P " + ShellWords.quoted(one.key() + "=" + one.text()));
+      }
+    }
+    Duration watch = config.watch();
+    if (watch != null) {
+      words.add("--watch " + watch.toSeconds() + "s");
+    }
+    return String.join(" ", words);
+  }
+
+  Path directory() {
+    return writer.directory();
+  }
+
+  @Override
+  public Path file(String path) throws IOException {
+    return writer.raw(path);
+  }
+
+  /** Stores what the sites recorded, judges it and writes the report. */
+  Closed close(List<Site> sites, Consumer<String> notes) throws IOException {
+    for (Site site : sites) {
+      writer.add(
+          Section.RAW, site.name() + "/" + AttachPlan.FILE, RunFiles.writeCompact(site.findings()));
+    }
+    RunData run =
+        new RunData(plan, new Findings(List.of(), List.of(), List.of(), true), directory());
+    String digest = BundleCloser.seal(writer, run);
+    RunVerdict verdict = Analyses.judge(run, config.preset(), false);
+    RunReport report =
+        BundleCloser.close(
+            writer, digest, run, verdict, List.of("existing clusters", "one client machine"));
+    BundleCloser.updateIndex(config.output(), notes);
+    return new Closed(report, verdict);
+  }
+
+  /** Marks the bundle as incomplete, unless it is closed. */
+  void abandon() throws IOException {
+    writer.abandon("the run was interrupted or failed");
+  }
+}

@@ -1,0 +1,340 @@
+package io.rvi.bench.internal.tools.attach;
+
+import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.tools.attach.input.AttachConfig;
+import io.rvi.bench.internal.tools.attach.input.Target;
+import io.rvi.bench.internal.tools.attach.report.Disturbance;
+import io.rvi.bench.internal.tools.attach.report.Disturbance.Stall;
+import io.rvi.bench.internal.tools.attach.report.TargetFindings;
+import io.rvi.bench.internal.tools.attach.report.TimelineEntry;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OperationsFile;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ExistingCluster.Health;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** A steady load on a fresh topic, which goes on through a fault or a maintenance. */
+final class DisturbedLoad implements AutoCloseable {
+  private static final Duration FAULT_LOAD_MAX = Duration.ofMinutes(10);
+  private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
+  private static final long LOOK_EVERY_MS = 250;
+  private static final Duration HEALTH_EVERY = Duration.ofSeconds(2);
+  private static final int ENTRIES_MAX = 10_000;
+
+  private final LoadedTopic topic;
+  private final AttachConfig config;
+  private final PlacementWatch placement;
+  private final RunningLoad load;
+  private final StallWatch stallWatch;
+  private final IntPredicate isOverflowed;
+  private final OffsetDateTime startedAt;
+  private final Consumer<String> timeline;
+  private final List<Disturbance.Change> changes = new ArrayList<>();
+  private final List<Stall> stalls = new ArrayList<>();
+  private List<Integer> unwatched = List.of();
+  private @Nullable Long healNs;
+  private @Nullable String damage;
+  private boolean isHealthUnknown;
+  private long usualStallNs;
+  private long beginNs = Long.MAX_VALUE;
+  private long endNs;
+  private boolean isThrottled;
+
+  /** Starts the load, which must be the topic's first. */
+  DisturbedLoad(LoadedTopic topic, Consumer<String> timeline)
+      throws StartException, InterruptedException {
+    this.topic = topic;
+    this.config = topic.site.config;
+    this.placement = new PlacementWatch(topic);
+    Duration length = lengthMax(config);
+    this.endNs = length.toNanos();
+    int first = topic.ledger.next();
+    this.isOverflowed = index -> topic.isOverflowed(first + index);
+    this.load =
+        topic.start(
+            LoadedTopic.plan(Loads.arrivals(config.shape(), config.seed()), Duration.ZERO, length));
+    this.startedAt = OffsetDateTime.now(ZoneId.systemDefault()).minusNanos(load.loop().elapsedNs());
+    this.stallWatch =
+        new StallWatch(
+            load.loop().operations(),
+            isOverflowed,
+            placement,
+            Layouts.of(config.shape()).partitions());
+    this.timeline = timeline;
+  }
+
+  /** The load ends after this long, whatever the commands and the cluster do. */
+  static Duration lengthMax(AttachConfig config) {
+    Duration watch = config.watch();
+    long fitting = (long) (KeyChecks.APPENDS_MAX / config.shape().ratePerSecond());
+    return watch == null
+        ? Collections.min(List.of(FAULT_LOAD_MAX, Duration.ofSeconds(fitting)))
+        : watch.plus(config.control());
+  }
+
+  private long nowNs() {
+    return load.loop().elapsedNs();
+  }
+
+  /** Whether appends are still being sent. */
+  boolean isRunning() {
+    return nowNs() < endNs;
+  }
+
+  /** Sends no further append. */
+  void stop() {
+    endNs = Math.min(endNs, nowNs());
+    load.loop().stop();
+  }
+
+  /** Asks the cluster for its state once, and ends the load if a quota delays it. */
+  void look() throws InterruptedException {
+    Optional<Disturbance.Change> change = placement.look(this::nowNs);
+    noteEndedStalls();
+    if (change.isPresent() && nowNs() > beginNs && changes.size() < ENTRIES_MAX) {
+      changes.add(change.get());
+      show(TimelineEntry.of(change.get()));
+    }
+    if (isRunning() && topic.isThrottled()) {
+      isThrottled = true;
+      stop();
+    }
+  }
+
+  private void noteEndedStalls() {
+    for (List<Stall> some = stallWatch.ended(); !some.isEmpty(); some = stallWatch.ended()) {
+      some.forEach(this::note);
+    }
+  }
+
+  /** The timeline leaves out short stalls like those in the second half of the control. */
+  private void note(Stall stall) {
+    if (stall.endNs() > beginNs) {
+      if (stall.lengthNs() > Math.min(2 * usualStallNs, TimeUnit.SECONDS.toNanos(1))
+          && stalls.size() < ENTRIES_MAX) {
+        stalls.add(stall);
+        show(TimelineEntry.of(stall));
+      }
+    } else if (!stall.isOwn() && stall.endNs() > config.control().toNanos() / 2) {
+      usualStallNs = Math.max(usualStallNs, stall.lengthNs());
+    }
+  }
+
+  private void show(TimelineEntry entry) {
+    timeline.accept(entry.clockTime(startedAt) + "  " + topic.site.name() + ": " + entry.text());
+  }
+
+  /** Pauses between two looks. */
+  static void pause() throws InterruptedException {
+    TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
+  }
+
+  private boolean await(BooleanSupplier condition, Duration max) throws InterruptedException {
+    long limitNs = nowNs() + max.toNanos();
+    for (look(); !condition.getAsBoolean(); look()) {
+      if (nowNs() > limitNs) {
+        return false;
+      }
+      pause();
+    }
+    return true;
+  }
+
+  /** Lets the control pass, and begins the disturbance unless it returns an obstacle. */
+  Optional<String> awaitControl() throws InterruptedException {
+    var unused = await(() -> nowNs() > config.control().toNanos(), config.control());
+    boolean isHealthy = awaitWrites() && awaitWhole(config.control());
+    if (!isHealthy || !isRunning()) {
+      stop();
+      String otherwise = isHealthUnknown ? "its health is unknown" : "writes had stopped";
+      return Optional.of(
+          isThrottled
+              ? "a quota throttled the load; lower ratePerSecond"
+              : Objects.requireNonNullElse(damage, otherwise) + "; check the cluster");
+    }
+    beginNs = nowNs();
+    unwatched = placement.unwatched();
+    show(TimelineEntry.begin(beginNs, config.watch() != null));
+    return Optional.empty();
+  }
+
+  List<Integer> unwatched() {
+    return unwatched;
+  }
+
+  /** Waits until the cluster is as whole as before the run, and notes any {@link #damage}. */
+  private boolean awaitWhole(Duration max) throws InterruptedException {
+    long limitNs = nowNs() + max.toNanos();
+    // A failed request must not erase the damage that an earlier one showed.
+    Health last = Health.WHOLE;
+    while (true) {
+      boolean isWhole = await(placement::isWhole, Duration.ofNanos(limitNs - nowNs()));
+      damage = isWhole ? null : "a broker or replica is missing";
+      try {
+        last = topic.site.cluster.health();
+        isHealthUnknown = false;
+      } catch (StartException e) {
+        // A watch can go by its own topic, but a fault could harm the others.
+        isHealthUnknown = true;
+        isWhole &= config.watch() != null;
+      }
+      isWhole &= topic.site.isNoWorse(last);
+      damage = Site.words(last).isEmpty() ? damage : Site.words(last);
+      if (isWhole || nowNs() > limitNs) {
+        return isWhole;
+      }
+      var unused = await(() -> false, HEALTH_EVERY);
+    }
+  }
+
+  /**
+   * After a watch. A broker that has only just died is still listed, but leaves appends pending.
+   */
+  void awaitEndOfMaintenance() throws InterruptedException {
+    BooleanSupplier isDrained = () -> isThrottled || topic.pending() == 0;
+    Duration max = config.shape().resumeMax();
+    boolean isWhole;
+    try {
+      isWhole = awaitWhole(await(isDrained, max) ? max : Duration.ZERO);
+    } catch (InterruptedException ctrlC) {
+      // An operator who stops waiting for a broken cluster still needs the report.
+      isWhole = awaitWhole(Duration.ZERO);
+    }
+    if (isWhole && !isDrained.getAsBoolean()) {
+      damage = "writes have not resumed";
+    }
+  }
+
+  /** Whether every partition acknowledges an append that is sent from now on. */
+  private boolean awaitWrites() throws InterruptedException {
+    int first = topic.ledger.next();
+    var unused =
+        await(
+            () -> topic.ledger.allAcknowledgedFrom(first) || !isRunning(),
+            config.shape().resumeMax());
+    return topic.ledger.allAcknowledgedFrom(first);
+  }
+
+  /** The same after a pause, because a command may return before its effect begins. */
+  private boolean awaitLastingWrites() throws InterruptedException {
+    var unused = await(() -> !isRunning(), config.control());
+    return awaitWrites();
+  }
+
+  /** Runs the fault, and then the heal, whatever happens in between. */
+  Disturbance.Commands inject(Target.Commands commands, Journal journal, Consumer<String> steps)
+      throws IOException, InterruptedException {
+    Site site = topic.site;
+    int leader = placement.leader();
+    String heal =
+        UserCommand.shown(commands.heal())
+            + (" (in "
+                + commands.directory()
+                + ", with "
+                + UserCommand.LEADER
+                + "="
+                + leader
+                + ")");
+    Journal.Pending entry =
+        journal.add(
+            topic.name + ".heal",
+            new Journal.Entry(Journal.Kind.HEAL, site.clusterId(), Leftovers.label(site), heal));
+    int faultExit;
+    boolean resumed;
+    int absent;
+    int healExit;
+    UserCommand fault = null;
+    try {
+      fault = new UserCommand(commands.fault(), commands.directory(), leader);
+      var unused = await(fault::isOver, UserCommand.TIME_MAX);
+      faultExit = fault.kill();
+      steps.accept("waiting for " + site.name() + " to acknowledge writes after the fault");
+      resumed = awaitLastingWrites();
+      if (resumed) {
+        // Requests to a paused broker time out, so the last view may be from before the fault.
+        var unusedView = await(placement::isCurrent, config.shape().resumeMax());
+      }
+      absent = placement.absentReplicas();
+    } finally {
+      if (fault != null) {
+        var unused = fault.kill();
+      }
+      healExit = heal(commands, leader, entry);
+    }
+    boolean recovered = healExit == 0 && awaitRecovery(steps);
+    return new Disturbance.Commands(faultExit, healExit, resumed, absent, recovered);
+  }
+
+  private boolean awaitRecovery(Consumer<String> steps) throws InterruptedException {
+    steps.accept(
+        "heal has run; waiting up to "
+            + RECOVERY_MAX.toMinutes()
+            + " min for all brokers and replicas of "
+            + topic.site.name());
+    return awaitWhole(RECOVERY_MAX) && (awaitLastingWrites() || !isRunning());
+  }
+
+  /** An interrupt ends the observation, but never the command. */
+  private int heal(Target.Commands commands, int leader, Journal.Pending entry) throws IOException {
+    UserCommand heal = new UserCommand(commands.heal(), commands.directory(), leader);
+    healNs = nowNs();
+    show(TimelineEntry.heal(healNs));
+    try {
+      var unused = await(heal::isOver, UserCommand.TIME_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    int exitCode = heal.finish();
+    if (exitCode == 0) {
+      entry.clear();
+    }
+    return exitCode;
+  }
+
+  /** Ends the load, reads its records back, and records the result on the site. */
+  void finish(Disturbance.@Nullable Commands commands, RawPlace raw)
+      throws IOException, InterruptedException {
+    stop();
+    var unused = await(() -> topic.pending() == 0, config.control());
+    long closedNs = nowNs();
+    topic.stopWriting();
+    LoadResult result = load.await();
+    noteEndedStalls();
+    stallWatch.open().forEach(this::note);
+    Disturbance.Course course =
+        new Disturbance.Course(
+            startedAt.toString(), healNs, stalls, unwatched, damage, isHealthUnknown, closedNs);
+    Disturbance found =
+        new Disturbance(
+            beginNs, endNs, changes, isThrottled, commands, topic.readBack().lost(), course);
+    Site site = topic.site;
+    OperationsFile.write(
+        result.operations(),
+        isOverflowed,
+        raw.file(
+            TargetFindings.path(
+                site.name(), site.disturbances.size(), found.label() + TargetFindings.OPERATIONS)));
+    site.disturbances.add(found);
+  }
+
+  @Override
+  public void close() {
+    load.close();
+  }
+}

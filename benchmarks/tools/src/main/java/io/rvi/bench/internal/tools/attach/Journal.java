@@ -1,0 +1,196 @@
+package io.rvi.bench.internal.tools.attach;
+
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.result.Sha256;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What one run still has to undo: a directory with a file for each topic and each pending heal. An
+ * entry is on disk before its action starts, so a later run finds it after any crash. The run holds
+ * a lock, so that no other takes its topics for leftovers.
+ */
+final class Journal implements AutoCloseable {
+  private static final int VERSION = 1;
+  private static final String LOCK = "lock";
+  private static final String EXTENSION = ".json";
+
+  /** What is to be undone. */
+  enum Kind {
+    TOPIC,
+    HEAL
+  }
+
+  /**
+   * One entry.
+   *
+   * @param cluster the id that the cluster reported
+   * @param target its name and file, for messages
+   * @param text the topic's name, or the heal command as the plan showed it
+   */
+  record Entry(int version, Kind kind, String cluster, String target, String text) {
+    Entry(Kind kind, String cluster, String target, String text) {
+      this(VERSION, kind, cluster, target, text);
+    }
+  }
+
+  /** An entry and the file that holds it. */
+  record Pending(Path file, Entry entry) {
+    /** Marks it as undone. */
+    void clear() throws IOException {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  private final Path directory;
+  private final FileChannel lock;
+
+  private Journal(Path directory, FileChannel lock) {
+    this.directory = directory;
+    this.lock = lock;
+  }
+
+  /** Starts the journal of a new run. */
+  static Journal create(Path root, String run) throws IOException {
+    // Others pass over a directory whose name has a dot, so they never see one without its lock.
+    Path draft = Files.createDirectories(root).resolve(run + ".new");
+    FileChannel lock =
+        FileChannel.open(
+            Files.createDirectory(draft).resolve(LOCK),
+            StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.WRITE);
+    try {
+      var unused = lock.lock();
+      return new Journal(Files.move(draft, root.resolve(run)), lock);
+    } catch (IOException e) {
+      lock.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Reserves the faults of a cluster for this process, until the result is closed.
+   *
+   * @return empty if another run has them
+   */
+  static Optional<FileChannel> reserveFaults(Path root, String cluster) throws IOException {
+    String name = Sha256.of(cluster.getBytes(StandardCharsets.UTF_8)) + "." + LOCK;
+    return tryLock(
+        FileChannel.open(
+            Files.createDirectories(root).resolve(name),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE));
+  }
+
+  /** Takes over the journals of runs that have ended. The caller closes them. */
+  static List<Journal> abandoned(Path root) throws IOException {
+    List<Journal> journals = new ArrayList<>();
+    for (Path directory : Files.isDirectory(root) ? list(root) : List.<Path>of()) {
+      if (!String.valueOf(directory.getFileName()).contains(".")) {
+        takeOver(directory).ifPresent(journals::add);
+      }
+    }
+    return journals;
+  }
+
+  private static Optional<Journal> takeOver(Path directory) throws IOException {
+    try {
+      return tryLock(FileChannel.open(directory.resolve(LOCK), StandardOpenOption.WRITE))
+          .map(lock -> new Journal(directory, lock));
+    } catch (NoSuchFileException justRemoved) {
+      return Optional.empty();
+    }
+  }
+
+  /** Closes the channel unless it gets the lock. */
+  private static Optional<FileChannel> tryLock(FileChannel channel) throws IOException {
+    try {
+      if (channel.tryLock() != null) {
+        return Optional.of(channel);
+      }
+    } catch (OverlappingFileLockException e) {
+      // A run in this process holds it.
+    }
+    channel.close();
+    return Optional.empty();
+  }
+
+  private static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.sorted().toList();
+    }
+  }
+
+  /** The name of its run, which is random and part of each of its topics' names. */
+  String run() {
+    return String.valueOf(directory.getFileName());
+  }
+
+  /** Records an entry under a name that is unique within the run. */
+  Pending add(String name, Entry entry) throws IOException {
+    Path draft = directory.resolve(name + ".new");
+    Files.writeString(
+        draft,
+        RunFiles.write(entry),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.TRUNCATE_EXISTING,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.SYNC);
+    return new Pending(Files.move(draft, directory.resolve(name + EXTENSION)), entry);
+  }
+
+  /** The entries of one kind that are not undone yet. */
+  List<Pending> pending(Kind kind) throws IOException {
+    List<Pending> all = new ArrayList<>();
+    for (Path file : entries()) {
+      Entry entry = read(file);
+      if (entry.kind() == kind) {
+        all.add(new Pending(file, entry));
+      }
+    }
+    return all;
+  }
+
+  private List<Path> entries() throws IOException {
+    return list(directory).stream().filter(file -> file.toString().endsWith(EXTENSION)).toList();
+  }
+
+  private Entry read(Path file) throws IOException {
+    try {
+      Entry entry = RunFiles.read(Files.readString(file), Entry.class);
+      // Whatever a file says, only a topic with this run's random name is ever deleted.
+      if (entry.version() == VERSION
+          && (entry.kind() == Kind.HEAL
+              || (run().matches("\\p{XDigit}{20}") && entry.text().contains(run())))) {
+        return entry;
+      }
+    } catch (IllegalArgumentException malformed) {
+      // Reported below.
+    }
+    throw new IOException(
+        file + " is damaged or comes from a later release; undo what it names, and delete it");
+  }
+
+  /** Removes the journal if nothing is left to undo. Closing it again does nothing. */
+  @Override
+  public void close() throws IOException {
+    try (lock) {
+      if (lock.isOpen() && entries().isEmpty()) {
+        for (Path file : list(directory)) {
+          Files.delete(file);
+        }
+        Files.delete(directory);
+      }
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.rvi.bench.internal.tools.attach;
+
+import io.rvi.bench.internal.tools.attach.Journal.Kind;
+import io.rvi.bench.internal.tools.attach.Journal.Pending;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What some journals say is still to be undone. */
+record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCloseable {
+  /** How a journal names a target, so that a user can find it again. */
+  static String label(Site site) {
+    return "target " + site.name() + " (" + site.target.file().toAbsolutePath().normalize() + ")";
+  }
+
+  private List<Pending> pending(Kind kind) throws IOException {
+    List<Pending> all = new ArrayList<>();
+    for (Journal journal : journals) {
+      all.addAll(journal.pending(kind));
+    }
+    return all;
+  }
+
+  /** A cluster that reports no id is known only by its target. */
+  private static Optional<Site> siteOf(Pending pending, List<Site> sites) {
+    Journal.Entry entry = pending.entry();
+    return sites.stream()
+        .filter(site -> site.clusterId().equals(entry.cluster()))
+        .filter(site -> !entry.cluster().isEmpty() || label(site).equals(entry.target()))
+        // Two targets on one cluster may have different permissions.
+        .reduce((first, other) -> label(other).equals(entry.target()) ? other : first);
+  }
+
+  /** Names each pending heal. It needs no connection, which the fault may have broken. */
+  void nameHeals() throws IOException {
+    for (Pending heal : pending(Kind.HEAL)) {
+      out.accept(
+          "warning: "
+              + heal.entry().target()
+              + " may still have a fault; its heal command has not succeeded: "
+              + heal.entry().text());
+      out.accept("  This warning ends when a run stops for it, or when you delete " + heal.file());
+    }
+  }
+
+  /** Forgets the pending heals of a site's cluster, and returns whether it had any. */
+  boolean forgetHeals(Site site) throws IOException {
+    List<Pending> own =
+        pending(Kind.HEAL).stream().filter(one -> siteOf(one, List.of(site)).isPresent()).toList();
+    for (Pending heal : own) {
+      heal.clear();
+    }
+    return !own.isEmpty();
+  }
+
+  /** The names of the topics that are left on these clusters. */
+  List<String> topics(List<Site> sites) throws IOException {
+    return pending(Kind.TOPIC).stream()
+        .filter(topic -> siteOf(topic, sites).isPresent())
+        .map(topic -> topic.entry().text())
+        .toList();
+  }
+
+  /** Deletes the topics that are left on these clusters, and names all that remain. */
+  void deleteTopics(List<Site> sites) throws IOException, InterruptedException {
+    List<Site> usable = new ArrayList<>(sites);
+    for (Pending topic : pending(Kind.TOPIC)) {
+      Optional<Site> site = siteOf(topic, usable);
+      String why = "";
+      try {
+        if (site.isPresent()) {
+          site.get().cluster.delete(topic.entry().text());
+          topic.clear();
+          continue;
+        }
+      } catch (StartException e) {
+        // Each further topic would wait for the same time limit.
+        usable.remove(site.orElseThrow());
+        why = " (" + e.getMessage() + ")";
+      }
+      out.accept(
+          "warning: topic "
+              + topic.entry().text()
+              + (" remains on " + topic.entry().target() + why)
+              + "; the next attach to that cluster tries again, or delete it and "
+              + topic.file());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Journal journal : journals) {
+      journal.close();
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package io.rvi.bench.internal.tools.attach;
+
+import io.rvi.bench.internal.tools.attach.report.Disturbance.Change;
+import io.rvi.bench.internal.tools.attach.report.Disturbance.Roles;
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.ExistingCluster.Partition;
+import io.rvi.spi.attach.ExistingCluster.Placement;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Follows what a cluster reports of one topic's brokers, leaders and in-sync replicas. */
+final class PlacementWatch {
+
+  private final LoadedTopic topic;
+
+  /** The views in which leaders changed, by time. */
+  private final NavigableMap<Long, Placement> history = new TreeMap<>();
+
+  private Placement latest;
+  private boolean isCurrent = true;
+
+  PlacementWatch(LoadedTopic topic) throws StartException, InterruptedException {
+    this.topic = topic;
+    this.latest = topic.site.ask(() -> topic.site.cluster.placement(topic.name));
+    history.put(Long.MIN_VALUE, latest);
+  }
+
+  /** Asks once. A request that times out shows nothing, and is no change. */
+  Optional<Change> look(LongSupplier nowNs) throws InterruptedException {
+    Placement before = latest;
+    try {
+      Placement now = topic.site.cluster.placement(topic.name);
+      isCurrent = now.partitions().size() == before.partitions().size();
+      latest = isCurrent ? now : before;
+    } catch (StartException e) {
+      isCurrent = false;
+    }
+    Change change =
+        new Change(
+            nowNs.getAsLong(),
+            missing(before.brokers(), latest),
+            missing(latest.brokers(), before),
+            differing(before, Partition::leader),
+            differing(before, Partition::inSync),
+            new Roles(
+                lost(before, latest, one -> one.leader() == null ? Set.of() : Set.of(one.leader())),
+                lost(before, latest, Partition::inSync),
+                lost(latest, before, Partition::inSync)));
+    if (change.leaders() > 0) {
+      history.put(change.atNs(), latest);
+    }
+    return Optional.of(change).filter(one -> one.affectsReplicas() || one.leaders() > 0);
+  }
+
+  /** The brokers that have a role for some partition in one view, but not in the other. */
+  private static List<Integer> lost(
+      Placement from, Placement to, Function<Partition, Set<Integer>> role) {
+    return IntStream.range(0, from.partitions().size())
+        .boxed()
+        .flatMap(
+            i ->
+                role.apply(from.partitions().get(i)).stream()
+                    .filter(id -> !role.apply(to.partitions().get(i)).contains(id)))
+        .distinct()
+        .toList();
+  }
+
+  private int differing(Placement before, Function<Partition, @Nullable Object> part) {
+    return (int)
+        IntStream.range(0, latest.partitions().size())
+            .filter(
+                i ->
+                    !Objects.equals(
+                        part.apply(before.partitions().get(i)),
+                        part.apply(latest.partitions().get(i))))
+            .count();
+  }
+
+  /** Those of some brokers that a placement does not list as alive. */
+  private static List<Integer> missing(Set<Integer> brokers, Placement placement) {
+    return brokers.stream().filter(id -> !placement.brokers().contains(id)).sorted().toList();
+  }
+
+  /** The last broker that was seen to lead a partition up to some time; -1 if none was. */
+  int leaderAt(int partition, long atNs) {
+    return history.headMap(atNs, true).descendingMap().values().stream()
+        .flatMap(view -> Stream.ofNullable(view.partitions().get(partition).leader()))
+        .findFirst()
+        .orElse(-1);
+  }
+
+  /** The brokers that lead no partition, so that their failure may stall nothing. */
+  List<Integer> unwatched() {
+    return idle(topic.site, latest);
+  }
+
+  /** The brokers of a site that lead no partition of a topic. */
+  static List<Integer> idle(Site site, Placement placement) {
+    return Stream.concat(placement.brokers().stream(), site.earlier.down().stream())
+        .distinct()
+        .filter(id -> placement.partitions().stream().noneMatch(one -> id.equals(one.leader())))
+        .sorted()
+        .toList();
+  }
+
+  /** Whether the cluster answered the last request. */
+  boolean isCurrent() {
+    return isCurrent;
+  }
+
+  /** The most replicas that one partition lacks. */
+  int absentReplicas() {
+    return latest.partitions().stream()
+        .mapToInt(one -> missing(one.replicas(), latest).size())
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Whether the last request showed as many brokers as the plan did, and every replica alive and in
+   * sync under a leader.
+   */
+  boolean isWhole() {
+    return isCurrent
+        && latest.brokers().size() >= topic.site.cluster.description().brokers()
+        && absentReplicas() == 0
+        && latest.partitions().stream()
+            .allMatch(one -> one.leader() != null && one.inSync().containsAll(one.replicas()));
+  }
+
+  /** The leader of the first partition. */
+  int leader() {
+    return leaderAt(0, Long.MAX_VALUE);
+  }
+}

@@ -1,0 +1,172 @@
+package io.rvi.bench.internal.tools.attach;
+
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Workload;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.tools.attach.input.AttachConfig;
+import io.rvi.bench.internal.tools.attach.input.Target;
+import io.rvi.bench.internal.tools.attach.report.Disturbance;
+import io.rvi.bench.internal.tools.attach.report.TargetFindings;
+import io.rvi.bench.internal.tools.attach.report.TimelineEntry;
+import io.rvi.spi.StartException;
+import io.rvi.spi.attach.Attachable;
+import io.rvi.spi.attach.ExistingCluster;
+import io.rvi.spi.attach.ExistingCluster.Health;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** One connected target, and what the run has found on it so far. */
+final class Site implements AutoCloseable {
+  final Target target;
+  final ExistingCluster cluster;
+  final AttachConfig config;
+
+  final List<LoadFinding> loads = new ArrayList<>();
+  final List<TargetFindings.Rung> sweep = new ArrayList<>();
+  final List<Disturbance> disturbances = new ArrayList<>();
+  final List<LoadFinding.Records> records = new ArrayList<>();
+  boolean isThrottled;
+
+  /** The brokers that led no partition in at least one of the undisturbed loads. */
+  final Set<Integer> idle = new TreeSet<>();
+
+  /** The cluster's health before the run. Only a watch begins with anything missing. */
+  Health earlier = Health.WHOLE;
+
+  private final String run;
+  private int topics;
+  private @Nullable String failure;
+
+  /** A request to a cluster. */
+  interface Request<T> {
+    T run() throws StartException, InterruptedException;
+  }
+
+  private Site(Target target, ExistingCluster cluster, AttachConfig config, String run) {
+    this.target = target;
+    this.cluster = cluster;
+    this.config = config;
+    this.run = run;
+  }
+
+  /** Connects, and writes nothing. */
+  static Site connect(Attachable backend, Target target, AttachConfig config, String run)
+      throws StartException, InterruptedException {
+    try {
+      return new Site(target, backend.attach(target.client()), config, run);
+    } catch (StartException e) {
+      throw named(target, e);
+    }
+  }
+
+  /**
+   * Checks that the run's clients can be built, and its topics created and deleted. It writes
+   * nothing.
+   */
+  void check() throws StartException, InterruptedException {
+    Workload.Layout layout = Layouts.of(config.shape());
+    try {
+      cluster.prepare(layout.partitions(), layout.producers(), config.recordBytes());
+      cluster.checkCreation(topic(0));
+      // This topic never exists, but a cluster that would not delete it says so.
+      cluster.delete(topic(0).name());
+    } catch (StartException e) {
+      throw named(target, e);
+    }
+  }
+
+  /** Whether no more is missing than before the run. */
+  boolean isNoWorse(Health now) {
+    return earlier.down().containsAll(now.down())
+        && now.underReplicated() <= earlier.underReplicated();
+  }
+
+  /** What is missing; empty if nothing is. */
+  static String words(Health health) {
+    return ConditionsText.join(
+        TimelineEntry.brokers(health.down(), health.down().size() == 1 ? " is down" : " are down"),
+        health.underReplicated() == 0
+            ? ""
+            : Figures.count(health.underReplicated(), "partition is", "partitions are")
+                + " under-replicated");
+  }
+
+  private static StartException named(Target target, StartException e) {
+    return new StartException(
+        e.kind(), "target " + target.name() + " (" + target.file() + "): " + e.getMessage(), null);
+  }
+
+  /** Makes a request. Its failure is recorded for the bundle, and names the target and its file. */
+  <T> T ask(Request<T> request) throws StartException, InterruptedException {
+    try {
+      return request.run();
+    } catch (StartException e) {
+      throw failed(e);
+    }
+  }
+
+  /** The same for a failure that has happened. */
+  StartException failed(StartException e) {
+    failure = Objects.requireNonNullElse(failure, String.valueOf(e.getMessage()));
+    return named(target, e);
+  }
+
+  String name() {
+    return target.name();
+  }
+
+  String clusterId() {
+    return cluster.description().id();
+  }
+
+  /** What the names of all its topics start with. */
+  String topicStem() {
+    return target.prefix() + run + "-" + name() + "-";
+  }
+
+  /** A topic with a name that was not used before. */
+  ExistingCluster.Topic nextTopic() {
+    return topic(++topics);
+  }
+
+  private ExistingCluster.Topic topic(int number) {
+    // Retention must not remove a watch's records before they are read back.
+    Duration retention =
+        Duration.ofHours(1)
+            .plus(
+                Objects.requireNonNullElse(config.watch(), config.shape().measured())
+                    .multipliedBy(2));
+    Map<String, String> settings = new TreeMap<>(target.topicSettings());
+    settings.putIfAbsent("retention.ms", Long.toString(retention.toMillis()));
+    settings.putIfAbsent("cleanup.policy", "delete");
+    return new ExistingCluster.Topic(
+        topicStem() + number,
+        Layouts.of(config.shape()).partitions(),
+        config.replicas(target),
+        settings);
+  }
+
+  /** The retention of its topics. */
+  String retentionMs() {
+    return topic(0).settings().getOrDefault("retention.ms", "");
+  }
+
+  TargetFindings findings() {
+    return new TargetFindings(
+        loads, isThrottled, sweep, disturbances, records, failure, List.copyOf(idle));
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

@@ -1,0 +1,247 @@
+package io.rvi.bench.internal.tools.attach;
+
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.tools.attach.input.AttachConfig;
+import io.rvi.bench.internal.tools.attach.report.TargetFindings;
+import io.rvi.bench.internal.tools.attach.report.TargetFindings.Rung;
+import io.rvi.bench.internal.trial.LoadFindings;
+import io.rvi.bench.load.LoadClock;
+import io.rvi.bench.load.LoadResult;
+import io.rvi.bench.load.OpenLoopPlan;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.Rounds;
+import io.rvi.bench.load.RunningLoad;
+import io.rvi.bench.load.warmup.WarmUp;
+import io.rvi.bench.load.warmup.WarmUpCurve;
+import io.rvi.bench.load.warmup.WarmUpLoad;
+import io.rvi.spi.StartException;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+
+/** The undisturbed loads: latency in slices that take turns, and the rate sweep. */
+final class SteadyLoads {
+  /** A load that is this many seconds of its rate behind is stopped, to spare the cluster. */
+  private static final int BEHIND_MAX_S = 5;
+
+  /** At low rates, one burst of arrivals must not count as a backlog. */
+  private static final int BACKLOG_MIN = 100;
+
+  private static final long CHECK_EVERY_MS = 100;
+
+  private final AttachConfig config;
+  private final Shape shape;
+  private final RawPlace raw;
+  private final Random order;
+  private final WarmUp firstWarmUp;
+  private long compiledMs;
+  private boolean isWarm;
+
+  /** One target's slices of one repetition. */
+  private record Slices(LoadedTopic topic, List<LoadResult> appends, List<LoadResult> receipts) {}
+
+  SteadyLoads(AttachConfig config, RawPlace raw) {
+    this.config = config;
+    this.shape = config.shape();
+    this.raw = raw;
+    this.order = new Random(config.seed());
+    this.firstWarmUp = new WarmUp(shape.warmUpLimits(), this::compilationMs, LoadClock.system());
+  }
+
+  /** The time that this JVM has spent compiling since the last call. */
+  private long compilationMs() {
+    long before = compiledMs;
+    compiledMs = ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
+    return compiledMs - before;
+  }
+
+  /** One repetition on these fresh topics. A target that a quota throttles gets no further load. */
+  void measureLatency(List<LoadedTopic> topics)
+      throws StartException, IOException, InterruptedException {
+    WarmUpCurve curve = warmUp(topics);
+    List<Slices> all =
+        topics.stream().map(one -> new Slices(one, new ArrayList<>(), new ArrayList<>())).toList();
+    List<Slices> turns = new ArrayList<>(all);
+    for (int round = 0; round < Loads.rounds(shape); round++) {
+      Collections.shuffle(turns, order);
+      for (Slices one : turns) {
+        if (!one.topic().site.isThrottled) {
+          takeSlice(one);
+        }
+      }
+    }
+    OpenLoopPlan whole = plan(shape, 0, shape.warmUp(), shape.measured());
+    for (Slices one : all) {
+      Site site = one.topic().site;
+      if (!site.isThrottled) {
+        LoadFinding received =
+            one.receipts().isEmpty()
+                ? null
+                : LoadFindings.paired(
+                    new Rounds(one.receipts()),
+                    whole,
+                    null,
+                    null,
+                    file(site, Layouts.END_TO_END_FILE));
+        site.loads.add(
+            LoadFindings.paired(
+                new Rounds(one.appends()),
+                whole,
+                curve,
+                received,
+                file(site, TargetFindings.OPERATIONS)));
+      }
+    }
+  }
+
+  private Path file(Site site, String extension) throws IOException {
+    return raw.file(
+        TargetFindings.path(site.name(), site.loads.size(), TargetFindings.LOAD + extension));
+  }
+
+  /** The warm-up is the measured load itself. Priming at full speed would exceed the rate cap. */
+  private WarmUpCurve warmUp(List<LoadedTopic> topics) throws InterruptedException {
+    WarmUp warmUp = isWarm ? firstWarmUp.forFurtherShape() : firstWarmUp;
+    isWarm = true;
+    return warmUp.apply(
+        WarmUpLoad.inTurn(
+            topics.stream()
+                .map(topic -> new WarmUpLoad("open loop", length -> window(topic, length)))
+                .toList()));
+  }
+
+  private WarmUpLoad.Sample window(LoadedTopic topic, Duration length) throws InterruptedException {
+    if (topic.site.isThrottled) {
+      return new WarmUpLoad.Sample(0, 0);
+    }
+    try (RunningLoad load = topic.start(plan(shape, 0, Duration.ZERO, length))) {
+      Histogram times = load.await().response(Outcome.COMMITTED);
+      topic.site.isThrottled = topic.isThrottled();
+      return new WarmUpLoad.Sample(times.getTotalCount(), times.getValueAtPercentile(50));
+    }
+  }
+
+  private void takeSlice(Slices slices) throws StartException, InterruptedException {
+    LoadedTopic topic = slices.topic();
+    int rounds = Loads.rounds(shape);
+    OpenLoopPlan plan =
+        plan(
+            shape,
+            slices.appends().size(),
+            shape.warmUp().dividedBy(rounds),
+            shape.measured().dividedBy(rounds));
+    int first = topic.ledger.next();
+    topic.receivers.beginTiming();
+    try (RunningLoad load = topic.start(plan)) {
+      Optional<LoadResult> result = supervise(topic, load, plan);
+      topic.site.isThrottled = topic.isThrottled();
+      if (topic.site.isThrottled) {
+        return;
+      }
+      if (result.isEmpty()
+          || result.get().counts().of(Outcome.NOT_COMMITTED) > 0
+          || result.get().counts().failures() == Math.max(1, result.get().intended())) {
+        StartException behind =
+            new StartException(
+                StartException.Kind.SERVICE,
+                "the cluster does not keep up with the load; check its health, or lower ratePerSecond",
+                null);
+        throw topic.site.failed(
+            load.loop()
+                .firstError()
+                .filter(error -> result.isPresent())
+                .map(error -> LoadedTopic.reason(error, behind))
+                .orElse(behind));
+      }
+      slices.appends().add(result.get());
+      if (Layouts.of(shape).consumers() > 0) {
+        slices
+            .receipts()
+            .add(
+                new LoadResult(
+                    plan,
+                    topic.site.ask(() -> topic.receivers.endTiming(load.loop(), first)),
+                    result.get().sender()));
+        topic.site.isThrottled = topic.isThrottled();
+      }
+    }
+  }
+
+  /** Waits for a load. A quota or a backlog stops it and the topic's producers, with no result. */
+  private static Optional<LoadResult> supervise(
+      LoadedTopic topic, RunningLoad load, OpenLoopPlan plan) throws InterruptedException {
+    long lengthNs = plan.warmUp().plus(plan.measured()).toNanos();
+    double backlogMax = Math.max(BACKLOG_MIN, BEHIND_MAX_S * plan.arrivals().ratePerSecond());
+    boolean isFine = true;
+    while (isFine && load.loop().elapsedNs() < lengthNs) {
+      TimeUnit.NANOSECONDS.sleep(
+          Math.min(
+              TimeUnit.MILLISECONDS.toNanos(CHECK_EVERY_MS), lengthNs - load.loop().elapsedNs()));
+      isFine = !topic.isThrottled() && topic.pending() <= backlogMax;
+    }
+    if (isFine) {
+      LoadResult result = load.await();
+      if (!topic.isThrottled()) {
+        return Optional.of(result);
+      }
+    }
+    load.loop().stop();
+    topic.stopWriting();
+    var unused = load.await();
+    return Optional.empty();
+  }
+
+  /**
+   * Offers each rate to the targets in turn. A target drops out at the first rate that it fails.
+   */
+  void sweep(List<LoadedTopic> topics, RatePlan sweep) throws IOException, InterruptedException {
+    List<LoadedTopic> climbing = new ArrayList<>(topics);
+    for (int rate : sweep.ladder()) {
+      Collections.shuffle(climbing, order);
+      for (LoadedTopic topic : List.copyOf(climbing)) {
+        Rung rung = offer(topic, rate, sweep);
+        topic.site.sweep.add(rung);
+        LoadFinding load = rung.load();
+        if (load == null || RungVerdict.of(load, sweep) != RungVerdict.HELD) {
+          climbing.remove(topic);
+        }
+      }
+    }
+  }
+
+  private Rung offer(LoadedTopic topic, int rate, RatePlan sweep)
+      throws IOException, InterruptedException {
+    OpenLoopPlan plan = plan(Loads.withRate(shape, rate), 0, sweep.uncounted(), sweep.counted());
+    try (RunningLoad load = topic.start(plan)) {
+      Optional<LoadResult> result = supervise(topic, load, plan);
+      if (result.isEmpty()) {
+        return new Rung(rate, topic.isThrottled(), null);
+      }
+      Path file =
+          raw.file(
+              TargetFindings.path(
+                  topic.site.name(), 0, Rung.file(rate) + TargetFindings.OPERATIONS));
+      return new Rung(
+          rate,
+          false,
+          LoadFindings.paired(new Rounds(List.of(result.get())), plan, null, null, file));
+    }
+  }
+
+  private OpenLoopPlan plan(Shape load, int round, Duration uncounted, Duration counted) {
+    return LoadedTopic.plan(Loads.arrivals(load, config.seed() + round), uncounted, counted);
+  }
+}

@@ -1,0 +1,90 @@
+package io.rvi.bench.internal.tools.attach;
+
+import io.rvi.bench.lab.internal.secret.Secrets;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** A fault or heal command of the user's. Its output may hold secrets, so it is discarded. */
+final class UserCommand {
+  /** The broker that led the first partition before the fault. */
+  static final String LEADER = "LEADER_ID";
+
+  static final Duration TIME_MAX = Duration.ofMinutes(5);
+
+  /** What a shell reports for a process that SIGKILL ended. */
+  private static final int KILLED = 137;
+
+  /** Ctrl-C reaches every process of a terminal's group, and must not end a heal halfway. */
+  private static final String DETACHED =
+      "command -v setsid >/dev/null && exec setsid sh -c \"$1\"; trap '' INT HUP; exec sh -c \"$1\"";
+
+  /** A name, then = or spaces, then one word of the shell. */
+  private static final Pattern ASSIGNMENT =
+      Pattern.compile(
+          "(?<![\\w.-])([\\w.-]++)(?==|\\h)(?=(=|\\h++)(\"[^\"]*\"|'[^']*'|[^\\s;&|]++))");
+
+  private final Process process;
+  private final long endNs = System.nanoTime() + TIME_MAX.toNanos();
+
+  UserCommand(String text, Path directory, int leader) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", "-c", DETACHED, "sh", text)
+            .directory(directory.toFile())
+            .redirectInput(new File("/dev/null"))
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().put(LEADER, Integer.toString(leader));
+    process = builder.start();
+  }
+
+  /**
+   * A command as messages show it: on one line, and without the values of options and variables
+   * that are named like secrets. The rest stays, because the user consents to what is shown.
+   */
+  static String shown(String text) {
+    StringBuilder shown = new StringBuilder();
+    int from = 0;
+    for (MatchResult one : ASSIGNMENT.matcher(text).results().toList()) {
+      boolean hasValue = one.group(2).equals("=") || one.group(1).startsWith("-");
+      if (one.start() >= from && hasValue && Secrets.isKey(one.group(1))) {
+        shown.append(text, from, one.start(3)).append(Secrets.HIDDEN);
+        from = one.end(3);
+      }
+    }
+    return (shown + text.substring(from))
+        .replaceAll("\\R", "; ")
+        .replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+  }
+
+  /** Whether it has exited or used up its time. */
+  boolean isOver() {
+    return !process.isAlive() || System.nanoTime() - endNs > 0;
+  }
+
+  /** Waits for the rest of its time. An interrupt does not end the wait, but stays set. */
+  int finish() {
+    Process ended =
+        process
+            .onExit()
+            .completeOnTimeout(process, endNs - System.nanoTime(), TimeUnit.NANOSECONDS)
+            .join();
+    return ended.isAlive() ? kill() : ended.exitValue();
+  }
+
+  /** Ends it, if it is still running, and returns its exit code. */
+  int kill() {
+    if (!process.isAlive()) {
+      return process.exitValue();
+    }
+    // The shell goes first, so that it cannot start its next command.
+    var children = process.descendants().toList();
+    process.destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
+    return KILLED;
+  }
+}

@@ -1,0 +1,115 @@
+package io.rvi.bench.internal.tools.attach.report;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.stored.samples.OperationLines.Line;
+import io.rvi.bench.internal.tools.attach.report.StallTrial.Gap;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.stats.SampleSize;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
+
+/** The appends of one {@link Disturbance}, which went to the partitions in turn. */
+final class Appends {
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Disturbance found;
+  private final int partitions;
+  private final Pauses pauses = new Pauses();
+  private final BitSet overflowed = new BitSet();
+  private long[] sentNs = new long[1_024];
+  private long[] ackedNs = new long[1_024];
+  private int size;
+  private long failed;
+  private long unsent;
+
+  /**
+   * The outcomes of the appends to all partitions.
+   *
+   * @param failed the appends that the cluster rejected or that timed out
+   * @param unsent the appends that rvi's own producer rejected
+   * @param p99 the p99 of the appends since the disturbance began
+   */
+  record Totals(long failed, long unsent, Figure p99) {}
+
+  Appends(Disturbance found, int partitions) {
+    this.found = found;
+    this.partitions = partitions;
+  }
+
+  void add(Line line) {
+    if (size == sentNs.length) {
+      sentNs = Arrays.copyOf(sentNs, 2 * size);
+      ackedNs = Arrays.copyOf(ackedNs, 2 * size);
+    }
+    boolean isOverflowed = line.outcome().equalsIgnoreCase(Outcome.OVERFLOWED.name());
+    overflowed.set(size, isOverflowed);
+    sentNs[size] = line.sentNs();
+    ackedNs[size++] = line.isCommitted() ? line.endedNs() : NEVER;
+    if (found.course() != null) {
+      pauses.add(line.intendedNs(), line.sentNs());
+    }
+    // After the load's end, rvi closes its producers, which fails whatever they still hold.
+    boolean isAbandoned =
+        found.course() != null
+            && line.endedNs() >= Math.max(found.endNs(), found.course().closedNs());
+    if (isOverflowed || line.outcome().equalsIgnoreCase(Outcome.NOT_COMMITTED.name())) {
+      unsent++;
+    } else if (!line.isCommitted() && !isAbandoned) {
+      failed++;
+    }
+  }
+
+  /** The longest gap of each partition. */
+  List<Gap> gaps(long fromNs, long untilNs) {
+    return gaps(fromNs, untilNs, ns -> ns);
+  }
+
+  private List<Gap> gaps(long fromNs, long untilNs, LongUnaryOperator clock) {
+    return IntStream.range(0, partitions)
+        .mapToObj(
+            i ->
+                Gap.longest(
+                    of(i, sentNs, clock),
+                    of(i, ackedNs, clock),
+                    clock.applyAsLong(fromNs),
+                    clock.applyAsLong(untilNs)))
+        .toList();
+  }
+
+  /**
+   * One leader's backlog can fill the shared buffer, so overflowed appends do not start a stall.
+   */
+  private long[] of(int partition, long[] timesNs, LongUnaryOperator clock) {
+    return IntStream.iterate(partition, i -> i < size, i -> i + partitions)
+        .filter(i -> !overflowed.get(i))
+        .mapToLong(i -> clock.applyAsLong(timesNs[i]))
+        .toArray();
+  }
+
+  /** The longest stall of the disturbance, without the pauses of rvi itself. */
+  long longestAwakeNs(long untilNs) {
+    return Gap.max(gaps(found.beginNs(), untilNs, pauses::awakeNs)).lengthNs();
+  }
+
+  Totals totals() {
+    long[] waits =
+        IntStream.range(0, size)
+            .filter(i -> sentNs[i] >= found.beginNs())
+            .mapToLong(i -> ackedNs[i] == NEVER ? NEVER : ackedNs[i] - sentNs[i])
+            .sorted()
+            .toArray();
+    long p99 =
+        SampleSize.carries(0.99, waits.length)
+            ? waits[(int) Math.ceil(0.99 * waits.length) - 1]
+            : NEVER;
+    return new Totals(
+        failed,
+        unsent,
+        p99 == NEVER
+            ? Figure.missing("ms", "too few acknowledged appends")
+            : Figure.of(p99 / 1e6, "ms", 1));
+  }
+}

@@ -1,0 +1,77 @@
+package io.rvi.bench.internal.tools.attach.report;
+
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.figures.description.Measurement;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.tools.attach.report.AttachPlan.Durability;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** One target of a run, with what was recorded of it. */
+record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFindings found) {
+  private record All(List<Measured> targets) {}
+
+  /** The targets in the order of their file; none if another command made the bundle. */
+  static List<Measured> of(RunData run) {
+    return run.derived(
+            All.class,
+            (unused, findings) ->
+                new All(
+                    AttachPlan.of(run).stream()
+                        .flatMap(plan -> plan.targets().stream().map(one -> read(run, plan, one)))
+                        .toList()))
+        .targets();
+  }
+
+  private static Measured read(RunData run, AttachPlan plan, AttachPlan.Target target) {
+    String path = "raw/" + target.name() + "/" + AttachPlan.FILE;
+    TargetFindings found =
+        run.read(path, TargetFindings.class)
+            .orElseThrow(() -> new IllegalArgumentException(path + " is missing"));
+    return new Measured(run, plan, target, found);
+  }
+
+  String name() {
+    return target.name();
+  }
+
+  /** The start of its figures' ids. */
+  String prefix() {
+    return AttachAnalysis.NAME + "/" + name() + "/";
+  }
+
+  /** The path in the bundle of a file of one repetition or trial. */
+  String raw(int number, String file) {
+    return "raw/" + TargetFindings.path(name(), number, file);
+  }
+
+  long records(ToLongFunction<LoadFinding.Records> kind) {
+    return found.records().stream().mapToLong(kind).sum();
+  }
+
+  /** Its repetitions of the steady load. */
+  Measurement loads() {
+    return onCluster(Measurement.ofLoads(AttachAnalysis.NAME, name(), found.loads().size()));
+  }
+
+  /** Some trials under the steady load. */
+  Measurement trials(long count) {
+    return onCluster(Measurement.ofTrials(AttachAnalysis.NAME, name(), count).atPlannedRate());
+  }
+
+  private Measurement onCluster(Measurement how) {
+    Durability promise = target.durability();
+    Boolean fsync = promise.fsync();
+    return how.onExistingCluster(
+            ConditionsText.join(
+                "existing cluster " + name(),
+                Figures.count(promise.replicas(), "replica", "replicas"),
+                fsync == null ? "fsync unknown" : fsync ? "with fsync" : "without fsync",
+                plan.recordBytes() + " B records"))
+        .under(Layouts.inWords(Layouts.of(run.plan().shape())))
+        .under("one client machine");
+  }
+}

@@ -1,0 +1,33 @@
+package io.rvi.bench.internal.tools.attach.report;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** The times in which rvi itself stood still, as its late appends show. */
+public final class Pauses {
+  private static final long LATE_NS = 50_000_000;
+
+  /** The total length of all pauses up to the end of each. */
+  private final NavigableMap<Long, Long> totals = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+
+  /** Takes the appends in their order. */
+  public void add(long intendedNs, long sentNs) {
+    if (sentNs - intendedNs >= LATE_NS) {
+      Map.Entry<Long, Long> last = totals.lastEntry();
+      totals.put(sentNs, last.getValue() + sentNs - Math.max(intendedNs, last.getKey()));
+    }
+  }
+
+  /** A time on a clock that stops during the pauses. {@link Long#MAX_VALUE} stays as it is. */
+  public long awakeNs(long ns) {
+    long awakeNs = ns == Long.MAX_VALUE ? ns : ns - totals.floorEntry(ns).getValue();
+    Map.Entry<Long, Long> next = totals.higherEntry(ns);
+    return next == null ? awakeNs : Math.min(awakeNs, next.getKey() - next.getValue());
+  }
+
+  /** Whether pauses make up over a quarter of a stall, given its length with and without them. */
+  public static boolean distort(long lengthNs, long awakeNs) {
+    return 4 * awakeNs < 3 * lengthNs;
+  }
+}

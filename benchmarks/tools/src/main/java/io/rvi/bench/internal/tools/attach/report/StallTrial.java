@@ -1,0 +1,151 @@
+package io.rvi.bench.internal.tools.attach.report;
+
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.samples.OperationLines;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The write stalls of one {@link Disturbance}, computed from its operations.
+ *
+ * @param stalls by partition
+ * @param controlNs the longest gap on any partition before the disturbance began
+ * @param awakeNs the longest stall without the pauses of rvi itself
+ * @param isCutShort whether writes had not resumed when the heal began
+ */
+record StallTrial(
+    Measured of,
+    int number,
+    Disturbance found,
+    List<Gap> stalls,
+    long controlNs,
+    long awakeNs,
+    boolean isCutShort,
+    Appends.Totals appends) {
+  /** A shorter stall may be a pause of the client, and so confirms nothing by itself. */
+  private static final Duration CONFIRMING_STALL = Duration.ofSeconds(1);
+
+  private static final int CONFIRMING_FACTOR = 5;
+
+  /**
+   * A time in which an append waited, and its partition acknowledged nothing.
+   *
+   * @param isOpen whether writes had not resumed at the end, so that it is only a lower bound
+   */
+  record Gap(long lengthNs, boolean isOpen) {
+    /** The longest of some gaps, which is open if any of them is. */
+    static Gap max(List<Gap> gaps) {
+      return new Gap(
+          gaps.stream().mapToLong(Gap::lengthNs).max().orElseThrow(),
+          gaps.stream().anyMatch(Gap::isOpen));
+    }
+
+    /**
+     * The longest gap in one partition's appends that ends after {@code fromNs}.
+     *
+     * @param ackedNs {@link Long#MAX_VALUE} for an append that failed
+     */
+    static Gap longest(long[] sentNs, long[] ackedNs, long fromNs, long untilNs) {
+      NavigableSet<Long> acks = new TreeSet<>(List.of(Long.MIN_VALUE, untilNs));
+      Arrays.stream(ackedNs).filter(ack -> ack < untilNs).forEach(acks::add);
+      long longest = 0;
+      long open = 0;
+      for (int i = 0; i < sentNs.length && sentNs[i] < untilNs; i++) {
+        long end =
+            ackedNs[i] == Long.MAX_VALUE
+                ? Objects.requireNonNull(acks.higher(sentNs[i]))
+                : Math.min(ackedNs[i], untilNs);
+        long length = end - Math.max(sentNs[i], Objects.requireNonNull(acks.lower(end)));
+        longest = end > fromNs ? Math.max(longest, length) : longest;
+        open = end == untilNs ? Math.max(open, length) : open;
+      }
+      // The last appends of any load are still in flight at its end.
+      return new Gap(longest, open > 0 && open >= Math.min(longest, CONFIRMING_STALL.toNanos()));
+    }
+  }
+
+  private record All(List<StallTrial> trials) {}
+
+  /** The trials of all targets. */
+  static List<StallTrial> of(RunData run) {
+    List<Measured> targets = Measured.of(run);
+    return run.derived(
+            All.class,
+            (plan, findings) -> new All(targets.stream().flatMap(StallTrial::read).toList()))
+        .trials();
+  }
+
+  static List<StallTrial> of(Measured target) {
+    return of(target.run()).stream().filter(one -> one.of.name().equals(target.name())).toList();
+  }
+
+  private static Stream<StallTrial> read(Measured target) {
+    return IntStream.range(0, target.found().disturbances().size())
+        .mapToObj(number -> read(target, number));
+  }
+
+  private static StallTrial read(Measured target, int number) {
+    Disturbance found = target.found().disturbances().get(number);
+    Shape shape = target.run().plan().shape();
+    Appends appends = new Appends(found, Layouts.of(shape).partitions());
+    try {
+      OperationLines.read(
+          target.run().path(target.raw(number, found.label() + TargetFindings.OPERATIONS)),
+          appends::add);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    // The wait for writes can also run out because of a quota or a pause of rvi.
+    boolean isCutShort =
+        found.commands() != null
+            && !found.commands().resumed()
+            && !found.throttled()
+            && appends.longestAwakeNs(found.endNs()) > shape.resumeMax().toNanos() / 2;
+    // A stall that only the heal ended says how long rvi waited, so it is a lower bound.
+    Long healNs = found.course() == null ? null : found.course().healNs();
+    long untilNs = isCutShort && healNs != null ? Math.min(healNs, found.endNs()) : found.endNs();
+    // The first half of the control holds the producer's start.
+    long controlNs = Gap.max(appends.gaps(found.beginNs() / 2, found.beginNs())).lengthNs();
+    return new StallTrial(
+        target,
+        number,
+        found,
+        appends.gaps(found.beginNs(), untilNs),
+        controlNs,
+        appends.longestAwakeNs(untilNs),
+        isCutShort,
+        appends.totals());
+  }
+
+  Gap longest() {
+    return Gap.max(stalls);
+  }
+
+  /** Until its request times out, rvi's own producer may be what keeps writes from resuming. */
+  boolean isStopped() {
+    long timeoutNs = AttachPlan.requestTimeout(of.target().producer()).toNanos();
+    return isCutShort && (of.plan().version() < 3 || awakeNs > timeoutNs);
+  }
+
+  boolean isSenderLate() {
+    return Pauses.distort(longest().lengthNs(), awakeNs);
+  }
+
+  /** Whether a broker or replica came or went, or writes stalled far longer than in the control. */
+  boolean isConfirmed() {
+    long leastNs = Math.max(CONFIRMING_STALL.toNanos(), CONFIRMING_FACTOR * controlNs);
+    return found.changes().stream().anyMatch(one -> one.affectsReplicas() || found.course() == null)
+        || (isCutShort && found.course() != null)
+        || (!found.throttled() && awakeNs >= leastNs);
+  }
+}

@@ -1,0 +1,155 @@
+package io.rvi.bench.internal.tools.attach.report;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.RatePlan;
+import io.rvi.bench.experiment.RungVerdict;
+import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.plan.RateGroups;
+import io.rvi.bench.internal.tools.attach.report.TargetFindings.Rung;
+import io.rvi.bench.load.Outcome;
+import io.rvi.bench.load.Percentile;
+import io.rvi.bench.stats.Mark;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The rates that each existing cluster was offered, and the highest that it sustained. */
+record SweepTables(List<Measured> targets) {
+  static final String SUSTAINED = "sweep.sustained";
+
+  private static final String UNIT = "records/s";
+
+  private record Row(Measured of, Rung rung) {
+    RatePlan plan() {
+      return Objects.requireNonNull(of.plan().sweep());
+    }
+
+    boolean isHeld() {
+      LoadFinding load = rung.load();
+      return load != null && RungVerdict.of(load, plan()) == RungVerdict.HELD;
+    }
+
+    /** Whether rvi's own producer refused appends. */
+    boolean isClientLimited() {
+      return rung.load() != null && rung.load().counts().of(Outcome.NOT_COMMITTED) > 0;
+    }
+
+    String outcome() {
+      if (!isHeld() && isClientLimited()) {
+        return "limited by rvi's producer";
+      }
+      LoadFinding load = rung.load();
+      if (load == null) {
+        return rung.throttled() ? "throttled by a quota" : "missed";
+      }
+      return switch (RungVerdict.of(load, plan())) {
+        case HELD -> "sustained";
+        case ABOVE_BOUND -> "p99 above " + plan().latencyMax().toMillis() + " ms";
+        case MISSED -> "missed";
+      };
+    }
+
+    Figure percentile(Function<LoadFinding, Percentile> which) {
+      LoadFinding load = rung.load();
+      return load == null
+          ? Figure.missing("ms", outcome())
+          : new LoadFigures(of.run().plan()).percentile(List.of(load), which);
+    }
+  }
+
+  private static List<Row> rows(Measured one) {
+    return one.found().sweep().stream().map(rung -> new Row(one, rung)).toList();
+  }
+
+  private List<Row> rows() {
+    return targets.stream().flatMap(one -> rows(one).stream()).toList();
+  }
+
+  private List<Measured> swept() {
+    return targets.stream().filter(one -> !one.found().sweep().isEmpty()).toList();
+  }
+
+  /**
+   * It is only a lower bound if the cap, a quota or the client ended the sweep, and not the
+   * cluster.
+   */
+  private static Figure sustained(Measured one) {
+    List<Row> rows = rows(one);
+    Row last = rows.get(rows.size() - 1);
+    List<Row> held = rows.stream().takeWhile(Row::isHeld).toList();
+    List<Mark> marks = new ArrayList<>(last.rung().throttled() ? List.of(Mark.QUOTA) : List.of());
+    Shape steady = one.run().plan().shape();
+    boolean heldSteady =
+        one.plan().sweepsFromSteadyLoad()
+            && steady.ratePerSecond() < last.rung().rate()
+            && one.found().loads().stream()
+                .allMatch(load -> RungVerdict.of(load, last.plan()) == RungVerdict.HELD);
+    if (held.isEmpty() && !heldSteady) {
+      return Figure.missing(UNIT, "the lowest rate was not sustained").withMarks(marks);
+    }
+    int rate =
+        held.isEmpty() ? (int) steady.ratePerSecond() : held.get(held.size() - 1).rung().rate();
+    Duration length = held.isEmpty() ? steady.measured() : last.plan().length();
+    if (length.compareTo(RateGroups.STEP_MIN) < 0 || !last.plan().carries(rate)) {
+      marks.add(Mark.SHORT_STEPS);
+    }
+    // A late sender can fail a rate that the cluster would have sustained.
+    if (!last.isHeld() && last.percentile(LoadFinding::p99).marks().contains(Mark.SENDER_LATE)) {
+      marks.add(Mark.SENDER_LATE);
+    }
+    boolean isCapped = last.isHeld() || last.rung().throttled() || last.isClientLimited();
+    return (isCapped ? Figure.atLeast(rate, UNIT, 1) : Figure.of(rate, UNIT, 1)).withMarks(marks);
+  }
+
+  private static Columns<Row> rungColumns() {
+    Columns<Row> c = new Columns<>(row -> row.of().prefix() + "sweep." + row.rung().rate() + ".");
+    c.show("cluster", row -> row.of().name());
+    c.show("appends/s", row -> row.rung().rate()).number();
+    c.show("p50", row -> row.percentile(LoadFinding::p50))
+        .cite("p50")
+        .means("Median append latency in one step of the rate sweep.");
+    c.show("p99", row -> row.percentile(LoadFinding::p99))
+        .cite("p99")
+        .means("The p99 of append latency in one step of the rate sweep.");
+    c.show("outcome", Row::outcome);
+    return c;
+  }
+
+  List<DescribedFigure> figures() {
+    Columns<Measured> highest = new Columns<>(Measured::prefix);
+    highest
+        .show("sustained", SweepTables::sustained)
+        .cite(SUSTAINED)
+        .means("The highest rate of a capped sweep that was sustained within the p99 limit.");
+    return Stream.concat(
+            highest.described(swept(), one -> one.trials(1).load(run -> "")).stream(),
+            rungColumns()
+                .described(
+                    rows(),
+                    row ->
+                        row.of()
+                            .trials(1)
+                            .atRate(row.rung().rate())
+                            .with(Basis.Trait.SPEED, Basis.Trait.OWN_MARKS))
+                .stream())
+        .toList();
+  }
+
+  List<Section> sections() {
+    String note =
+        "The sweep ends at the first rate that is not sustained, or at the highest rate that you allowed.";
+    return rows().isEmpty()
+        ? List.of()
+        : List.of(
+            rungColumns().section("Rate sweep", "Latency at each rate", rows(), List.of(note)));
+  }
+}

@@ -1,0 +1,109 @@
+package io.rvi.bench.internal.tools.compare;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.figures.FewRepetitions;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.report.BundleComparison.Row;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.stats.Comparison;
+import io.rvi.bench.stats.Interval;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Two complete bundles whose figures are put side by side. */
+public final class BundlePair {
+  /** Of the resampling: the same two bundles compare the same each time. */
+  private static final long SEED = 1;
+
+  private final Side a;
+  private final Side b;
+
+  /** Reads both bundles. */
+  public BundlePair(Bundle a, Bundle b) throws BundleException {
+    this.a = new Side(a);
+    this.b = new Side(b);
+  }
+
+  /** The conditions that the bundles do not share, one line each. */
+  public List<String> differences() throws BundleException {
+    return Differences.of(a.bundle(), b.bundle());
+  }
+
+  /** A row for every id that either bundle has. */
+  public List<Row> rows() {
+    return Stream.concat(a.figures().ids().stream(), b.figures().ids().stream())
+        .distinct()
+        .map(
+            id -> {
+              CitedFigure first = a.figures().find(id).orElse(null);
+              CitedFigure second = b.figures().find(id).orElse(null);
+              return first == null || second == null
+                  ? new Row(id, first, second, null)
+                  : row(first, second);
+            })
+        .toList();
+  }
+
+  /** Whether both measured a backend under one id. Shared constants and baselines do not count. */
+  public boolean sharesMeasurement() {
+    return a.figures().all().stream()
+        .anyMatch(
+            first ->
+                b.figures().find(first.id()).filter(b::isMeasured).isPresent()
+                    && a.isMeasured(first));
+  }
+
+  /** Each measurement of the first bundle against the same one of the second's other backends. */
+  public List<Row> counterparts() throws BundleException {
+    Map<String, Cell> cells = a.cells();
+    Collection<Cell> others = b.cells().values();
+    List<Row> rows = new ArrayList<>();
+    for (CitedFigure first : a.figures().all()) {
+      FigureId id = first.id();
+      Cell cell = cells.get(id.cell());
+      if (cell == null || !a.isMeasured(first)) {
+        continue;
+      }
+      for (Cell other : counterparts(cell, others)) {
+        b.figures()
+            .find(new FigureId(id.experiment(), other.name(), id.metric()))
+            .filter(b::isMeasured)
+            .ifPresent(second -> rows.add(row(first, second)));
+      }
+    }
+    return rows;
+  }
+
+  /** Prefers the counterparts with the same min ISR. A majority protocol has no such setting. */
+  private static List<Cell> counterparts(Cell cell, Collection<Cell> others) {
+    List<Cell> all = others.stream().filter(one -> Pairing.areCounterparts(cell, one)).toList();
+    List<Cell> closest = all.stream().filter(one -> one.minInSync() == cell.minInSync()).toList();
+    return closest.isEmpty() ? all : closest;
+  }
+
+  /** A figure of the first bundle against one of the second, under the first one's id. */
+  public Row row(CitedFigure first, CitedFigure second) {
+    Row plain = new Row(first.id(), first, second, null);
+    Double ratio = plain.ratio();
+    double[] under = a.repetitions(first.id());
+    double[] over = b.repetitions(second.id());
+    if (ratio == null
+        || under == null
+        || over == null
+        || !first.id().metric().equals(second.id().metric())) {
+      return plain;
+    }
+    Comparison medians = FewRepetitions.compare(over, under, SEED);
+    // A JMH figure is a mean or is pooled, so one odd fork can move it out of this interval.
+    Interval found = medians.ratio();
+    Interval wide =
+        new Interval(Math.min(found.low(), ratio), found.estimate(), Math.max(found.high(), ratio));
+    return new Row(first.id(), first, second, new Comparison(wide, medians.band(), medians.a12()));
+  }
+}

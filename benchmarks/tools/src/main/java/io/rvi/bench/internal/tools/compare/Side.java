@@ -1,0 +1,87 @@
+package io.rvi.bench.internal.tools.compare;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.experiments.jmh.ForkTimes;
+import io.rvi.bench.internal.experiments.latency.ForkLatencies;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Meanings;
+import io.rvi.bench.internal.tools.attach.report.AttachAnalysis;
+import io.rvi.bench.report.RunJson;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What a comparison reads of one bundle. */
+final class Side {
+  private final Bundle bundle;
+  private final FigureIndex figures;
+  private final Meanings meanings;
+  private final Map<FigureId, double[]> repetitions = new HashMap<>();
+
+  Side(Bundle bundle) throws BundleException {
+    this.bundle = bundle;
+    // Every bundle stores the protocols' costs in theory, which say nothing of an existing cluster.
+    boolean isAttached = bundle.has(RunFiles.ATTACH);
+    this.figures =
+        new FigureIndex(
+            StoredReport.figuresOrStored(bundle).stream()
+                .filter(one -> !isAttached || one.id().experiment().equals(AttachAnalysis.NAME))
+                .toList());
+    this.meanings = MeaningFiles.of(bundle);
+    if (bundle.has(RunJson.FINDINGS_PATH)) {
+      Plan plan = RunFiles.plan(bundle);
+      Findings findings = RunFiles.read(bundle, RunFiles.FINDINGS, Findings.class);
+      try {
+        repetitions.putAll(ForkLatencies.of(plan, findings));
+        repetitions.putAll(ForkTimes.of(RunData.of(plan, findings, bundle)));
+      } catch (UncheckedIOException e) {
+        throw RunData.refusal(e);
+      } catch (IllegalArgumentException e) {
+        throw BundleException.damaged("bundle " + bundle.directory() + ": " + e.getMessage(), e);
+      }
+    }
+  }
+
+  Bundle bundle() {
+    return bundle;
+  }
+
+  FigureIndex figures() {
+    return figures;
+  }
+
+  /** A latency in nanoseconds for each repetition or fork; null if they carry no interval. */
+  double @Nullable [] repetitions(FigureId id) {
+    return repetitions.get(id);
+  }
+
+  /** Whether it measures a backend, unlike theory, a setting, a baseline or a single trial. */
+  boolean isMeasured(CitedFigure figure) {
+    if (figure.value() == null || figure.id().isSingleTrial()) {
+      return false;
+    }
+    Basis basis = meanings.basis(figure);
+    return basis.has(Basis.Trait.MEASURED) && !basis.subject().cells().isEmpty();
+  }
+
+  /** The planned cells by name. */
+  Map<String, Cell> cells() throws BundleException {
+    Map<String, Cell> cells = new TreeMap<>();
+    CellFilter.cells(RunFiles.plan(bundle)).forEach(cell -> cells.putIfAbsent(cell.name(), cell));
+    return cells;
+  }
+}

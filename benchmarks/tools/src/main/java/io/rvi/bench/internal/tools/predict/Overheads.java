@@ -1,0 +1,74 @@
+package io.rvi.bench.internal.tools.predict;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Prediction;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.spi.ParityItem;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/** Reads each cell's overhead from what a bundle stores, without touching its raw files. */
+record Overheads(Plan plan, JsonNode parity) {
+  /** In the order of the table. A plan predicts latency only where the model applies. */
+  List<Overhead> of(DecisionTable table) {
+    if (Loads.delay(plan.shape()).isPresent() || Pairing.isInOneJvm(plan)) {
+      return List.of();
+    }
+    return table.rows().stream()
+        .flatMap(
+            row ->
+                plan.cells().stream()
+                    .filter(cell -> cell.name().equals(row.cell()))
+                    .limit(1)
+                    .flatMap(cell -> of(cell, row.load()).stream()))
+        .toList();
+  }
+
+  private Optional<Overhead> of(Cell cell, DecisionTable.Load load) {
+    Optional<Double> p50 = beyondTheory(cell, "p50", load.p50());
+    Optional<Double> p99 = beyondTheory(cell, "p99", load.p99());
+    if (p50.isEmpty() || p99.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Overhead(
+            cell, load.p50(), load.p99(), p50.get(), p99.get(), window(cell), inFlight(cell)));
+  }
+
+  /** A noisy calibration can exceed the measurement, but no implementation saves time. */
+  private Optional<Double> beyondTheory(Cell cell, String metric, Figure measured) {
+    Double value = measured.value();
+    if (value == null || measured.atLeast()) {
+      return Optional.empty();
+    }
+    return plan.predictions().stream()
+        .filter(one -> one.cell().equals(cell.name()) && one.metric().equals(metric))
+        .findFirst()
+        .map(Prediction::value)
+        .map(theory -> Math.max(0, value - theory));
+  }
+
+  /** A follower that fetches has one fetch in flight, unless its backend states otherwise. */
+  private int window(Cell cell) {
+    int set = Design.of(cell).window();
+    int usual = Replication.of(cell) == Replication.IN_SYNC_SET ? 1 : Integer.MAX_VALUE;
+    return set > 0 ? set : stated(ParityItem.REPLICATION_WINDOW, cell).orElse(usual);
+  }
+
+  /** Another product may serve a connection's requests serially, as Kafka does. */
+  private int inFlight(Cell cell) {
+    return cell.has(Cell.Trait.EXTERNAL) ? 1 : stated(ParityItem.IN_FLIGHT, cell).orElse(1);
+  }
+
+  private Optional<Integer> stated(ParityItem item, Cell cell) {
+    return Optional.of(parity.path(item.key()).path(cell.backend()).asString(""))
+        .filter(text -> text.matches("[1-9]\\d{0,8}"))
+        .map(Integer::valueOf);
+  }
+}

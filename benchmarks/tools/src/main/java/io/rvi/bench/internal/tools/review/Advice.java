@@ -1,0 +1,129 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.tools.review.Limit.Status;
+import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The one run that would add most to a recommendation.
+ *
+ * @param settings what it changes in the preset, as {@code key=value}
+ */
+record Advice(String purpose, List<String> settings) {
+  private static final String PRESET = "designs";
+
+  /** A run has at most as many replicas as there are names here. */
+  private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
+
+  /** Open limits come first, because theory has already settled the failures. */
+  static Optional<Advice> of(Recommendation design, Timing timing) {
+    Times times = timing.times();
+    Requirements wanted = timing.wanted();
+    Set<Subject> subjects = EnumSet.noneOf(Subject.class);
+    if (isOpen(times.p99(), wanted.p99Ms())) {
+      subjects.add(Subject.LATENCY);
+    }
+    boolean timesStalls = isOpen(times.stall(), wanted.stallMs());
+    if (timesStalls) {
+      subjects.add(wanted.survival().losesZone() ? Subject.ZONES : Subject.STALLS);
+    }
+    boolean isTimed = !subjects.isEmpty();
+    // No trial loses a zone and one more machine, so none can confirm that size.
+    if (!isTimed && wanted.survival().zoneLoss() != ZoneLoss.ZONE_AND_CRASH) {
+      subjects.addAll(design.evidence().missing());
+    }
+    Sizing sizing = design.sizing();
+    if (subjects.isEmpty() || sizing.replicas() > HOSTS.size()) {
+      return Optional.empty();
+    }
+    // Zone trials spare Kafka's controllers, so only rvi's ISR shows that a whole zone is survived.
+    String backend =
+        !isTimed && subjects.contains(Subject.ZONES)
+            ? design.family().key
+            : design.family().product;
+    List<String> settings = new ArrayList<>();
+    settings.add(
+        "experiment="
+            + subjects.stream().map(timing.library()::experiment).collect(Collectors.joining(",")));
+    settings.addAll(cell(backend, sizing, subjects, wanted));
+    if (timesStalls) {
+      settings.addAll(timers(design.family(), timing));
+    }
+    if (isTimed) {
+      settings.add("topology=hosts");
+      settings.add("hosts=" + String.join(",", HOSTS.subList(0, sizing.replicas())));
+    }
+    String name = design.family().title;
+    return Optional.of(
+        new Advice(
+            isTimed
+                ? "To time "
+                    + name
+                    + " on your hosts"
+                    + (subjects.contains(Subject.LATENCY) ? ", with your own ratePerSecond" : "")
+                : "To confirm the size of " + name,
+            settings));
+  }
+
+  private static List<String> timers(Family family, Timing timing) {
+    int ms = timing.timers().detectionMs(timing.wanted().stallMs());
+    List<String> settings = new ArrayList<>(List.of("failureDetection=" + ms + "ms"));
+    if (family == Family.ISR && timing.wanted().survival().losesZone()) {
+      // Otherwise, the producer waits at least 1 s for a silent broker, whatever the timer.
+      settings.add("kafka.producer.request.timeout.ms=" + ms * 5 / 3);
+      settings.add("kafka.producer.socket.connection.setup.timeout.ms=" + ms * 5 / 3);
+    }
+    return settings;
+  }
+
+  private static boolean isOpen(Limit limit, double ms) {
+    return limit.at(ms).filter(one -> one.status() == Status.OPEN).isPresent();
+  }
+
+  private static List<String> cell(
+      String backend, Sizing sizing, Set<Subject> subjects, Requirements wanted) {
+    // Kafka has no group commit.
+    String synced = backend.equals(Family.ISR.product) ? "each" : "group";
+    String flush = sizing.fsync() ? synced : "none";
+    List<String> settings =
+        new ArrayList<>(
+            List.of("backend=" + backend, "replicas=" + sizing.replicas(), "flush=" + flush));
+    if (Family.of(sizing) == Family.ISR) {
+      settings.add(backend + "." + Cell.MIN_IN_SYNC + "=" + sizing.copies());
+    }
+    for (Subject subject : subjects) {
+      settings.addAll(
+          switch (subject) {
+            // Each repetition is long enough for a p99, because a pooled one rejects nothing.
+            case LATENCY -> List.of("ratePerSecond=100", "duration=40s");
+            case STALLS -> List.of("outageReplicas=" + sizing.replicas());
+            // At the preset's rate, more partitions would hide the stall of the shortest timer.
+            case ZONES -> List.of("partitions=" + Math.min(sizing.replicas(), 5));
+            case POWER_LOSSES ->
+                List.of(
+                    "durabilityReplicas=" + sizing.replicas(),
+                    "durabilityFlush=" + flush,
+                    "durabilityEvents=" + Evidence.event(sizing, wanted.survival()).label());
+            default -> List.<String>of();
+          });
+    }
+    return settings;
+  }
+
+  Sentence sentence(Function<List<String>, String> duration) {
+    List<String> all = Stream.concat(Stream.of("preset=" + PRESET), settings.stream()).toList();
+    return Sentence.of(purpose + " (" + duration.apply(all) + "):")
+        .command("./rvi run --preset " + PRESET + " -P " + String.join(" -P ", settings));
+  }
+}

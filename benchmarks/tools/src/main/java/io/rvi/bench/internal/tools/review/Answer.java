@@ -1,0 +1,185 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Items;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.internal.documents.render.Block.Style;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.tools.review.Limit.Status;
+import io.rvi.bench.internal.tools.review.Limit.Verdict;
+import io.rvi.bench.result.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The answer to one set of requirements. */
+public final class Answer {
+  private final Library library;
+  private final Requirements wanted;
+  private final List<Recommendation> all;
+
+  Answer(Library library, Requirements wanted) {
+    this.library = library;
+    this.wanted = wanted;
+    all = Recommendation.of(library, wanted.survival());
+  }
+
+  private Timing timing(Recommendation one) {
+    return new Timing(library, one.sizing(), wanted);
+  }
+
+  private Optional<Sentence> objection(Recommendation one) {
+    return one.evidence()
+        .veto()
+        .or(
+            () ->
+                timing(one)
+                    .times()
+                    .verdicts(wanted)
+                    .filter(verdict -> verdict.status() == Status.MISSED)
+                    .map(Verdict::reason)
+                    .findFirst());
+  }
+
+  private List<Recommendation> left() {
+    return all.stream().filter(one -> objection(one).isEmpty()).toList();
+  }
+
+  /** The question and the table, which depend on no time. */
+  List<Block> sizes() {
+    Block question = new Paragraph(Style.HEADLINE, wanted.failures());
+    return all.isEmpty()
+        ? List.of(question)
+        : List.of(question, Recommendation.table(all, wanted.survival()));
+  }
+
+  private String conclusion() {
+    return Recommendation.choice(
+        all,
+        left(),
+        one ->
+            timing(one)
+                .times()
+                .verdicts(wanted)
+                .anyMatch(verdict -> verdict.status() == Status.OPEN));
+  }
+
+  Block choice() {
+    return new Paragraph(conclusion());
+  }
+
+  Items times() {
+    return new Items(
+        Stream.concat(
+                library.existing.stream().map(ExistingCluster::times),
+                all.stream().map(one -> timing(one).times()))
+            .map(one -> one.line(wanted))
+            .toList());
+  }
+
+  /**
+   * The answer with advice for the user, which the files for other readers leave out.
+   *
+   * @param duration says how long a run with some settings takes
+   */
+  public List<Block> forTerminal(Function<List<String>, String> duration) {
+    Block blank = new Paragraph("");
+    List<Sentence> lines = times().items();
+    int own = library.existing.size();
+    List<Block> blocks = new ArrayList<>();
+    lines
+        .subList(0, own)
+        .forEach(line -> blocks.addAll(List.of(new Paragraph(Style.PLAIN, line), blank)));
+    blocks.addAll(sizes());
+    blocks.addAll(List.of(blank, choice(), new Items(lines.subList(own, lines.size()))));
+    List<Sentence> notes =
+        new ArrayList<>(List.of(all.isEmpty() ? new Sentence() : losses(), ownRuns()));
+    for (Recommendation one : left()) {
+      Advice.of(one, timing(one)).ifPresent(advice -> notes.add(advice.sentence(duration)));
+    }
+    notes.removeIf(Sentence::isEmpty);
+    blocks.add(new Items(notes));
+    return blocks;
+  }
+
+  /** What Kafka loses depends on its version. */
+  private Sentence losses() {
+    Sentence text = Loss.summary(library.losses);
+    library.losses.stream()
+        .map(Loss::reading)
+        .filter(one -> Family.ISR.isProduct(one.cell()))
+        .flatMap(one -> one.source().implementation(Family.ISR.product).stream())
+        .distinct()
+        .forEach(one -> text.say(" rvi ran " + one));
+    return text;
+  }
+
+  private Sentence ownRuns() {
+    Sentence line = new Sentence();
+    for (List<Source> alike :
+        Groups.by(library.sources.stream().filter(one -> !one.isPublished()).toList(), this::use)) {
+      Source first = alike.get(0);
+      line.separate("; ")
+          .say(
+              first.name()
+                  + " ("
+                  + first.key()
+                  + ")"
+                  + (alike.size() > 1 ? " and " + (alike.size() - 1) + " more" : "")
+                  + ", "
+                  + use(first));
+    }
+    return line.between("Your runs: ", ".");
+  }
+
+  private String use(Source source) {
+    if (library.existing.stream().anyMatch(one -> one.sources().contains(source))) {
+      return "used for existing clusters (" + source.validity() + ")";
+    }
+    boolean hasFailures =
+        all.stream().anyMatch(one -> one.evidence().uses(source))
+            || library.losses.stream().anyMatch(one -> one.reading().source().equals(source));
+    if (all.stream().anyMatch(one -> timing(one).uses(source))) {
+      return hasFailures ? "used for failures and times" : "used for times";
+    }
+    String reason =
+        source.decides()
+            ? "no reliable time fits these designs and conditions"
+            : (source.hasSimulatedDisk() ? "a simulated disk's" : source.validity())
+                + " times decide nothing";
+    return hasFailures
+        ? "used for failures only, as " + reason
+        : "not used for sizing, as no failure trial fits and " + reason;
+  }
+
+  /** The output of {@code --json}. */
+  public JsonNode json() {
+    ObjectNode root = Json.object().put("schema", "rvi-review").put("version", 1);
+    ArrayNode recommended = root.putArray("recommendations");
+    ArrayNode ruledOut = root.putArray("ruledOut");
+    for (Recommendation one : all) {
+      ObjectNode node = one.json(wanted.survival().zones());
+      Times times = timing(one).times();
+      times.p99().at(wanted.p99Ms()).ifPresent(verdict -> node.put("p99", verdict.status().name()));
+      times
+          .stall()
+          .at(wanted.stallMs())
+          .ifPresent(verdict -> node.put("stall", verdict.status().name()));
+      objection(one)
+          .ifPresentOrElse(
+              why -> ruledOut.add(node.put("reason", why.text())), () -> recommended.add(node));
+    }
+    root.put("conclusion", conclusion());
+    ArrayNode notes = root.putArray("notes");
+    Stream.concat(times().items().stream(), Stream.of(losses(), ownRuns()))
+        .filter(one -> !one.isEmpty())
+        .forEach(one -> notes.add(one.text()));
+    return root;
+  }
+}

@@ -1,0 +1,125 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.documents.render.Form.Control;
+import io.rvi.bench.internal.documents.render.Form.Fieldset;
+import io.rvi.bench.internal.documents.render.Form.Option;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The controls of a page. It holds an answer for each choice, so it offers a few values, among them
+ * those that it was made for.
+ */
+@SuppressWarnings("EnumOrdinal") // The released addresses number the zone and power losses.
+record Controls(Requirements wanted) {
+  /** Every choice of failures, by its key in {@code review.js}. */
+  Map<String, Survival> failures() {
+    Map<String, Survival> all = new LinkedHashMap<>();
+    for (int zones : zones()) {
+      for (ZoneLoss zone : zones == 1 ? List.of(ZoneLoss.NONE) : List.of(ZoneLoss.values())) {
+        for (int crashes : counts(wanted.survival().crashes())) {
+          for (int disks : counts(wanted.survival().disks())) {
+            for (PowerLoss power : PowerLoss.values()) {
+              all.put(
+                  Stream.of(zones, zone.ordinal(), crashes, disks, power.ordinal())
+                      .map(String::valueOf)
+                      .collect(Collectors.joining("/")),
+                  new Survival(crashes, disks, zones, zone, power));
+            }
+          }
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Every choice of round trip and fsync time, in the order of the controls' options. */
+  List<Requirements> hardware(Survival survival) {
+    return roundTrips().stream()
+        .flatMap(
+            trip -> fsyncs().stream().map(fsync -> new Requirements(survival, trip, fsync, 0, 0)))
+        .toList();
+  }
+
+  List<Fieldset> fieldsets() {
+    Survival survival = wanted.survival();
+    return List.of(
+        new Fieldset(
+            "Must survive",
+            List.of(
+                count("crashes", "Crashes", survival.crashes(), counts(survival.crashes())),
+                count("disks", "Disk losses", survival.disks(), counts(survival.disks())),
+                choice("zone", "Zone loss", survival.zoneLoss(), "No", "Yes", "Zone + 1"),
+                choice(
+                    "power", "Power loss", survival.powerLoss(), "No", "One node", "All nodes"))),
+        new Fieldset(
+            "Deployment",
+            List.of(
+                count("zones", "Zones", survival.zones(), zones()),
+                time("round-trip", "Round trip", wanted.roundTripMs(), roundTrips()),
+                time("fsync", "Fsync time", wanted.fsyncMs(), fsyncs()))),
+        new Fieldset(
+            "At most",
+            List.of(
+                limit("p99", "p99 (ms)", wanted.p99Ms()),
+                limit("stall", "Stall (ms)", wanted.stallMs()))));
+  }
+
+  private static Control count(String name, String label, int value, Set<Integer> all) {
+    return new Control(
+        name,
+        label,
+        Integer.toString(value),
+        all.stream().map(one -> new Option(one.toString(), one.toString())).toList());
+  }
+
+  private static Control choice(String name, String label, Enum<?> value, String... labels) {
+    return new Control(
+        name,
+        label,
+        Integer.toString(value.ordinal()),
+        IntStream.range(0, labels.length)
+            .mapToObj(i -> new Option(Integer.toString(i), labels[i]))
+            .toList());
+  }
+
+  private static Control time(String name, String label, double value, Set<Double> all) {
+    return new Control(
+        name,
+        label,
+        Figures.plain(value),
+        all.stream()
+            .map(ms -> new Option(Figures.plain(ms), ms == 0 ? "As measured" : Words.ms(ms)))
+            .toList());
+  }
+
+  private static Control limit(String name, String label, double ms) {
+    return new Control(name, label, ms == 0 ? "" : Figures.plain(ms), List.of());
+  }
+
+  private static Set<Integer> counts(int asked) {
+    return new TreeSet<>(List.of(0, 1, 2, asked));
+  }
+
+  private Set<Integer> zones() {
+    return new TreeSet<>(List.of(1, 2, 3, wanted.survival().zones()));
+  }
+
+  private Set<Double> roundTrips() {
+    return new TreeSet<>(List.of(0.0, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0, wanted.roundTripMs()));
+  }
+
+  private Set<Double> fsyncs() {
+    return new TreeSet<>(List.of(0.0, 1.0, 2.0, 5.0, wanted.fsyncMs()));
+  }
+}

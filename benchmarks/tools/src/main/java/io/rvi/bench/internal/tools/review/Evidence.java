@@ -1,0 +1,231 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What trials say of a sizing. They can confirm or veto it, on any hardware, but not change it. */
+final class Evidence {
+  private final Library library;
+  private final Sizing sizing;
+  private final Map<String, List<Sentence>> confirmed = new LinkedHashMap<>();
+  private final List<String> byTheory = new ArrayList<>();
+  private final Set<Subject> missing = EnumSet.noneOf(Subject.class);
+  private final List<Sentence> vetoes = new ArrayList<>();
+  private final Set<Source> used = new HashSet<>();
+
+  Evidence(Library library, Sizing sizing, Survival wanted) {
+    this.library = library;
+    this.sizing = sizing;
+    checkSafety();
+    if (wanted.losesZone()) {
+      checkZone(wanted);
+    }
+    if (wanted.crashes() > 0) {
+      checkCrashes(wanted.crashes());
+    }
+    if (wanted.disks() > 0) {
+      IntFunction<String> words = count -> Figures.count(count, "disk loss", "disk losses");
+      confirm(
+          "disk losses",
+          Subject.FAILURE_COUNTS,
+          reaching(library.diskLosses(), wanted.disks(), words),
+          one ->
+              words.apply(one.count()) + (one.outage().isEmpty() ? "" : " (" + one.outage() + ")"));
+    }
+    if (wanted.powerLoss() != PowerLoss.NONE) {
+      DurabilityEvent event = event(sizing, wanted);
+      List<Reading> kept =
+          ofSize(library.read(Subject.POWER_LOSSES, event.label() + ".lost")).stream()
+              .filter(
+                  one -> Family.syncs(one.cell()) && one.count() == 0 && one.flaw(event).isEmpty())
+              .toList();
+      confirm("power loss", Subject.POWER_LOSSES, kept, one -> "power loss");
+    }
+  }
+
+  /** The hardest trial of a required power loss. That of one machine needs three replicas. */
+  static DurabilityEvent event(Sizing sizing, Survival wanted) {
+    return wanted.powerLoss() == PowerLoss.ONE && sizing.replicas() >= 3
+        ? DurabilityEvent.ACKER_LAST
+        : DurabilityEvent.ALL;
+  }
+
+  private void checkSafety() {
+    Predicate<Cell> isAsSafe =
+        cell -> Family.hasSize(cell, sizing) && (Family.syncs(cell) || !sizing.fsync());
+    library.losses.stream()
+        .filter(loss -> !loss.isExcused() && isAsSafe.test(loss.reading().cell()))
+        .forEach(loss -> veto(loss.reading().source(), loss.sentence()));
+    for (Source source : library.sources) {
+      source
+          .unsafe()
+          .filter(isAsSafe)
+          .forEach(
+              cell ->
+                  veto(
+                      source,
+                      Sentence.of(
+                          Words.design(cell)
+                              + " violated a safety guarantee in "
+                              + source.key()
+                              + ".")));
+    }
+  }
+
+  private void checkCrashes(int crashes) {
+    IntFunction<String> words = count -> Figures.count(count, "crash", "crashes");
+    // A trial with fewer coordinators than the sizing has would stop too early.
+    List<Reading> machines =
+        Layouts.zooKeeperServers(sizing.replicas()) >= sizing.coordinators()
+            ? reaching(library.machineCrashes(), crashes, words)
+            : List.of();
+    List<Reading> all = new ArrayList<>(machines);
+    all.addAll(reaching(library.crashes(), crashes, words));
+    confirm(
+        "crashes",
+        Subject.FAILURE_COUNTS,
+        all,
+        one -> words.apply(one.count()) + spared(!machines.contains(one)));
+  }
+
+  private void checkZone(Survival wanted) {
+    // Trials lose one of three zones and nothing else.
+    if (wanted.zoneLoss() == ZoneLoss.ZONE_AND_CRASH
+        || !Sizing.placement(sizing.machines(), wanted.zones())
+            .equals(Sizing.placement(sizing.machines(), Layouts.ZONES))) {
+      byTheory.add("zone loss");
+      return;
+    }
+    List<Reading> survived = new ArrayList<>();
+    for (Reading worst :
+        ofSize(library.read(Subject.ZONES, "zone-loss.worst").filter(Reading::lostWholeZone))) {
+      if (!worst.figure().atLeast()) {
+        worst.sibling("records.lost").filter(one -> one.count() == 0).ifPresent(survived::add);
+      } else if (worst.figure().marks().isEmpty()) {
+        veto(
+            worst.source(),
+            worst
+                .cite("stopped writing")
+                .between(
+                    Words.design(worst.cell()) + " ",
+                    " when a zone was lost in " + worst.source().key() + "."));
+      }
+    }
+    confirm(
+        "zone loss",
+        Subject.ZONES,
+        survived,
+        one ->
+            "a zone"
+                + spared(
+                    one.cell().has(Cell.Trait.CONTROLLERS)
+                        || !one.source()
+                            .data()
+                            .conditions()
+                            .value("zookeeper")
+                            .orElse("own")
+                            .equals("own")));
+  }
+
+  private String spared(boolean wereSpared) {
+    return wereSpared && sizing.coordinators() > 0 ? " (coordinators spared)" : "";
+  }
+
+  /** The counts that are high enough. A lower one vetoes, unless it is a bound or in doubt. */
+  private List<Reading> reaching(Stream<Reading> counts, int needed, IntFunction<String> words) {
+    List<Reading> all = ofSize(counts);
+    for (Reading one : all) {
+      if (one.count() < needed && !one.figure().atLeast() && one.doubts().isEmpty()) {
+        veto(
+            one.source(),
+            one.cite(words.apply(one.count()))
+                .between(
+                    Words.design(one.cell()) + " survived only ",
+                    " in " + one.source().key() + "."));
+      }
+    }
+    return all.stream().filter(one -> one.count() >= needed).toList();
+  }
+
+  /** Only power losses depend on fsync, so other trials count with either flush class. */
+  private List<Reading> ofSize(Stream<Reading> readings) {
+    return readings
+        .filter(one -> one.hasValue() && Family.hasSize(one.cell(), sizing))
+        .sorted(
+            Comparator.comparing((Reading one) -> Family.syncs(one.cell()) != sizing.fsync())
+                .thenComparing(one -> !Family.of(sizing).isProduct(one.cell())))
+        .toList();
+  }
+
+  private void confirm(
+      String failure, Subject subject, List<Reading> trials, Function<Reading, String> words) {
+    if (trials.isEmpty()) {
+      byTheory.add(failure);
+      missing.add(subject);
+      return;
+    }
+    trials.forEach(one -> used.add(one.source()));
+    Reading first = trials.get(0);
+    String where = Family.of(sizing) == Family.RAFT ? "" : " on " + Words.backend(first.cell());
+    confirmed
+        .computeIfAbsent(where, absent -> new ArrayList<>())
+        .add(first.cite(words.apply(first)));
+  }
+
+  private void veto(Source source, Sentence reason) {
+    used.add(source);
+    vetoes.add(reason);
+  }
+
+  Optional<Sentence> veto() {
+    return vetoes.stream().findFirst();
+  }
+
+  /** The experiments that could confirm more. */
+  Set<Subject> missing() {
+    return missing;
+  }
+
+  boolean uses(Source source) {
+    return used.contains(source);
+  }
+
+  Sentence summary() {
+    if (!vetoes.isEmpty()) {
+      return new Sentence().tag("Ruled out:", "fails").say(" ").append(vetoes.get(0));
+    }
+    if (confirmed.isEmpty()) {
+      return Sentence.of("by theory");
+    }
+    Sentence all = new Sentence();
+    confirmed.forEach(
+        (where, failures) -> {
+          Sentence list = new Sentence();
+          failures.forEach(one -> list.separate(", ").append(one));
+          all.separate(";").append(list.between(where + ": ", ""));
+        });
+    return all.between(
+        "measured", byTheory.isEmpty() ? "" : "; by theory: " + String.join(", ", byTheory));
+  }
+}

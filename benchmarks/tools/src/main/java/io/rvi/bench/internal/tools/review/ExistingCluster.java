@@ -1,0 +1,157 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.tools.review.Limit.Measured;
+import io.rvi.bench.internal.tools.review.Limit.Verdict;
+import io.rvi.bench.result.CitedFigure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A cluster that the reader runs, as the bundles of {@code rvi attach} measured it. It is judged as
+ * it is deployed, under the loads and faults of those runs.
+ */
+record ExistingCluster(List<Source> sources, String name) {
+  private static final String LOST = "records.lost";
+
+  private record Found(Source source, CitedFigure figure) {
+    double value() {
+      return Figures.value(figure);
+    }
+
+    Sentence words(String before) {
+      return source.cite(figure, figure.shortText()).between(before, "");
+    }
+
+    /** A stall that was seen counts even if the cluster never recovered from it. */
+    Measured asStall() {
+      Measured usual = Measured.stall(source, figure, words("a stall of "), 0);
+      return new Measured(figure, usual.words(), usual.canAdmit(), figure.marks().isEmpty(), 0);
+    }
+  }
+
+  /** Each name once, with all its sources in their order of preference. */
+  static List<ExistingCluster> of(List<Source> sources) {
+    Map<String, List<Source>> byName = new LinkedHashMap<>();
+    for (Source source : sources) {
+      source
+          .data()
+          .book()
+          .matching(source.experiment(Subject.EXISTING_CLUSTERS), LOST)
+          .forEach(
+              figure ->
+                  byName
+                      .computeIfAbsent(figure.id().cell(), name -> new ArrayList<>())
+                      .add(source));
+    }
+    return byName.entrySet().stream()
+        .map(one -> new ExistingCluster(one.getValue(), one.getKey()))
+        .toList();
+  }
+
+  Times times() {
+    Sentence opening = new Sentence().strong("Existing cluster " + name + ":");
+    Optional<Found> lost = positive(LOST);
+    Optional<Found> stopped = positive("fault.stopped");
+    lost.ifPresent(one -> opening.say(" ").append(ruledOut(one.words("it lost "), one)));
+    stopped.ifPresent(
+        one ->
+            opening
+                .say(" ")
+                .append(
+                    ruledOut(
+                        one.source().cite(one.figure(), "writes did not resume until the heal"),
+                        one)));
+    if (lost.isEmpty() && stopped.isEmpty()) {
+      find(LOST).findFirst().ifPresent(one -> opening.append(one.words(" It lost ")).say("."));
+      positive("fault.replicas-lost")
+          .filter(one -> one.source().doubts(one.figure()).isEmpty())
+          .ifPresent(
+              one ->
+                  opening.append(
+                      one.source()
+                          .cite(
+                              one.figure(), Figures.count((int) one.value(), "replica", "replicas"))
+                          .between(" It kept writing without ", ".")));
+    }
+    Optional<Found> median = find("append.p50").findFirst();
+    Optional<Found> p99 =
+        find("append.p99")
+            .filter(one -> median.stream().allMatch(other -> other.source().equals(one.source())))
+            .findFirst();
+    List<Found> stalls = worstFirst("stall.max");
+    List<Found> unrecovered = worstFirst("unrecovered");
+    median.ifPresent(
+        one ->
+            opening
+                .append(one.words(" Its median was "))
+                .say(" at " + one.source().data().meanings().basis(one.figure()).load() + "."));
+    p99.ifPresent(one -> opening.append(one.words(" Its p99 was ")).say("."));
+    stalls.stream()
+        .findFirst()
+        .ifPresent(one -> opening.append(one.words(" Its longest stall was ")).say("."));
+    unrecovered.forEach(
+        one -> opening.say(" It was not seen to recover in run " + one.source().key() + "."));
+    return new Times(
+        opening,
+        limit(
+            "p99",
+            p99.stream()
+                .map(one -> Measured.p99(one.source(), one.figure(), one.words("a p99 of ")))),
+        stopped.isEmpty()
+            ? stallLimit(stalls, unrecovered.isEmpty())
+            : Limit.of(
+                Map.of(
+                    0.0, new Verdict(Limit.Status.MISSED, Sentence.of("It meets no stall limit."))),
+                List.of()));
+  }
+
+  private List<Found> worstFirst(String metric) {
+    return Stream.concat(find("fault." + metric), find("watch." + metric))
+        .filter(one -> one.value() > 0)
+        .sorted(Comparator.comparingDouble(Found::value).reversed())
+        .toList();
+  }
+
+  /** Any stall can exceed a limit. Only the longest can meet one, and only if all outages ended. */
+  private static Limit stallLimit(List<Found> all, boolean recovered) {
+    boolean ended = recovered && all.stream().noneMatch(one -> one.figure().atLeast());
+    return limit(
+        "stall",
+        all.stream().map(one -> one.asStall().onlyIf(ended && one.equals(all.get(0)), true)));
+  }
+
+  /** Names the run, which need not be the latest. */
+  private static Sentence ruledOut(Sentence why, Found in) {
+    return Verdict.missed(why.say(" in run " + in.source().key() + ".")).reason();
+  }
+
+  private static Limit limit(String name, Stream<Measured> times) {
+    return Limit.of(
+        Map.of(0.0, Verdict.open("This run does not decide the " + name + " limit.")),
+        times.toList());
+  }
+
+  private Optional<Found> positive(String metric) {
+    return find(metric).filter(one -> one.value() > 0).findFirst();
+  }
+
+  private Stream<Found> find(String metric) {
+    return sources.stream()
+        .flatMap(
+            source ->
+                source
+                    .data()
+                    .book()
+                    .measured(source.experiment(Subject.EXISTING_CLUSTERS), name, metric)
+                    .map(figure -> new Found(source, figure))
+                    .stream());
+  }
+}

@@ -1,0 +1,351 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.render.BarPlot;
+import io.rvi.bench.internal.documents.render.Block.Conclusion;
+import io.rvi.bench.internal.documents.render.Block.Matrix;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.description.Deployments;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.tools.predict.Design;
+import io.rvi.bench.result.CitedFigure;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The measurements of each backend and flush class, at the size nearest to the usual one. A row or
+ * chart of times comes from a single run, because the times of different runs must not be compared.
+ * A time of {@link Library#ofKafkaAlone Kafka alone} names its own run.
+ */
+final class FigureTable {
+  private final Library library;
+  private final List<Cell> designs;
+  private final List<List<Sentence>> rows = new ArrayList<>();
+  private final List<Conclusion> charts = new ArrayList<>();
+
+  FigureTable(Library library, Requirements wanted) {
+    this.library = library;
+    List<Cell> cells =
+        library.sources.stream()
+            .flatMap(
+                source ->
+                    source.data().cells().stream()
+                        .filter(
+                            cell ->
+                                Library.isCompared(cell)
+                                    || !source.isPublished()
+                                    || library.sources.size() == 1))
+            .toList();
+    designs =
+        Groups.by(cells, Words::design).stream()
+            .map(same -> Collections.min(same, Comparator.comparingInt(Library::oddity)))
+            .sorted(
+                Comparator.comparing((Cell cell) -> !Family.RAFT.includes(cell))
+                    .thenComparing(Cell::backend)
+                    .thenComparing(cell -> !Family.syncs(cell)))
+            .toList();
+    addFailures();
+    addStalls();
+    library.nearest(wanted).stream()
+        .filter(one -> !shown(one.read("p50").stream()).isEmpty())
+        .findFirst()
+        .ifPresent(this::addLatencies);
+    times(
+        "Median with a slow follower",
+        "40 ms to one follower",
+        run(library.read(Subject.ROUND_TRIPS, "follower-40ms.p50")));
+    times(
+        "Cross-zone traffic",
+        "bytes between servers per byte written",
+        run(library.read(Subject.ZONES, "cross-zone.servers").filter(Reading::lostWholeZone)));
+  }
+
+  List<Conclusion> charts() {
+    return charts;
+  }
+
+  List<Cell> designs() {
+    return designs;
+  }
+
+  Matrix table() {
+    List<Sentence> head = new ArrayList<>(List.of(new Sentence()));
+    designs.forEach(
+        one -> head.add(Sentence.of(Words.design(one)).label(Words.size(one), Words.size(one))));
+    return new Matrix("Figures by design", head, rows);
+  }
+
+  private void addPowerLoss(DurabilityEvent event) {
+    List<Reading> all = library.read(Subject.POWER_LOSSES, event.label() + ".lost").toList();
+    Predicate<Reading> raced = one -> one.source().leftOrderToChance(event);
+    for (List<Reading> trials : Groups.by(all, raced::test)) {
+      // The published trials of both orders replace those in which the failures raced.
+      boolean isReplaced =
+          trials.size() < all.size()
+              && trials.stream().allMatch(raced.and(one -> one.source().isPublished()));
+      if (!isReplaced) {
+        // A run that lost nothing does not cancel one that lost records, whichever is preferred.
+        row(
+            "When " + Words.event(event, trials.get(0).source()),
+            "",
+            shown(trials.stream().sorted(Comparator.comparing(one -> one.count() == 0))),
+            one ->
+                note(
+                    powerLoss(one, event),
+                    one.sibling(event.label() + ".trials")
+                        .map(made -> Figures.count(made.count(), "trial", "trials"))
+                        .orElse("")));
+      }
+    }
+  }
+
+  private void addFailures() {
+    Stream.of(DurabilityEvent.values()).forEach(this::addPowerLoss);
+    row("Crashes survived", "coordinators spared", shown(library.crashes()), FigureTable::count);
+    row(
+        "Disk losses survived",
+        "worst case",
+        shown(library.diskLosses()),
+        one -> note(count(one), one.outage()));
+    List<Sentence> machines = new ArrayList<>(List.of(Sentence.of("Machines")));
+    for (Cell cell : designs) {
+      String service = Deployments.service(cell.declaration());
+      machines.add(
+          note(
+              Sentence.of(Integer.toString(cell.replicas())),
+              service.isEmpty()
+                  ? ""
+                  : (cell.replicas() + Layouts.zooKeeperServers(cell.replicas()))
+                      + " with separate "
+                      + service));
+    }
+    rows.add(machines);
+  }
+
+  private static Sentence powerLoss(Reading lost, DurabilityEvent event) {
+    if (lost.count() > 0) {
+      return Loss.inPowerLoss(lost, event);
+    }
+    int waited = lost.sibling(event.label() + ".resumed.with-intact").map(Reading::count).orElse(0);
+    return note(
+        lost.cite("lost nothing"),
+        lost.flaw(event).orElse(waited > 0 ? "waited for the leader" : ""));
+  }
+
+  private void addStalls() {
+    List<Reading> crashes = run(library.read(Subject.STALLS, "leader-kill.p50"));
+    List<Reading> zones =
+        run(library.read(Subject.ZONES, "zone-loss.led").filter(Reading::lostWholeZone));
+    Map<String, List<Reading>> ofCrashes = stalls(" crashes", crashes, "follower-kill.p50");
+    Map<String, List<Reading>> ofZones = stalls("'s zone is lost", zones, "zone-loss.followed");
+    chart(
+        "stalls",
+        "Write stall after a failure",
+        "trial",
+        crashes.isEmpty() ? ofZones : ofCrashes,
+        detection(crashes.isEmpty() ? zones : crashes));
+    // A reader would otherwise expect such stalls from a cluster with default timers.
+    addLongest("crashes", "leader-kill.max");
+    addLongest("falls silent", "leader-paused.max");
+    times(
+        "Median stall in a rolling restart",
+        "",
+        run(library.read(Subject.STALLS, "rolling-restart.p50")));
+    List.of("leader", "follower").forEach(this::addFalseAlarms);
+  }
+
+  private void addFalseAlarms(String role) {
+    List<Reading> shares =
+        run(library.read(Subject.FALSE_ALARMS, "600ms." + role + ".false-alarms"));
+    if (!shares.isEmpty()) {
+      String pauses = new ConditionsText(shares.get(0).source().data()).pauses("detectionPause");
+      times(
+          "Paused " + role + "s taken for dead",
+          ConditionsText.join(pauses, "failure detection 600ms"),
+          shares);
+    }
+  }
+
+  private void addLongest(String failure, String metric) {
+    List<Reading> longest =
+        run(
+            library
+                .read(Subject.STALLS, metric)
+                .filter(Reading::hasValue)
+                .sorted(Comparator.comparingDouble(one -> -Figures.value(one.figure()))));
+    times("Longest stall of any run if the leader " + failure, detection(longest), longest);
+  }
+
+  private Map<String, List<Reading>> stalls(
+      String failure, List<Reading> leaders, String followerMetric) {
+    Map<String, List<Reading>> groups = new LinkedHashMap<>();
+    groups.put(
+        "Follower" + failure,
+        leaders.stream().flatMap(one -> one.sibling(followerMetric).stream()).toList());
+    groups.put("Leader" + failure, leaders);
+    groups.forEach(
+        (title, readings) ->
+            times(
+                "Median stall if a " + title.toLowerCase(Locale.ROOT),
+                detection(leaders),
+                readings));
+    return groups;
+  }
+
+  private static String detection(List<Reading> stalls) {
+    return Sentence.names(stalls.stream().map(Reading::detection));
+  }
+
+  private void addLatencies(Network network) {
+    Map<String, List<Reading>> groups = new LinkedHashMap<>();
+    groups.put("Median latency", shown(network.read("p50").stream()));
+    groups.put("p99 latency", shown(network.read("p99").stream()));
+    groups.put("p99 at the higher rate", shown(network.atHighRate().stream()));
+    groups.forEach((title, readings) -> times(title, network.words(), readings));
+    chart("append-latency", "Append latency", "cluster", groups, network.words());
+    if (!network.source().hasSimulatedDisk()) {
+      library.networks.stream()
+          .filter(one -> one.source().hasSimulatedDisk())
+          .findFirst()
+          .ifPresent(
+              slow -> {
+                times("Median on a slower disk", slow.words(), shown(slow.read("p50").stream()));
+                times("p99 on a slower disk", slow.words(), shown(slow.read("p99").stream()));
+              });
+    }
+  }
+
+  private static boolean isOf(Reading reading, Cell design) {
+    Cell cell = reading.cell();
+    return Design.of(cell).equals(Design.of(design)) && cell.recordBytes() == design.recordBytes();
+  }
+
+  /** The first reading of each design that has one. */
+  private List<Reading> shown(Stream<Reading> readings) {
+    List<Reading> all = readings.toList();
+    return designs.stream()
+        .flatMap(design -> all.stream().filter(one -> isOf(one, design)).limit(1))
+        .toList();
+  }
+
+  /** The same from the first run that has any. */
+  private List<Reading> run(Stream<Reading> readings) {
+    return Groups.by(readings.toList(), Reading::source).stream()
+        .map(same -> shown(same.stream()))
+        .filter(same -> !same.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private void times(String title, String conditions, List<Reading> readings) {
+    if (readings.isEmpty()) {
+      return;
+    }
+    Reading first = readings.get(0);
+    Source run = first.source();
+    String disk = new ConditionsText(run.data()).simulatedDisk();
+    row(
+        title,
+        ConditionsText.join(conditions, first.load(), disk, "run " + run.name()),
+        Stream.concat(readings.stream(), library.ofKafkaAlone(first).stream()).toList(),
+        one -> one.source().equals(run) ? time(one) : note(time(one), otherRun(one)));
+  }
+
+  private static String otherRun(Reading kafka) {
+    return ConditionsText.join(
+        kafka.hasOneRequestInFlight() ? "one request in flight" : "",
+        "run " + kafka.source().name());
+  }
+
+  private void row(
+      String title, String conditions, List<Reading> readings, Function<Reading, Sentence> text) {
+    if (!readings.isEmpty()) {
+      List<Sentence> cells = new ArrayList<>(List.of(note(Sentence.of(title), conditions)));
+      for (Cell design : designs) {
+        Sentence cell = new Sentence();
+        readings.stream()
+            .filter(one -> isOf(one, design))
+            .forEach(one -> cell.separate("; ").append(text.apply(one)));
+        cells.add(cell.isEmpty() ? missing() : cell);
+      }
+      rows.add(cells);
+    }
+  }
+
+  private void chart(
+      String id,
+      String title,
+      String sample,
+      Map<String, List<Reading>> groups,
+      String conditions) {
+    Optional<Reading> first =
+        groups.values().stream().flatMap(List::stream).filter(Reading::hasValue).findFirst();
+    if (first.isEmpty()) {
+      return;
+    }
+    Source source = first.get().source();
+    BarPlot plot = new BarPlot(source.data().backends(), "ms");
+    groups.forEach(
+        (group, bars) ->
+            bars.stream()
+                .filter(Reading::hasValue)
+                .forEach(
+                    bar ->
+                        plot.add(
+                            group,
+                            bar.cell().backend(),
+                            Words.design(bar.cell()),
+                            source.details().shown(bar.figure()))));
+    String footer = ConditionsText.join(first.get().load(), conditions);
+    charts.add(
+        new Conclusion(
+            source.key(),
+            new ConditionsText(source.data())
+                .chart(id, Sentence.of(title), title + ", measured", plot, sample, footer)));
+  }
+
+  /** Only a page has room for the interval. */
+  static Sentence time(Reading reading) {
+    CitedFigure figure = reading.source().details().shown(reading.figure());
+    List<String> notes = reading.doubts();
+    if (reading.source().isPooled(figure)) {
+      notes.add("pooled");
+    }
+    if (reading.hasValue() && figure.forks() < Source.SAMPLE_MIN) {
+      Sample sample = reading.source().data().meanings().basis(figure).sample();
+      notes.add(sample == null ? "sample of " + figure.forks() : sample.words());
+    }
+    return note(
+        reading.cite().label(Figures.hasInterval(figure) ? figure.shortInterval() : "", ""),
+        String.join(", ", notes));
+  }
+
+  static Sentence count(Reading reading) {
+    return note(
+        reading.cite((reading.figure().atLeast() ? "≥" : "") + reading.count()),
+        String.join(", ", reading.doubts()));
+  }
+
+  static Sentence missing() {
+    return new Sentence().tag("not measured", "missing");
+  }
+
+  private static Sentence note(Sentence text, String note) {
+    return text.label(note, note);
+  }
+}

@@ -1,0 +1,141 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.ResultId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The sources of a review, with the preferred ones first. */
+final class Library {
+  /** Within a rank, a run that measured more backends side by side is preferred. */
+  private static final Comparator<Source> PREFERRED =
+      Comparator.comparingInt(Source::rank)
+          .thenComparingLong(
+              source ->
+                  -source.data().cells().stream()
+                      .filter(Library::isCompared)
+                      .map(Cell::backend)
+                      .distinct()
+                      .count());
+
+  final List<Source> sources;
+  final List<Network> networks;
+  final List<Loss> losses;
+  final List<ExistingCluster> existing;
+
+  /** A page asks for the nearest measurement of the same size under many requirements. */
+  final Map<List<Object>, Sentence> nearestLatencies = new HashMap<>();
+
+  private final Map<List<Object>, List<Network>> byDistance = new HashMap<>();
+
+  /** Equally good sources keep their order, which should be the newest first. */
+  Library(List<Source> given) {
+    sources = given.stream().sorted(PREFERRED).toList();
+    networks = sources.stream().flatMap(source -> Network.of(source).stream()).toList();
+    existing = ExistingCluster.of(sources);
+    losses = sources.stream().flatMap(source -> Loss.of(source).stream()).toList();
+  }
+
+  /** Whether a cell is evidence for one of the two protocols. */
+  static boolean isCompared(Cell cell) {
+    return Family.RAFT.includes(cell) || Family.ISR.includes(cell);
+  }
+
+  /** Orders cells by how far they are from three replicas of which a majority acknowledges. */
+  static int oddity(Cell cell) {
+    boolean isMajority =
+        Replication.of(cell) == Replication.MAJORITY || cell.minInSync() == cell.replicas() / 2 + 1;
+    return 2 * Math.abs(cell.replicas() - 3) + (isMajority ? 0 : 1);
+  }
+
+  Stream<Reading> read(Subject subject, String metric) {
+    return sources.stream().flatMap(source -> source.read(subject, metric).stream());
+  }
+
+  /**
+   * The same figure from a published run that measured only Kafka. Such a run repeats the zones or
+   * distances of another published run, in which Kafka was absent or had its default producer.
+   */
+  Optional<Reading> ofKafkaAlone(Reading beside) {
+    FigureId id = beside.figure().id();
+    return Stream.of(Subject.ZONES, Subject.ROUND_TRIPS)
+        .filter(subject -> experiment(subject).equals(id.experiment()))
+        .flatMap(subject -> read(subject, id.metric()))
+        .filter(one -> one.source().isPublished() && beside.source().isPublished())
+        .filter(one -> one.hasValue() && !one.source().equals(beside.source()))
+        .filter(one -> one.source().data().cells().stream().allMatch(Family.ISR::isProduct))
+        .findFirst();
+  }
+
+  /** The crashes of replicas after which writes resumed. */
+  Stream<Reading> crashes() {
+    return counts("writes-resume.measured", "FailuresTolerated.writesResumeAfter");
+  }
+
+  /** The same where the coordinators crashed with the replicas. */
+  Stream<Reading> machineCrashes() {
+    return read(Subject.FAILURE_COUNTS, "colocated.writes-resume.measured");
+  }
+
+  Stream<Reading> diskLosses() {
+    return counts("permanent-loss.measured", "FailuresTolerated.permanentLoss");
+  }
+
+  private Stream<Reading> counts(String metric, String score) {
+    return sources.stream()
+        .flatMap(
+            source ->
+                Stream.concat(
+                    source.read(Subject.FAILURE_COUNTS, metric).stream(),
+                    source.read(Subject.JMH, score).stream()));
+  }
+
+  /**
+   * The networks, with those most like the reader's first. Published runs without fsync come last,
+   * because they lack the Raft that is recommended, and both protocols should come from one run. A
+   * simulation of the reader's disk precedes other people's real disks.
+   */
+  List<Network> nearest(Requirements wanted) {
+    return byDistance.computeIfAbsent(
+        List.of(wanted.roundTripMs(), wanted.fsyncMs(), wanted.isZoned()),
+        absent ->
+            networks.stream()
+                .filter(one -> one.suitsDisk(wanted))
+                .sorted(
+                    Comparator.comparing(Library::isOneSided)
+                        .thenComparingDouble(one -> one.distance(wanted))
+                        .thenComparing(one -> !one.source().decides())
+                        .thenComparing(one -> !one.source().hasSimulatedDisk()))
+                .toList());
+  }
+
+  private static boolean isOneSided(Network network) {
+    return network.source().isPublished()
+        && network.read("p50").stream().map(Reading::cell).noneMatch(Family::syncs);
+  }
+
+  /** The experiment to run for a subject, on which all sources agree. */
+  String experiment(Subject subject) {
+    return sources.get(0).experiment(subject);
+  }
+
+  /** The text that {@code rvi cite} prints for a figure of one of the sources. */
+  String citation(ResultId id) {
+    Source source =
+        sources.stream()
+            .filter(one -> one.key().equals("rvi:" + id.bundle()))
+            .findFirst()
+            .orElseThrow();
+    CitedFigure stored = source.data().book().find(id.figure()).orElseThrow();
+    return source.details().citation(source.details().shown(stored));
+  }
+}

@@ -1,0 +1,150 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.result.CitedFigure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The verdict for every value of a limit on a time, so that a page can look one up.
+ *
+ * @param steps by the lowest limit, in milliseconds, to which each verdict applies
+ */
+record Limit(NavigableMap<Double, Verdict> steps) {
+  /** From best to worst. */
+  enum Status {
+    MET,
+    OPEN,
+    MISSED
+  }
+
+  /** What is known about one limit, and why. */
+  record Verdict(Status status, Sentence reason) {
+    static Verdict open(String reason) {
+      return new Verdict(Status.OPEN, Sentence.of(reason));
+    }
+
+    static Verdict missed(Sentence reason) {
+      return new Verdict(
+          Status.MISSED, new Sentence().tag("Ruled out:", "fails").say(" ").append(reason));
+    }
+  }
+
+  /**
+   * A time from one of the reader's own runs. It decides only limits outside its interval.
+   *
+   * @param words a clause that states it
+   * @param timerMs the failure detection time of a stall; 0 if no timer is known to shorten it
+   */
+  record Measured(
+      CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
+    /** One bad cluster can determine a pooled percentile, so that rejects nothing. */
+    static Measured p99(Source source, CitedFigure figure, Sentence words) {
+      boolean isSound =
+          isSound(source, figure)
+              && Figures.hasInterval(figure)
+              && figure.forks() >= Source.SAMPLE_MIN;
+      return new Measured(
+          figure, words, isSound && !figure.atLeast(), isSound && !source.isPooled(figure), 0);
+    }
+
+    /** Too few trials cannot admit a limit, but a stall that was seen exceeds every lower one. */
+    static Measured stall(Source source, CitedFigure figure, Sentence words, double timerMs) {
+      boolean isSound = source.doubts(figure).isEmpty();
+      return new Measured(
+          figure,
+          words,
+          isSound && source.decides() && !figure.atLeast() && figure.forks() >= Source.SAMPLE_MIN,
+          isSound,
+          timerMs);
+    }
+
+    private static boolean isSound(Source source, CitedFigure figure) {
+      return source.decides() && source.doubts(figure).isEmpty();
+    }
+
+    Measured onlyIf(boolean admits, boolean rejects) {
+      return new Measured(figure, words, canAdmit && admits, canReject && rejects, timerMs);
+    }
+  }
+
+  /**
+   * Combines theory with measurements. No measurement admits what theory rules out.
+   *
+   * @param theory its verdicts from a limit of 0 upwards
+   */
+  static Limit of(Map<Double, Verdict> theory, List<Measured> times) {
+    return of(theory, times, 0);
+  }
+
+  /** The same for stalls, which rule out a design only if no shorter timer is practical. */
+  static Limit of(Map<Double, Verdict> theory, List<Measured> times, int shortestTimerMs) {
+    Limit prior = new Limit(new TreeMap<>(theory));
+    NavigableMap<Double, Verdict> steps = new TreeMap<>(theory);
+    times.stream()
+        .flatMap(one -> Stream.of(Figures.low(one.figure()), Figures.high(one.figure())))
+        .forEach(ms -> steps.put(ms, prior.step(ms)));
+    steps.replaceAll(
+        (ms, verdict) ->
+            verdict.status() == Status.MISSED
+                ? verdict
+                : judge(ms, times, shortestTimerMs).orElse(verdict));
+    return new Limit(steps);
+  }
+
+  private static Optional<Verdict> judge(
+      double limitMs, List<Measured> times, int shortestTimerMs) {
+    Optional<Measured> best =
+        times.stream()
+            .filter(one -> one.canAdmit() && Figures.high(one.figure()) <= limitMs)
+            .min(Comparator.comparingDouble(Measured::timerMs));
+    Optional<Sentence> within = best.map(Measured::words);
+    // A stall says nothing against a shorter timer than its own.
+    double timerMs = Math.max(shortestTimerMs, best.map(Measured::timerMs).orElse(0.0));
+    Optional<Sentence> over =
+        times.stream()
+            .filter(
+                one ->
+                    one.canReject()
+                        && one.timerMs() <= timerMs
+                        && Figures.low(one.figure()) > limitMs)
+            .findFirst()
+            .map(Measured::words);
+    if (within.isPresent() && over.isPresent()) {
+      return Optional.of(
+          new Verdict(
+              Status.OPEN,
+              within
+                  .get()
+                  .between("It depends on the conditions: ", ", but ")
+                  .append(over.get())
+                  .say(".")));
+    }
+    return over.map(words -> Verdict.missed(words.between("", ".")))
+        .or(
+            () ->
+                within.map(
+                    words ->
+                        new Verdict(
+                            Status.MET,
+                            new Sentence()
+                                .tag("Within the limit:", "meets")
+                                .append(words.between(" ", ".")))));
+  }
+
+  /** Empty for 0, which stands for no limit. */
+  Optional<Verdict> at(double limitMs) {
+    return limitMs == 0 ? Optional.empty() : Optional.of(step(limitMs));
+  }
+
+  private Verdict step(double limitMs) {
+    return Objects.requireNonNull(steps.floorEntry(limitMs)).getValue();
+  }
+}

@@ -1,0 +1,118 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.description.Figures;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Acknowledged records that some trial lost.
+ *
+ * @param outcome such as {@code lost 12 of 300 records}, which a page colours
+ * @param when the failure, in words
+ * @param isExcused whether its design does not promise to keep records through that failure
+ */
+record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
+  /** The mildest failure that loses records says most about a design, so these come first. */
+  private static final List<DurabilityEvent> OF_ONE_MACHINE =
+      List.of(
+          DurabilityEvent.FOLLOWER,
+          DurabilityEvent.LEADER,
+          DurabilityEvent.ACKER_LAST,
+          DurabilityEvent.ACKER_WITH_LAGGARDS);
+
+  private Loss(Reading reading, String when) {
+    this(reading, count(reading, Optional.empty()), when, false);
+  }
+
+  static List<Loss> of(Source source) {
+    List<Loss> all = new ArrayList<>();
+    Stream.of(
+            source.read(Subject.FAILURE_COUNTS, "acked.lost"),
+            source.read(Subject.FAILURE_COUNTS, "colocated.lost.measured"),
+            source.read(Subject.JMH, "FailuresTolerated.lost"))
+        .flatMap(List::stream)
+        .forEach(one -> all.add(new Loss(one, "in crash trials")));
+    Stream.of("permanent-loss.lost", "permanent-loss-full.lost")
+        .flatMap(metric -> source.read(Subject.FAILURE_COUNTS, metric).stream())
+        .forEach(one -> all.add(new Loss(one, "when it restarted after a disk loss")));
+    source
+        .read(Subject.ZONES, "records.lost")
+        .forEach(one -> all.add(new Loss(one, "in zone trials")));
+    Set<DurabilityEvent> events = new LinkedHashSet<>(OF_ONE_MACHINE);
+    Collections.addAll(events, DurabilityEvent.values());
+    for (DurabilityEvent event : events) {
+      for (Reading one : source.read(Subject.POWER_LOSSES, event.label() + ".lost")) {
+        all.add(
+            new Loss(
+                one,
+                inPowerLoss(one, event),
+                "when " + Words.event(event, source),
+                !event.takesPower() || !Family.syncs(one.cell())));
+      }
+    }
+    return all.stream().filter(one -> Figures.value(one.reading.figure()) > 0).toList();
+  }
+
+  /** Names every design that lost records, with an unexcused loss if it has one. */
+  static Sentence summary(List<Loss> losses) {
+    Comparator<Loss> gravest =
+        Comparator.comparing(Loss::isExcused)
+            .thenComparingInt(one -> Library.oddity(one.reading.cell()));
+    List<Loss> shown =
+        Groups.by(
+                losses,
+                one ->
+                    List.of(Words.design(one.reading.cell()), one.reading.source().isPublished()))
+            .stream()
+            .map(same -> Collections.min(same, gravest))
+            .toList();
+    Sentence all = new Sentence();
+    for (List<Loss> alike : Groups.by(shown, Loss::when)) {
+      all.separate(" ")
+          .append(Sentence.list(alike.stream().map(Loss::clause).toList()))
+          .say(" " + alike.get(0).when + ".");
+    }
+    return all;
+  }
+
+  Sentence sentence() {
+    return clause().say(" " + when + ".");
+  }
+
+  private Sentence clause() {
+    String details =
+        ConditionsText.join(
+            Library.oddity(reading.cell()) == 0 ? "" : Words.size(reading.cell()),
+            reading.source().isPublished() ? "" : "run " + reading.source().key());
+    return Sentence.of(
+            Words.design(reading.cell()) + (details.isEmpty() ? " " : " (" + details + ") "))
+        .append(outcome);
+  }
+
+  /** The records lost in all trials of an event, and whether a log then stayed offline. */
+  static Sentence inPowerLoss(Reading lost, DurabilityEvent event) {
+    Function<String, Optional<Integer>> total =
+        name -> lost.sibling(event.label() + name).map(Reading::count);
+    return count(lost, total.apply(".acked"))
+        .say(total.apply(".unavailable").orElse(0) > 0 ? " and stayed offline" : "");
+  }
+
+  private static Sentence count(Reading lost, Optional<Integer> acknowledged) {
+    int count = (int) Math.ceil(Figures.value(lost.figure()));
+    String words =
+        acknowledged.map(all -> count + " of " + Words.records(all)).orElse(Words.records(count));
+    return new Sentence().tag("lost", "fails").say(" ").append(lost.cite(words));
+  }
+}

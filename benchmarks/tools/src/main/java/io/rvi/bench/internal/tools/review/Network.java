@@ -1,0 +1,124 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.lab.link.Delay;
+import io.rvi.bench.report.Conditions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * The links over which one experiment of a bundle measured times.
+ *
+ * @param prefix the start of its latency metric names, before the percentile
+ * @param roundTripMs the round trip, including any delay that the harness added
+ */
+record Network(Source source, Subject subject, String prefix, double roundTripMs) {
+  /** From this round trip on, replicas count as distant. Zones of one region are closer. */
+  static final double DISTANT_MS = 5;
+
+  /** A measurement represents hardware whose times differ from its own by at most this factor. */
+  private static final double TOLERANCE = 1.25;
+
+  /** A round trip is usually shorter than this on one site, and about this between zones. */
+  private static final double ZONES_MS = 1;
+
+  /** The networks over which a bundle measured latency. */
+  static List<Network> of(Source source) {
+    double ownMs = source.millis(Conditions.ROUND_TRIP);
+    // The overhead includes the machine's own round trip. Not every bundle has measured it.
+    double proxiedMs = Math.max(ownMs, source.millis(Conditions.LINK_OVERHEAD));
+    List<Network> all = new ArrayList<>();
+    delayMs(source)
+        .ifPresent(
+            added -> {
+              double tripMs = added == 0 ? ownMs : proxiedMs + added;
+              all.add(new Network(source, Subject.LATENCY, "append.response.", tripMs));
+              all.add(new Network(source, Subject.ZONES, "append.", tripMs));
+              all.add(new Network(source, Subject.JMH, "LatencyByReplicas.", tripMs));
+            });
+    source.data().conditions().value("roundTrips").stream()
+        .flatMap(list -> Stream.of(list.split(",", -1)))
+        .map(Source::parseMs)
+        .forEach(
+            ms ->
+                all.add(
+                    new Network(
+                        source, Subject.ROUND_TRIPS, Figures.plain(ms) + "ms.", proxiedMs + ms)));
+    return all.stream().filter(one -> !one.read("p50").isEmpty()).toList();
+  }
+
+  /** The links of a bundle's crash trials, to which the harness adds no delay. */
+  static Network ofCrashes(Source source) {
+    return new Network(source, Subject.STALLS, "", source.millis(Conditions.ROUND_TRIP));
+  }
+
+  /** Empty for a recorded delay whose file is gone, which leaves the round trip unknown. */
+  private static Optional<Double> delayMs(Source source) {
+    try {
+      Delay oneWay =
+          source.data().conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE);
+      return Optional.of(oneWay.meanNs() * 2e-6);
+    } catch (IllegalArgumentException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  List<Reading> read(String percentile) {
+    return source.read(subject, prefix + percentile);
+  }
+
+  List<Reading> atHighRate() {
+    return source.read(subject, "high-rate." + prefix + "p99");
+  }
+
+  /** How much these links differ from the reader's; 0 if they can represent them. */
+  double distance(Requirements wanted) {
+    if (wanted.roundTripMs() > 0) {
+      double ratio = Words.rough(roundTripMs) / wanted.roundTripMs();
+      return Math.max(0, Math.abs(Math.log(ratio)) - Math.log(TOLERANCE));
+    }
+    boolean isReal =
+        source.isOnHosts() && subject != Subject.ROUND_TRIPS && roundTripMs < DISTANT_MS;
+    boolean isSimulated =
+        wanted.isZoned()
+            ? subject == Subject.ZONES && roundTripMs < DISTANT_MS
+            : subject != Subject.ZONES && subject != Subject.ROUND_TRIPS && roundTripMs < ZONES_MS;
+    return isReal || isSimulated ? 0 : Math.max(ZONES_MS, roundTripMs);
+  }
+
+  /** Whether its disk is real, or simulates the reader's to within a factor of two. */
+  boolean suitsDisk(Requirements wanted) {
+    return !source.hasSimulatedDisk()
+        || Math.abs(Math.log(wanted.fsyncMs() / source.millis(Conditions.FSYNC))) <= Math.log(2);
+  }
+
+  /** Whether the reader's hardware is no slower, so that a limit met here is met there. */
+  boolean canAdmit(Requirements wanted, boolean syncs) {
+    return compare(wanted, syncs, (measured, given) -> given <= measured * TOLERANCE);
+  }
+
+  /** Whether the reader's hardware is no faster, so that a limit missed here is missed there. */
+  boolean canReject(Requirements wanted, boolean syncs) {
+    return compare(wanted, syncs, (measured, given) -> measured <= given * TOLERANCE);
+  }
+
+  private boolean compare(Requirements wanted, boolean syncs, BiPredicate<Double, Double> holds) {
+    return (wanted.roundTripMs() == 0
+            ? distance(wanted) == 0
+            : holds.test(roundTripMs, wanted.roundTripMs()))
+        && (!syncs
+            || wanted.fsyncMs() == 0
+            || holds.test(source.millis(Conditions.FSYNC), wanted.fsyncMs()));
+  }
+
+  String words() {
+    return ConditionsText.join(
+        subject == Subject.ZONES && !source.isOnHosts() ? "simulated zones" : "",
+        "round trip " + Words.ms(Words.rough(roundTripMs)));
+  }
+}

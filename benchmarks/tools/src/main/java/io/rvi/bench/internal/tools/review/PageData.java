@@ -1,0 +1,139 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.documents.render.Block.Matrix;
+import io.rvi.bench.internal.documents.render.HtmlRenderer;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.result.ResultId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The JSON from which {@code review.js} looks up the answer to any choice of the controls. Answers
+ * have most of their content in common, so each distinct value is stored once in {@code pool}, and
+ * others refer to it by its index. All markup comes from the renderer, which has escaped its text.
+ */
+final class PageData {
+  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+  private final Library library;
+  private final Controls controls;
+  private final Map<JsonNode, Integer> pool = new LinkedHashMap<>();
+  private final Map<Sentence, Integer> sentences = new HashMap<>();
+  private final Map<List<Object>, Integer> timings = new HashMap<>();
+
+  PageData(Library library, Controls controls) {
+    this.library = library;
+    this.controls = controls;
+  }
+
+  /** The text, with citations for its own figures and for those of the rest of the page. */
+  String text(Stream<Sentence> others) {
+    ObjectNode root = Json.object();
+    ObjectNode answers = root.putObject("answers");
+    controls.failures().forEach((key, survival) -> answers.set(key, answer(survival)));
+    root.set("existing", array(library.existing.stream().map(one -> times(one.times()))));
+    ObjectNode citations = root.putObject("citations");
+    Stream.concat(others, sentences.keySet().stream())
+        .flatMap(Sentence::resultIds)
+        .distinct()
+        .sorted()
+        .forEach(id -> citations.put(id, library.citation(ResultId.parse(id))));
+    root.putArray("pool").addAll(pool.keySet());
+    return root.toString();
+  }
+
+  /** {@code [question, rows, times by protocol, choices by outcome]}. */
+  private JsonNode answer(Survival survival) {
+    List<Recommendation> all = Recommendation.of(library, survival);
+    Matrix table = Recommendation.table(all, survival);
+    return NODES
+        .arrayNode()
+        .add(markup(Sentence.of(controls.wanted().with(survival).failures())))
+        .add(
+            array(
+                Stream.concat(Stream.of(table.head()), table.rows().stream())
+                    .map(row -> share(array(row.stream().map(this::markup))))))
+        .add(array(all.stream().map(one -> timing(one.sizing(), survival))))
+        .add(
+            array(
+                IntStream.range(0, 1 << (2 * all.size()))
+                    .mapToObj(outcome -> choice(all, outcome))));
+  }
+
+  /** An outcome has two bits for each protocol: 1 if it misses a limit, and 2 if one is open. */
+  private int choice(List<Recommendation> all, int outcome) {
+    List<Recommendation> left =
+        all.stream()
+            .filter(
+                one ->
+                    (outcome & (1 << (2 * all.indexOf(one)))) == 0
+                        && one.evidence().veto().isEmpty())
+            .toList();
+    return markup(
+        Sentence.of(
+            Recommendation.choice(
+                all, left, one -> (outcome & (2 << (2 * all.indexOf(one)))) != 0)));
+  }
+
+  /** The times on each choice of hardware. Of the failures, only those of zones affect them. */
+  private int timing(Sizing sizing, Survival survival) {
+    return timings.computeIfAbsent(
+        List.of(sizing, survival.zones() > 1, survival.zoneLoss()),
+        absent ->
+            share(
+                array(
+                    controls.hardware(survival).stream()
+                        .map(one -> times(new Timing(library, sizing, one).times())))));
+  }
+
+  private int times(Times times) {
+    return share(
+        array(Stream.of(markup(times.opening()), steps(times.p99()), steps(times.stall()))));
+  }
+
+  /** {@code [[lowest limit, bits of the outcome, reason]]}. */
+  private int steps(Limit limit) {
+    ArrayNode steps = NODES.arrayNode();
+    limit
+        .steps()
+        .forEach(
+            (from, one) ->
+                steps
+                    .addArray()
+                    .add(from)
+                    .add(
+                        switch (one.status()) {
+                          case MET -> 0;
+                          case MISSED -> 1;
+                          case OPEN -> 2;
+                        })
+                    .add(markup(one.reason())));
+    return share(steps);
+  }
+
+  private int markup(Sentence sentence) {
+    return sentences.computeIfAbsent(
+        sentence, absent -> share(NODES.stringNode(HtmlRenderer.fragment(sentence))));
+  }
+
+  private int share(JsonNode value) {
+    return pool.computeIfAbsent(value, absent -> pool.size());
+  }
+
+  private static ArrayNode array(Stream<Integer> indexes) {
+    ArrayNode array = NODES.arrayNode();
+    indexes.forEach(array::add);
+    return array;
+  }
+}

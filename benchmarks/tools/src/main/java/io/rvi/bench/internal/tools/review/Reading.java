@@ -1,0 +1,100 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.CommonSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A measured figure of one cell. It lacks a value only if its load missed the offered rate. */
+record Reading(Source source, Cell cell, CitedFigure figure) {
+  int count() {
+    return (int) Figures.value(figure);
+  }
+
+  boolean hasValue() {
+    return figure.value() != null;
+  }
+
+  /** Another metric of the same cell and experiment. */
+  Optional<Reading> sibling(String metric) {
+    return source.read(figure.id().experiment(), metric).stream()
+        .filter(one -> one.cell.equals(cell))
+        .findFirst();
+  }
+
+  /** Such as {@code 100 appends/s}; empty if no load applies. */
+  String load() {
+    return source.data().meanings().basis(figure).load();
+  }
+
+  List<String> doubts() {
+    return source.doubts(figure);
+  }
+
+  /** The value and its unit, without marks. */
+  Sentence cite() {
+    return cite(
+        hasValue()
+            ? figure.shortText().replace(Mark.suffix(figure.marks()), "")
+            : "missed the rate");
+  }
+
+  Sentence cite(String text) {
+    return source.cite(figure, text);
+  }
+
+  /** Such as {@code failure detection 600ms}; empty if the run does not say. */
+  String detection() {
+    return source.detection(cell.backend()).map(time -> "failure detection " + time).orElse("");
+  }
+
+  /** The same as a number; 0 if it is unknown. */
+  double detectionMs() {
+    try {
+      return source.detection(cell.backend()).map(Source::parseMs).orElse(0.0);
+    } catch (IllegalArgumentException notATime) {
+      return 0;
+    }
+  }
+
+  /** Whether a zone trial lost the fullest of three zones. */
+  boolean lostWholeZone() {
+    return source.data().rules().losesWholeZone(cell.replicas());
+  }
+
+  /** The caveat of a count of disk losses after which not every record was served; else empty. */
+  String outage() {
+    if (sibling("permanent-loss.lost").filter(lost -> lost.count() > 0).isPresent()) {
+      return "records were lost after the restart";
+    }
+    return sibling("permanent-loss.served").filter(served -> served.count() == 0).isPresent()
+        ? "records kept, but offline after all nodes had crashed"
+        : "";
+  }
+
+  /** Why a power-loss trial without a loss does not show survival; empty if it does. */
+  Optional<String> flaw(DurabilityEvent event) {
+    Function<String, Optional<Integer>> count =
+        name -> sibling(event.label() + "." + name).map(Reading::count);
+    int trials = count.apply("trials").orElse(0);
+    if (count.apply("unavailable").orElse(0) > 0 || count.apply("served").orElse(trials) < trials) {
+      return Optional.of("not all read back");
+    }
+    if (!Family.syncs(cell) && count.apply("erasing").equals(Optional.of(0))) {
+      return Optional.of("nothing was erased");
+    }
+    return event.promise(cell) == DurabilityEvent.Promise.KEPT
+        ? Optional.empty()
+        : Optional.of("can lose in theory");
+  }
+
+  boolean hasOneRequestInFlight() {
+    return "1".equals(cell.settings().get(CommonSettings.IN_FLIGHT.key()));
+  }
+}

@@ -1,0 +1,235 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.Implementations;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.ResultId;
+import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ParityItem;
+import io.rvi.spi.SettingType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A bundle that a review draws on. */
+public final class Source {
+  /** Fewer trials or clusters say nothing about the spread of a time. */
+  static final int SAMPLE_MIN = 3;
+
+  /** What can be slow to obtain, and is therefore asked only for the figures on a page. */
+  public interface Details {
+    /** A figure with the kind of its interval, which older bundles do not store. */
+    CitedFigure shown(CitedFigure stored);
+
+    /** The text that {@code rvi cite} prints. */
+    String citation(CitedFigure shown);
+  }
+
+  private final String name;
+  private final ReportData data;
+  private final Map<Subject, String> experiments;
+  private final boolean isPublished;
+  private final boolean hasSimulatedDisk;
+  private final Details details;
+  private final Map<List<String>, List<Reading>> readings = new HashMap<>();
+
+  /**
+   * A source.
+   *
+   * @param name what people call it, such as its preset
+   * @param experiments the name of the experiment that measures each subject
+   * @param isPublished whether it comes with rvi, and so from other hardware than the reader's
+   */
+  public Source(
+      String name,
+      ReportData data,
+      Map<Subject, String> experiments,
+      boolean isPublished,
+      Details details) {
+    this.name = name;
+    this.data = data;
+    this.experiments = Map.copyOf(experiments);
+    this.isPublished = isPublished;
+    this.details = details;
+    hasSimulatedDisk = !new ConditionsText(data).simulatedDisk().isEmpty();
+    Map<String, Cell> cells =
+        data.cells().stream().collect(Collectors.toMap(Cell::name, cell -> cell));
+    for (CitedFigure figure : data.book().all()) {
+      Cell cell = cells.get(figure.id().cell());
+      if (cell != null && (figure.value() != null || figure.marks().contains(Mark.SATURATED))) {
+        readings
+            .computeIfAbsent(
+                List.of(figure.id().experiment(), figure.id().metric()),
+                absent -> new ArrayList<>())
+            .add(new Reading(this, cell, figure));
+      }
+    }
+  }
+
+  String name() {
+    return name;
+  }
+
+  ReportData data() {
+    return data;
+  }
+
+  Details details() {
+    return details;
+  }
+
+  boolean hasSimulatedDisk() {
+    return hasSimulatedDisk;
+  }
+
+  boolean isPublished() {
+    return isPublished;
+  }
+
+  boolean leftOrderToChance(DurabilityEvent event) {
+    return event == DurabilityEvent.ACKER_WITH_LAGGARDS && !data.rules().ordersFailures();
+  }
+
+  /** Such as {@code rvi:831fa4dd2a93}. */
+  String key() {
+    return data.conditions().standing().citation();
+  }
+
+  /** Whether its times can decide a limit. */
+  boolean decides() {
+    return !isPublished
+        && !hasSimulatedDisk
+        && data.conditions().standing().validity() == Validity.VALID;
+  }
+
+  String validity() {
+    Validity validity = data.conditions().standing().validity();
+    return validity == Validity.DEGRADED && Problem.onlyPreview(data.meanings().problems())
+        ? DecisionTable.PREVIEW
+        : validity.toString();
+  }
+
+  /**
+   * The reader's valid runs come first, then the published ones, then the reader's others, and
+   * simulated disks last.
+   */
+  int rank() {
+    if (hasSimulatedDisk) {
+      return 3;
+    }
+    if (isPublished) {
+      return 1;
+    }
+    return decides() ? 0 : 2;
+  }
+
+  Sentence cite(CitedFigure figure, String text) {
+    String digest = data.conditions().standing().digest();
+    return new Sentence()
+        .cite(text, new ResultId(digest.substring(0, ResultId.HEX_DIGITS), figure.id()));
+  }
+
+  String experiment(Subject subject) {
+    return Objects.requireNonNull(experiments.get(subject), subject.name());
+  }
+
+  List<Reading> read(Subject subject, String metric) {
+    return read(experiment(subject), metric);
+  }
+
+  List<Reading> read(String experiment, String metric) {
+    return readings.getOrDefault(List.of(experiment, metric), List.of());
+  }
+
+  /** A figure's marks, and the problems of the run that concern it. */
+  List<String> doubts(CitedFigure figure) {
+    List<String> doubts = new ArrayList<>(figure.marks().stream().map(Mark::label).toList());
+    doubts.addAll(data.meanings().caveats(figure));
+    if (figure.unit().equals("ms") && !data.rules().marksFigures()) {
+      doubts.add("unverified warm-up");
+    }
+    return doubts;
+  }
+
+  boolean isPooled(CitedFigure figure) {
+    return data.book().pooling(List.of(figure)).isPresent();
+  }
+
+  /** The cells that violated a safety guarantee. */
+  Stream<Cell> unsafe() {
+    return data.meanings().problems().stream()
+        .filter(problem -> problem.severity() == Severity.UNSAFE)
+        .flatMap(
+            problem ->
+                data.cells().stream().filter(cell -> cell.name().equals(problem.scope().cell())));
+  }
+
+  boolean isOnHosts() {
+    return data.cells().stream().anyMatch(cell -> cell.topology().isRemote());
+  }
+
+  /** A calibrated median, such as {@link Conditions#FSYNC}; 0 if it is unknown. */
+  double millis(String condition) {
+    return data.conditions().value(condition).map(Source::parseMs).orElse(0.0);
+  }
+
+  static double parseMs(String duration) {
+    return SettingType.DURATION.parse(duration).toNanos() / 1e6;
+  }
+
+  /** Such as {@code one host with 2 CPUs, fsync 0.36 ms}. */
+  String hardware() {
+    int processors = data.conditions().processors();
+    double fsyncMs = Words.rough(millis(Conditions.FSYNC));
+    return ConditionsText.join(
+        data.conditions()
+            .value("placement")
+            .orElse(
+                "one host"
+                    + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs"))),
+        fsyncMs == 0 ? "" : (hasSimulatedDisk ? "simulated fsync " : "fsync ") + Words.ms(fsyncMs));
+  }
+
+  /** The failure detection time that was in effect for a backend, such as {@code 600ms}. */
+  Optional<String> detection(String backend) {
+    return stated("failureDetection", backend)
+        .or(() -> data.conditions().value("failureDetection"));
+  }
+
+  /** A backend's value in the parity sheet. */
+  Optional<String> stated(String key, String backend) {
+    return data.parity().stream()
+        .filter(row -> row.key().equals(key))
+        .flatMap(row -> Stream.ofNullable(row.byBackend().get(backend)))
+        .findFirst();
+  }
+
+  /** What a backend is, and for Kafka also the settings that its times depend on. */
+  Optional<String> implementation(String backend) {
+    String settings =
+        ConditionsText.join(
+            stated(ParityItem.LINGER.key(), backend).map(time -> "linger " + time).orElse(""),
+            stated("collector", backend).orElse(""));
+    boolean showsSettings = backend.equals(Family.ISR.product) && !settings.isEmpty();
+    return stated(ParityItem.IMPLEMENTATION.key(), backend)
+        .map(text -> Implementations.name(backend, text))
+        .filter(text -> !text.isEmpty())
+        .map(text -> text + (showsSettings ? " (" + settings + ")." : "."));
+  }
+}

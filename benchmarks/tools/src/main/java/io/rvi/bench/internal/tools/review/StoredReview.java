@@ -1,0 +1,117 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.analysis.Analyses;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.stored.Integrity;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.Derived;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureBasis;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads complete bundles for a review. Their figures are those that {@code cite} gives. */
+public final class StoredReview {
+
+  private StoredReview() {}
+
+  /**
+   * The review of some bundles, of which it prefers the earlier.
+   *
+   * @throws BundleException when a file that a manifest lists has changed, because the review's
+   *     citations vouch for whole bundles
+   */
+  public static Review of(List<Catalog.Entry> entries) throws BundleException {
+    List<Source> sources = new ArrayList<>();
+    for (Catalog.Entry entry : entries) {
+      Bundle bundle = entry.bundle();
+      Integrity.check(bundle, Set.copyOf(bundle.files(""))::contains);
+      if (bundle.has(RunFiles.TABLE)) {
+        sources.add(source(entry, bundle.checkingReads()));
+      }
+    }
+    return new Review(sources);
+  }
+
+  private static Source source(Catalog.Entry entry, Bundle bundle) throws BundleException {
+    DecisionTable table =
+        RunReport.parse(bundle, RunFiles.TABLE, text -> RunFiles.read(text, DecisionTable.class));
+    Conditions conditions =
+        Conditions.of(
+            StoredReport.standing(bundle),
+            bundle.read(Conditions.CONFIG_PATH),
+            bundle.read(Conditions.ENV_PATH));
+    List<CitedFigure> figures = bundle.figures();
+    ReportData data =
+        ReportData.of(
+            new Derived(table, figures, List.of(), Map.of()),
+            MeaningFiles.of(bundle),
+            MeaningFiles.qualifiers(bundle)
+                .orElseGet(() -> StoredReport.inferred(table, figures, conditions)),
+            conditions,
+            bundle.read(RunFiles.PLAN),
+            bundle.read(Conditions.PARITY_PATH),
+            List.of());
+    return new Source(
+        entry.name(),
+        data,
+        Analyses.bySubject(),
+        entry.isPublished(),
+        new StoredDetails(bundle, data.rules()));
+  }
+
+  /** Reads each part of a bundle when it is first needed. */
+  private static final class StoredDetails implements Source.Details {
+    private final Bundle bundle;
+    private final boolean storesIntervalKinds;
+    private @Nullable FigureIndex derived;
+    private @Nullable FigureBasis basis;
+
+    StoredDetails(Bundle bundle, Rules rules) {
+      this.bundle = bundle;
+      storesIntervalKinds = rules.limitsClaimsToSamples();
+    }
+
+    @Override
+    public CitedFigure shown(CitedFigure stored) {
+      if (storesIntervalKinds || !Figures.hasInterval(stored)) {
+        return stored;
+      }
+      try {
+        if (derived == null) {
+          derived = new FigureIndex(StoredReport.figures(bundle));
+        }
+        return derived.find(stored.id()).orElse(stored);
+      } catch (BundleException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public String citation(CitedFigure shown) {
+      try {
+        if (basis == null) {
+          basis = new FigureBasis(bundle);
+        }
+        return basis.citation(shown).strip();
+      } catch (BundleException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.tools.review.Limit.Measured;
+import io.rvi.bench.internal.tools.review.Limit.Status;
+import io.rvi.bench.internal.tools.review.Limit.Verdict;
+import io.rvi.bench.model.internal.Sizing;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * The failure detection time that a limit on stalls needs.
+ *
+ * @param writeMs the least time of a write
+ * @param stalls those of the reader's runs that would be no shorter on the reader's hardware
+ */
+record Timers(double writeMs, List<Measured> stalls) {
+  /** The least that {@code failureDetection} accepts. */
+  private static final int SHORTEST_MS = 100;
+
+  /** A failover takes the timer, perhaps a second election, and the client's retries. */
+  private static final int TIMERS_PER_STALL = 4;
+
+  /** A shorter timer would expire during an election, or after one late heartbeat. */
+  private static final int WRITES_PER_TIMER = 3;
+
+  private static final List<Integer> USUAL_MS =
+      List.of(SHORTEST_MS, 150, 250, 500, 750, 1_000, 1_500, 3_000);
+
+  /**
+   * Kafka may need 2 s and an election to replace its controller, and then fences a broker within
+   * 9/8 of 9 s.
+   */
+  private static final double KAFKA_CRASH_MS = 15_000;
+
+  /** Kafka evicts a stuck follower within 3/2 of its lag limit of 30 s. */
+  private static final double KAFKA_HANG_MS = 46_000;
+
+  /** The shortest timer that is practical on the reader's hardware. */
+  int shortestMs() {
+    return (int) Math.max(SHORTEST_MS, Math.ceil(WRITES_PER_TIMER * writeMs));
+  }
+
+  /** The longest usual timer that fits a limit, or else the shortest. */
+  int detectionMs(double limitMs) {
+    NavigableMap<Double, Integer> timers = byLimit();
+    return Objects.requireNonNullElse(timers.floorEntry(limitMs), timers.firstEntry()).getValue();
+  }
+
+  /** Each timer by the lowest limit that it fits. None fits a limit that it was seen to miss. */
+  private NavigableMap<Double, Integer> byLimit() {
+    int shortest = shortestMs();
+    double factor =
+        stalls.stream()
+            .filter(one -> one.timerMs() > 0)
+            .mapToDouble(one -> Figures.value(one.figure()) / one.timerMs())
+            .reduce(TIMERS_PER_STALL, Math::max);
+    NavigableMap<Double, Integer> timers = new TreeMap<>();
+    timers.put((double) shortest * TIMERS_PER_STALL, shortest);
+    USUAL_MS.stream().filter(ms -> ms > shortest).forEach(ms -> timers.put(ms * factor, ms));
+    return timers;
+  }
+
+  /**
+   * The verdicts of theory, by the lowest limit to which each applies.
+   *
+   * @param seen a clause with a measured stall; may be empty
+   */
+  Map<Double, Verdict> verdicts(Sizing sizing, boolean losesZone, Sentence seen) {
+    if (sizing.machineFailures() == 0) {
+      return Map.of(0.0, Verdict.missed(Sentence.of("one crash stops its writes.")));
+    }
+    NavigableMap<Double, Integer> timers = byLimit();
+    Map<Double, Verdict> steps = new TreeMap<>();
+    steps.put(
+        0.0,
+        Verdict.missed(
+            Sentence.of(
+                "a leader's crash can stall writes for "
+                    + Words.ms(timers.firstKey())
+                    + " even with the shortest practical timer.")));
+    boolean isRaft = Family.of(sizing) == Family.RAFT;
+    timers.forEach(
+        (limitMs, ms) ->
+            steps.put(
+                limitMs,
+                new Verdict(
+                    Status.OPEN,
+                    Sentence.of("The stall limit needs " + setting(isRaft, ms))
+                        .append(seen.between("; ", ""))
+                        .say("."))));
+    if (stalls.stream().anyMatch(one -> one.figure().atLeast())) {
+      return steps; // If a stall never ended, no limit can be assumed to cover it.
+    }
+    double ampleMs =
+        stalls.stream()
+            .mapToDouble(one -> Figures.value(one.figure()))
+            .reduce(timers.lastKey(), Math::max);
+    if (isRaft) {
+      steps.put(
+          ampleMs,
+          new Verdict(
+              Status.MET,
+              Sentence.of(
+                  "An election timeout of " + detectionMs(ampleMs) + " ms fits the stall limit.")));
+      return steps;
+    }
+    String silence =
+        losesZone
+            ? "Kafka's default timers can stall writes for 30 to 45 s when a zone falls silent. That"
+            : "Kafka's default timers fit the stall limit after a crash. A hung broker";
+    steps.put(
+        Math.max(KAFKA_CRASH_MS, ampleMs),
+        Verdict.open(
+            silence + " needs request.timeout.ms and replica.lag.time.max.ms at half the limit."));
+    steps.put(
+        Math.max(KAFKA_HANG_MS, ampleMs),
+        new Verdict(Status.MET, Sentence.of("Kafka's default timers fit the stall limit.")));
+    return steps;
+  }
+
+  private static String setting(boolean isRaft, int ms) {
+    String setting =
+        isRaft
+            ? "an election timeout of about " + ms + " ms"
+            : "broker.session.timeout.ms="
+                + ms
+                + ", broker.heartbeat.interval.ms="
+                + ms / 5
+                + " and matching controller.quorum.fetch.timeout.ms, lag and request timers";
+    return setting + (ms < 1_000 ? ", which risks false failovers" : "");
+  }
+}

@@ -1,0 +1,22 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.tools.review.Limit.Verdict;
+import java.util.stream.Stream;
+
+/**
+ * What a review says about the times of one cluster.
+ *
+ * @param opening names the cluster and gives its nearest measurement
+ */
+record Times(Sentence opening, Limit p99, Limit stall) {
+  Stream<Verdict> verdicts(Requirements wanted) {
+    return Stream.concat(p99.at(wanted.p99Ms()).stream(), stall.at(wanted.stallMs()).stream());
+  }
+
+  Sentence line(Requirements wanted) {
+    Sentence line = new Sentence().append(opening);
+    verdicts(wanted).forEach(one -> line.say(" ").append(one.reason()));
+    return line;
+  }
+}

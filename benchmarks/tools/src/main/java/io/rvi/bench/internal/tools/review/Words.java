@@ -1,0 +1,79 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.experiment.Replication;
+import io.rvi.bench.internal.figures.description.Figures;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Map;
+
+/** Phrases that several parts of a review share. */
+final class Words {
+  private static final Map<String, String> BACKENDS =
+      Map.of(
+          "isr",
+          "rvi's ISR",
+          "raft",
+          "Raft",
+          "kafka",
+          "Kafka",
+          "ratis",
+          "Ratis",
+          "zookeeper",
+          "ZooKeeper",
+          "mysql",
+          "MySQL");
+
+  private Words() {}
+
+  static String backend(Cell cell) {
+    return BACKENDS.getOrDefault(cell.backend(), cell.backend());
+  }
+
+  /** The backend and the flush class. */
+  static String design(Cell cell) {
+    return backend(cell)
+        + switch (cell.flush()) {
+          case NONE -> " without fsync";
+          case GROUP -> " with fsync";
+          case EACH -> " with an fsync per request";
+        };
+  }
+
+  /** Such as {@code 3 replicas, min ISR 2}. */
+  static String size(Cell cell) {
+    return Figures.count(cell.replicas(), "replica", "replicas")
+        + (Replication.of(cell) == Replication.IN_SYNC_SET ? ", min ISR " + cell.minInSync() : "");
+  }
+
+  static String ms(double value) {
+    return Figures.plain(value) + " ms";
+  }
+
+  /** Two digits, which is all that a calibration supports. */
+  static double rough(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(2)).doubleValue();
+  }
+
+  static String records(int count) {
+    return Figures.count(count, "record", "records");
+  }
+
+  /** Completes "when". */
+  static String event(DurabilityEvent event, Source run) {
+    return switch (event) {
+      case FOLLOWER -> "a follower lost power";
+      case LEADER -> "the leader lost power";
+      case ACK_SET -> "all acknowledging replicas lost power";
+      case ALL -> "all replicas lost power";
+      case ACKER_WITH_LAGGARDS ->
+          "all replicas were down and one lost power"
+              + (run.leftOrderToChance(event) ? "" : " before the leader crashed");
+      case ACKER_LAST -> "all replicas were down and the last to fail lost power";
+      case LAST_STANDING -> "the last in-sync replica lost power";
+      case UNCLEAN_ELECTION -> "unclean leader election was enabled";
+      case TRUNCATION -> "replicas were set to truncate to the high watermark";
+    };
+  }
+}

@@ -1,0 +1,212 @@
+package io.rvi.bench.report;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.RunReport;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.figures.CellFilter;
+import io.rvi.bench.internal.figures.description.ExportedLoad;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.stored.samples.OperationLines;
+import io.rvi.bench.internal.tools.export.OmbExport;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureFiles;
+import io.rvi.bench.result.ResultId;
+import io.rvi.bench.result.Validity;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+
+/** Exports a bundle in the formats of other tools. */
+public final class Export {
+  /** An export format. */
+  public enum Format {
+    /** The OpenMessaging Benchmark's result JSON, a file for each load of each repetition. */
+    OMB,
+    /** HdrHistogram's percentile distribution in milliseconds, also one file per load. */
+    HGRM,
+    /** Every figure as CSV, one file. */
+    CSV,
+    /** {@link #OMB} without the {@code *99999pct} fields, which that tool's Java reader rejects. */
+    OMB_STRICT
+  }
+
+  private static final String OPERATIONS = ".csv.gz";
+
+  /**
+   * Histogram values are nanoseconds; the distribution's are milliseconds, as its readers expect.
+   */
+  private static final double NS_PER_MS = 1e6;
+
+  private static final int TICKS_PER_HALF = 5;
+
+  private Export() {}
+
+  /**
+   * Exports a bundle.
+   *
+   * @param bundle if it is incomplete or invalid, every file says so after the bundle's name
+   * @return the files' texts by name; empty if the bundle has no data for this format
+   * @throws BundleException if a raw file cannot be read
+   */
+  public static Map<String, String> of(Bundle bundle, Format format) throws BundleException {
+    return switch (format) {
+      case CSV -> {
+        List<CitedFigure> figures = StoredReport.figuresOrStored(bundle);
+        yield figures.isEmpty()
+            ? Map.of()
+            : Map.of("figures.csv", FigureFiles.csv(figures, label(bundle)));
+      }
+      case OMB, OMB_STRICT, HGRM -> repetitions(bundle, format);
+    };
+  }
+
+  /**
+   * How every exported file names its bundle: {@code rvi-} and the digits that result ids begin
+   * with, or the id of a bundle without a digest. OMB's chart script puts this into file names,
+   * where a colon would not do.
+   */
+  public static String source(Bundle bundle) {
+    return bundle
+        .digest()
+        .map(digest -> "rvi-" + digest.substring(0, ResultId.HEX_DIGITS))
+        .orElse(bundle.id());
+  }
+
+  /**
+   * A file outlives the terminal's warning, and its source is the only text that all formats have.
+   */
+  private static String label(Bundle bundle) {
+    if (bundle.validity() != Validity.INVALID) {
+      return source(bundle);
+    }
+    return source(bundle) + (bundle.isComplete() ? "-INVALID" : "-INCOMPLETE");
+  }
+
+  private static Map<String, String> repetitions(Bundle bundle, Format format)
+      throws BundleException {
+    Map<String, String> texts = new LinkedHashMap<>();
+    Plan plan = RunFiles.plan(bundle);
+    if (CellFilter.cells(plan).findAny().isEmpty()) {
+      // These formats describe the loads of cells, and existing clusters have none.
+      return texts;
+    }
+    for (String path : bundle.files("raw/")) {
+      String[] parts = path.split("/", -1);
+      if (parts.length != 4
+          || !path.endsWith(OPERATIONS)
+          || path.endsWith(Layouts.END_TO_END_FILE)) {
+        continue;
+      }
+      String file = parts[3].substring(0, parts[3].length() - OPERATIONS.length());
+      ExportedLoad load =
+          RunReport.reports().stream()
+              .flatMap(report -> report.exportedLoad(plan, file).stream())
+              .findFirst()
+              .orElse(ExportedLoad.WHOLE);
+      String suffix = "-" + parts[2] + (load.isMain() ? "" : "-" + file);
+      String receipts = "raw/" + parts[1] + "/" + parts[2] + "/" + file + Layouts.END_TO_END_FILE;
+      bundle.checkBeforeReading(path);
+      if (format != Format.HGRM) {
+        bundle.checkBeforeReading(receipts);
+      }
+      Path raw = bundle.directory().resolve(path);
+      try {
+        if (format == Format.HGRM) {
+          texts.put(
+              parts[1] + suffix + ".hgrm",
+              distribution(raw, load.warmUp().toNanos()) + "#[Bundle = " + label(bundle) + "]\n");
+        } else {
+          texts.put(
+              parts[1] + suffix + ".json",
+              OmbExport.json(
+                  raw,
+                  bundle.directory().resolve(receipts),
+                  subject(cell(plan, parts[1]), suffix + "-" + label(bundle), load, raw),
+                  format == Format.OMB_STRICT));
+        }
+      } catch (IOException e) {
+        throw BundleException.damaged(
+            "bundle " + bundle.id() + ": " + path + ": " + e.getMessage(), e);
+      }
+    }
+    return texts;
+  }
+
+  /** A step's directory has its cell's name, after the experiment's name if there is one. */
+  private static Cell cell(Plan plan, String directory) throws IOException {
+    return CellFilter.cells(plan)
+        .filter(cell -> ("-" + directory).endsWith("-" + cell.name()))
+        .max(Comparator.comparingInt(cell -> cell.name().length()))
+        .orElseThrow(() -> new IOException("its cell is not in " + RunJson.PLAN_PATH));
+  }
+
+  private static OmbExport.Subject subject(Cell cell, String suffix, ExportedLoad load, Path raw)
+      throws IOException {
+    long warmUpNs = load.warmUp().toNanos();
+    // The chart script draws all drivers of one workload together, so its name omits the backend.
+    return new OmbExport.Subject(
+        cell.name().substring(cell.backend().length() + 1) + suffix,
+        cell.backend(),
+        cell.recordBytes(),
+        load.layout(),
+        warmUpNs,
+        load.measured().isZero() ? lengthNs(raw, warmUpNs) : load.measured().toNanos(),
+        load.group());
+  }
+
+  /** From the end of the warm-up until one mean gap after the last operation was due. */
+  private static long lengthNs(Path operations, long warmUpNs) throws IOException {
+    LongSummaryStatistics due = new LongSummaryStatistics();
+    OperationLines.read(
+        operations,
+        line -> {
+          if (line.intendedNs() >= warmUpNs) {
+            due.accept(line.intendedNs() - warmUpNs);
+          }
+        });
+    // Fewer than two operations have no gap, and so no rate.
+    return due.getCount() < 2
+        ? Long.MAX_VALUE
+        : due.getMax() + (due.getMax() - due.getMin()) / (due.getCount() - 1);
+  }
+
+  /**
+   * Response times after the warm-up. The interval log cannot supply them, because its intervals do
+   * not end where the warm-up does.
+   */
+  private static String distribution(Path operations, long warmUpNs) throws IOException {
+    Histogram sum = new Histogram(3);
+    long[] failed = {0};
+    OperationLines.read(
+        operations,
+        line -> {
+          if (line.intendedNs() < warmUpNs) {
+            return;
+          }
+          if (line.isCommitted()) {
+            sum.recordValue(line.endedNs() - line.intendedNs());
+          } else {
+            failed[0]++;
+          }
+        });
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+    sum.outputPercentileDistribution(out, TICKS_PER_HALF, NS_PER_MS, false);
+    if (failed[0] > 0) {
+      out.println("#[Failed operations, not included = " + failed[0] + "]");
+    }
+    return bytes.toString(StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,40 @@
+package io.rvi.bench.internal.tools.attach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.bench.internal.tools.attach.Journal.Entry;
+import io.rvi.bench.internal.tools.attach.Journal.Kind;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a later run may take for leftovers. */
+final class JournalTest {
+  private static final String RUN = "0123456789abcdef0123";
+
+  @Test
+  void shouldHandOverOnlyTheEntriesOfARunThatHasEnded(@TempDir Path root) throws IOException {
+    Entry topic = new Entry(Kind.TOPIC, "cluster", "target a", "rvi-" + RUN + "-a-1");
+    try (Journal running = Journal.create(root, RUN)) {
+      var unused = running.add("topic", topic);
+      assertThat(Journal.abandoned(root)).isEmpty();
+    }
+    try (Journal ended = Journal.abandoned(root).get(0)) {
+      assertThat(ended.pending(Kind.HEAL)).isEmpty();
+      assertThat(ended.pending(Kind.TOPIC)).map(Journal.Pending::entry).containsExactly(topic);
+      ended.pending(Kind.TOPIC).get(0).clear();
+    }
+    assertThat(root).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldRefuseAnEntryForATopicOfAnotherName(@TempDir Path root) throws IOException {
+    try (Journal journal = Journal.create(root, RUN)) {
+      var unused = journal.add("topic", new Entry(Kind.TOPIC, "cluster", "target a", "orders"));
+
+      assertThatThrownBy(() -> journal.pending(Kind.TOPIC)).hasMessageContaining("is damaged");
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package io.rvi.bench.internal.tools.predict;
+
+import static io.rvi.bench.testing.Checkout.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** The model, fitted to the published loopback run and checked against the distance run. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class LatencyModelTest {
+  private static final Design ISR = new Design("isr", 3, 1, Flush.NONE, 0);
+
+  private final Bundle distance;
+  private final LatencyModel model;
+  private final Extrapolation extrapolation;
+  private final List<ModelError> errors;
+
+  LatencyModelTest() throws BundleException {
+    distance = published("20261228T180013Z-21d4c0a3");
+    model = LatencyModel.fit(published("20261229T021101Z-02299a9a")).orElseThrow();
+    extrapolation = new Extrapolation(model);
+    Plan plan = RunFiles.plan(distance.read(RunFiles.PLAN));
+    FigureIndex figures = new FigureIndex(distance.figures());
+    List<Observation> observations = new ArrayList<>();
+    for (Cell cell : plan.extras().stream().map(Plan.Extra::cell).distinct().toList()) {
+      for (String ms : List.of("0.5", "2", "20")) {
+        observations.add(
+            new Observation(
+                cell,
+                plan.shape().ratePerSecond(),
+                Double.parseDouble(ms),
+                measured(figures, cell, ms + "ms.p50"),
+                measured(figures, cell, ms + "ms.p99")));
+      }
+    }
+    assertThat(observations).allMatch(seen -> seen.ratePerSecond() == model.ratePerSecond());
+    errors =
+        observations.stream()
+            .map(
+                seen ->
+                    new ModelError(
+                        seen,
+                        extrapolation
+                            .latency(
+                                Design.of(seen.cell()),
+                                seen.roundTripMs(),
+                                extrapolation.measuredFsyncMs())
+                            .orElseThrow()))
+            .toList();
+  }
+
+  private static double measured(FigureIndex figures, Cell cell, String metric) {
+    return Objects.requireNonNull(
+        figures.measured("distance", cell.name(), metric).orElseThrow().value());
+  }
+
+  @Test
+  void shouldBeWithinThirtyPercentOfEveryMeasuredMedian() {
+    assertThat(errors).hasSize(6).allSatisfy(one -> assertThat(one.ofP50()).isBetween(-0.3, 0.3));
+  }
+
+  @Test
+  void shouldNameTheMeasuredWinnerAtEveryDistance() {
+    assertThat(Groups.by(errors, one -> one.measured().roundTripMs()))
+        .hasSize(3)
+        .allSatisfy(
+            both ->
+                assertThat(Collections.min(both, Comparator.comparing(a -> a.modelled().p50Ms())))
+                    .isEqualTo(
+                        Collections.min(both, Comparator.comparing(a -> a.measured().p50Ms()))));
+  }
+
+  @Test
+  void shouldHaveTheErrorsThatTheManualPublishes() throws Exception {
+    String page = Files.readString(ROOT.resolve("docs/reference/predict.md"));
+    List<String> rows =
+        errors.stream()
+            .sorted(
+                Comparator.comparingDouble((ModelError one) -> one.measured().roundTripMs())
+                    .thenComparing(one -> one.measured().cell().backend()))
+            .map(LatencyModelTest::row)
+            .toList();
+
+    assertThat(page).contains(key(model.bundle()), key(distance));
+    assertThat(page.lines().filter(line -> line.matches("\\| [\\d.]+ ms \\|.*")))
+        .containsExactlyElementsOf(rows);
+  }
+
+  private static String row(ModelError one) {
+    return String.format(
+        Locale.ROOT,
+        "| %s ms | `%s` | %s | %s | %+.0f%% | %s | %s | %+.0f%% |",
+        BigDecimal.valueOf(one.measured().roundTripMs()).stripTrailingZeros().toPlainString(),
+        one.measured().cell().backend(),
+        threeDigits(one.modelled().p50Ms()),
+        threeDigits(one.measured().p50Ms()),
+        100 * one.ofP50(),
+        threeDigits(one.modelled().p99Ms()),
+        threeDigits(one.measured().p99Ms()),
+        100 * one.ofP99());
+  }
+
+  @Test
+  void shouldReproduceItsBundleOnThatBundlesHardware() {
+    assertThat(model.overheads()).hasSize(20);
+    for (Overhead one : model.overheads().stream().filter(o -> o.cell().replicas() == 3).toList()) {
+      Estimate estimate =
+          extrapolation
+              .latency(Design.of(one.cell()), 0, extrapolation.measuredFsyncMs())
+              .orElseThrow();
+
+      assertThat(estimate.p50Ms())
+          .isCloseTo(Objects.requireNonNull(one.measuredP50().value()), withinPercentage(2));
+      assertThat(estimate.p99Ms())
+          .isCloseTo(Objects.requireNonNull(one.measuredP99().value()), withinPercentage(2));
+    }
+  }
+
+  @Test
+  void shouldDependOnTheWindowButNotOnMinIsr() {
+    Estimate oneFetch = extrapolation.latency(ISR, 20, 0).orElseThrow();
+
+    assertThat(extrapolation.latency(new Design("isr", 3, 2, Flush.NONE, 0), 20, 0))
+        .contains(oneFetch);
+    // The slower of two followers, whose median is a link's p71, and the overhead.
+    assertThat(
+            extrapolation
+                .latency(new Design("isr", 3, 1, Flush.NONE, 8), 20, 0)
+                .orElseThrow()
+                .p50Ms())
+        .isCloseTo(20 * Math.exp(0.545 * 0.21) + 0.55, withinPercentage(1))
+        .isLessThan(oneFetch.p50Ms() - 10);
+  }
+
+  @Test
+  void shouldGiveOnlyALowerBoundOnceAWindowIsFull() throws BundleException {
+    Extrapolation products =
+        new Extrapolation(LatencyModel.fit(published("20261229T061925Z-f856886d")).orElseThrow());
+    Design kafka = new Design("kafka", 3, 2, Flush.NONE, 0);
+
+    assertThat(extrapolation.latency(ISR, 20, 0).orElseThrow().atLeast()).isFalse();
+    assertThat(extrapolation.latency(ISR, 40, 0).orElseThrow().atLeast()).isTrue();
+    assertThat(products.latency(kafka, 2, 0).orElseThrow().atLeast()).isFalse();
+    assertThat(products.latency(kafka, 20, 0).orElseThrow().atLeast()).isTrue();
+  }
+
+  @Test
+  void shouldInventNothingForWhatWasNotMeasured() throws BundleException {
+    assertThat(extrapolation.latency(new Design("isr", 7, 1, Flush.NONE, 0), 1, 1)).isEmpty();
+    assertThat(extrapolation.latency(new Design("isr", 3, 1, Flush.EACH, 0), 1, 1)).isEmpty();
+    assertThat(extrapolation.latency(new Design("kafka", 3, 1, Flush.NONE, 0), 1, 1)).isEmpty();
+    assertThat(LatencyModel.fit(distance)).isEmpty();
+    // Its latencies were measured over delayed links.
+    assertThat(LatencyModel.fit(published("20261220T125532Z-5922653b"))).isEmpty();
+  }
+
+  @Test
+  void shouldAddASlowerDisksTimeOnlyToADesignThatWaitsForIt() {
+    Design synced = new Design("raft", 1, 1, Flush.GROUP, 0);
+    double added =
+        extrapolation.latency(synced, 0, 1).orElseThrow().p50Ms()
+            - extrapolation.latency(synced, 0, 0.5).orElseThrow().p50Ms();
+
+    // Slightly more than the difference, because more appends find an fsync in flight.
+    assertThat(added).isBetween(0.5, 0.6);
+    assertThat(extrapolation.latency(ISR, 1, 10)).isEqualTo(extrapolation.latency(ISR, 1, 1));
+  }
+
+  private static String threeDigits(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(3)).toPlainString();
+  }
+
+  private static String key(Bundle bundle) {
+    return "rvi:" + bundle.digest().orElseThrow().substring(0, 12);
+  }
+
+  private static Bundle published(String id) throws BundleException {
+    return Bundle.open(ROOT.resolve("results").resolve(id)).checkingReads();
+  }
+}

@@ -1,0 +1,193 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.Analyses;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Problem;
+import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.report.Conditions.Fact;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
+import io.rvi.bench.result.Validity;
+import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ReplicationProtocol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Builds a source for a review. None of its numbers was measured. */
+final class MadeUpRun {
+  static final Cell ISR = cell("isr", 3, 2, Flush.NONE);
+  static final Cell RAFT = cell("raft", 3, 0, Flush.GROUP);
+
+  private final String digest;
+  private final Set<Cell> cells = new LinkedHashSet<>();
+  private final List<CitedFigure> figures = new ArrayList<>();
+  private final Map<String, Long> pooled = new HashMap<>();
+  private final List<Fact> facts = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
+
+  private int rules = Plan.RULES;
+
+  /** A run whose digest repeats one hex digit. */
+  MadeUpRun(char digit) {
+    digest = String.valueOf(digit).repeat(16);
+  }
+
+  /** A min ISR of 0 stands for a majority. */
+  static Cell cell(String backend, int replicas, int minInSync, Flush flush) {
+    return new Cell(
+        backend,
+        replicas,
+        flush,
+        1_024,
+        Topology.PROCESSES,
+        minInSync == 0 ? Map.of() : Map.of(Cell.MIN_IN_SYNC, Integer.toString(minInSync)),
+        false,
+        new Cell.Declaration(
+            minInSync == 0 ? ReplicationProtocol.MAJORITY : ReplicationProtocol.IN_SYNC_SET,
+            false));
+  }
+
+  MadeUpRun rules(int version) {
+    rules = version;
+    return this;
+  }
+
+  MadeUpRun planning(Cell cell) {
+    cells.add(cell);
+    return this;
+  }
+
+  MadeUpRun setting(String key, String value) {
+    facts.add(new Fact(key, value, value, false));
+    return this;
+  }
+
+  /** A median of five with an interval of a tenth to either side. */
+  MadeUpRun time(Cell cell, String experiment, String metric, double ms, Mark... marks) {
+    FigureId id = new FigureId(experiment, cell.name(), metric);
+    figures.add(new CitedFigure(id, ms, ms * 0.9, ms * 1.1, false, 5, "ms", "", List.of(marks)));
+    return planning(cell);
+  }
+
+  /** A count or an extreme of five trials. */
+  MadeUpRun total(Cell cell, String experiment, String metric, double value, String unit) {
+    FigureId id = new FigureId(experiment, cell.name(), metric);
+    figures.add(new CitedFigure(id, value, null, null, false, 5, unit, ""));
+    return planning(cell);
+  }
+
+  /** A count with a mark. */
+  MadeUpRun marked(Cell cell, String experiment, String metric, double value, Mark mark) {
+    FigureId id = new FigureId(experiment, cell.name(), metric);
+    figures.add(new CitedFigure(id, value, null, null, false, 5, "crashes", "", List.of(mark)));
+    return planning(cell);
+  }
+
+  /** A lower bound. */
+  MadeUpRun atLeast(Cell cell, String experiment, String metric, double value, String unit) {
+    FigureId id = new FigureId(experiment, cell.name(), metric);
+    figures.add(new CitedFigure(id, value, null, null, true, 5, unit, ""));
+    return planning(cell);
+  }
+
+  /** With a median of half the p99. */
+  MadeUpRun latency(Cell cell, double p99Ms, Mark... marks) {
+    return time(cell, "latency", "append.response.p50", p99Ms / 2)
+        .time(cell, "latency", "append.response.p99", p99Ms, marks);
+  }
+
+  /** The longest trial of each kill takes half as long again as the median. */
+  MadeUpRun stalls(Cell cell, double followerMs, double leaderMs) {
+    return time(cell, "outage", "follower-kill.p50", followerMs)
+        .total(cell, "outage", "follower-kill.max", followerMs * 1.5, "ms")
+        .time(cell, "outage", "leader-kill.p50", leaderMs)
+        .total(cell, "outage", "leader-kill.max", leaderMs * 1.5, "ms");
+  }
+
+  /** Pools the figure that was added last. */
+  MadeUpRun pooled() {
+    pooled.put(figures.get(figures.size() - 1).id().toString(), 3_000L);
+    return this;
+  }
+
+  MadeUpRun problem(Severity severity, Cell cell) {
+    Problem.Scope scope = new Problem.Scope("faults", cell.name(), "", false);
+    problems.add(new Problem(severity, scope, null, "a problem", "a problem"));
+    return this;
+  }
+
+  Source own() {
+    return source(false);
+  }
+
+  Source published() {
+    return source(true);
+  }
+
+  private Source source(boolean isPublished) {
+    Validity validity = problems.isEmpty() ? Validity.VALID : Validity.DEGRADED;
+
+    ReportData data =
+        new ReportData(
+            new DecisionTable("made up", List.of(), cells.stream().map(MadeUpRun::row).toList()),
+            new FigureIndex(figures, pooled),
+            MeaningFiles.of(Map.of(), problems),
+            new Qualifiers(Qualifiers.VERSION, false, false, 0, Map.of(), pooled),
+            "",
+            new Conditions(new Conditions.Standing("id", digest, validity, List.of()), facts, ""),
+            List.of(),
+            List.of(),
+            List.of(),
+            new Rules(rules),
+            Map.of(),
+            List.copyOf(cells),
+            List.of());
+    String name = data.conditions().value("preset").orElse("made-up");
+    return new Source(
+        name,
+        data,
+        Analyses.bySubject(),
+        isPublished,
+        new Source.Details() {
+          @Override
+          public CitedFigure shown(CitedFigure stored) {
+            return stored;
+          }
+
+          @Override
+          public String citation(CitedFigure shown) {
+            return name + " " + shown.id();
+          }
+        });
+  }
+
+  private static DecisionTable.Row row(Cell cell) {
+    Figure none = Figure.missing("ms", "not measured");
+    DecisionTable.Tolerance unknown = DecisionTable.Tolerance.notMeasured(0, "not measured");
+    return new DecisionTable.Row(
+        cell.name(),
+        cell.backend(),
+        cell.replicas(),
+        cell.flush() == Flush.NONE ? "none" : "group",
+        cell.recordBytes(),
+        "processes",
+        new DecisionTable.Load(100, none, none, none, none, none, none),
+        new DecisionTable.Faults(unknown, unknown, 0, 0, 0, 1, 0.95, none, null),
+        List.of());
+  }
+}

@@ -1,0 +1,434 @@
+package io.rvi.bench.internal.tools.review;
+
+import static io.rvi.bench.internal.tools.review.MadeUpRun.ISR;
+import static io.rvi.bench.internal.tools.review.MadeUpRun.RAFT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.tools.review.Limit.Status;
+import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.Json;
+import io.rvi.bench.stats.Mark;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How measurements, all of which are made up, confirm or veto a sizing and decide its times. */
+final class ReviewTest {
+  private static final Cell KAFKA = MadeUpRun.cell("kafka", 3, 2, Flush.NONE);
+  private static final Survival ZONE = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
+
+  private final MadeUpRun run = new MadeUpRun('a');
+
+  @ParameterizedTest
+  @CsvSource({"tolerance, writes-resume.measured", "jmh, FailuresTolerated.writesResumeAfter"})
+  void shouldConfirmASizeWithTheUsersRun(String experiment, String metric) {
+    run.total(MadeUpRun.cell("isr", 4, 2, Flush.NONE), experiment, metric, 2, "crashes");
+
+    assertThat(text(surviving(new Survival(2, 1, 1, ZoneLoss.NONE, PowerLoss.NONE)), run.own()))
+        .contains(
+            "measured on rvi's ISR: 2 crashes (coordinators spared); by theory: disk losses",
+            "(rvi:aaaaaaaaaaaa), used for failures");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "tolerance, writes-resume.measured, 0",
+    "tolerance, permanent-loss.measured, 0",
+    "tolerance, acked.lost, 7",
+    "tolerance, permanent-loss.lost, 7",
+    "jmh, FailuresTolerated.lost, 0.5",
+    "deployment, records.lost, 7",
+    "durability, all.lost, 7"
+  })
+  void shouldLetAnyRunVetoWhatAnotherConfirms(String experiment, String metric, double value) {
+    Source good = new MadeUpRun('b').total(RAFT, experiment, metric, value == 0 ? 1 : 0, "").own();
+    Source bad = run.total(RAFT, experiment, metric, value, "").published();
+
+    assertThat(recommended(Requirements.USUAL, good)).containsExactly("raft", "isr");
+    assertThat(recommended(Requirements.USUAL, good, bad)).containsExactly("isr");
+    assertThat(text(Requirements.USUAL, good, bad))
+        .contains("Ruled out: Raft with fsync", "Choose ISR, because");
+  }
+
+  @Test
+  void shouldVetoAViolationButNotADoubtfulCount() {
+    run.marked(RAFT, "tolerance", "writes-resume.measured", 0, Mark.FAILED)
+        .atLeast(ISR, "tolerance", "writes-resume.measured", 0, "crashes");
+    assertThat(recommended(Requirements.USUAL, run.own())).containsExactly("raft", "isr");
+
+    assertThat(recommended(Requirements.USUAL, run.problem(Severity.UNSAFE, ISR).own()))
+        .containsExactly("raft");
+  }
+
+  @Test
+  void shouldShowALossThatWasNotAskedAbout() {
+    Source source = run.total(KAFKA, "durability", "all.lost", 12, "records").published();
+
+    assertThat(text(Requirements.USUAL, source))
+        .contains("Kafka without fsync lost 12 records when all replicas lost power.");
+    assertThat(recommended(Requirements.USUAL, source)).contains("isr");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 5, true", "3, 5, false", "0, 4, false"})
+  void shouldConfirmAPowerLossOnlyIfTheLogWasReadBack(
+      int unavailable, int served, boolean isConfirmed) {
+    Map.of("lost", 0, "trials", 5, "unavailable", unavailable, "served", served)
+        .forEach((metric, count) -> run.total(RAFT, "durability", "all." + metric, count, ""));
+
+    String text = text(surviving(new Survival(1, 1, 1, ZoneLoss.NONE, PowerLoss.ALL)), run.own());
+
+    assertThat(text.contains("measured: power loss")).isEqualTo(isConfirmed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 11, true", "5, 11, false", "5, 12, true"})
+  void shouldNotTakeTheLossOfOneNodeForThatOfAZone(int replicas, int rules, boolean counts) {
+    Cell cell = MadeUpRun.cell("raft", replicas, 0, Flush.GROUP);
+    Source source =
+        run.rules(rules)
+            .total(cell, "deployment", "zone-loss.worst", 900, "ms")
+            .total(cell, "deployment", "records.lost", 0, "records")
+            .own();
+
+    String text =
+        text(surviving(new Survival(replicas / 2, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE)), source);
+
+    assertThat(text.contains("measured: a zone")).isEqualTo(counts);
+  }
+
+  @Test
+  void shouldVetoADesignThatAZoneLossStopped() {
+    run.atLeast(RAFT, "deployment", "zone-loss.worst", 10_000, "ms");
+
+    assertThat(recommended(surviving(ZONE), run.own())).containsExactly("isr");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8.9, MISSED", "9.1, OPEN", "10.9, OPEN", "11.1, MET"})
+  void shouldDecideAP99OnlyOnOwnRunsAndOutsideTheInterval(double limit, Status status) {
+    run.latency(RAFT, 10);
+
+    assertThat(status(Family.RAFT, p99(limit), run.own())).isEqualTo(status);
+    assertThat(status(Family.RAFT, p99(limit), run.published())).isEqualTo(Status.OPEN);
+    assertThat(status(Family.RAFT, p99(limit).with(ZONE), run.own())).isEqualTo(Status.OPEN);
+    assertThat(
+            status(
+                Family.RAFT,
+                p99(limit),
+                new MadeUpRun('b').latency(RAFT, 10, Mark.CPU_STARVED).own()))
+        .isEqualTo(Status.OPEN);
+    assertThat(status(Family.RAFT, p99(limit), run.pooled().own()))
+        .isEqualTo(status == Status.MISSED ? Status.OPEN : status);
+  }
+
+  @Test
+  void shouldSayWhyARunWasNotUsed() {
+    Source degraded = run.latency(RAFT, 10).problem(Severity.DEGRADED, ISR).own();
+
+    assertThat(status(Family.RAFT, p99(50), degraded)).isEqualTo(Status.OPEN);
+    assertThat(text(p99(50), degraded)).contains("not used", "DEGRADED times decide nothing");
+  }
+
+  @Test
+  void shouldJudgeIsrByKafkaWhereTheyDiffer() {
+    assertThat(text(p99(5), run.latency(ISR, 2).own())).contains("Kafka may differ");
+    assertThat(recommended(p99(5), run.latency(KAFKA, 9).own())).containsExactly("raft");
+  }
+
+  @Test
+  void shouldShowBothOfTwoRunsThatDisagree() {
+    assertThat(text(p99(5), run.latency(RAFT, 2).own(), new MadeUpRun('b').latency(RAFT, 9).own()))
+        .containsPattern("It depends on the conditions: .*rvi:a+, but .*rvi:b+");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"700, MISSED, MISSED", "900, MET, OPEN"})
+  void shouldJudgeTheLongestStallAndLetNoCrashAnswerForAZone(
+      double limit, Status crash, Status zone) {
+    Source source = run.setting(Conditions.ROUND_TRIP, "1ms").stalls(RAFT, 20, 600).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 1, 0, 0, limit);
+
+    assertThat(status(Family.RAFT, wanted, source)).isEqualTo(crash);
+    assertThat(status(Family.RAFT, wanted.with(ZONE), source)).isEqualTo(zone);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"600ms, OPEN", "150ms, OPEN", "100ms, MISSED"})
+  void shouldNotRuleOutAStallThatAShorterTimerCouldCure(String timer, Status status) {
+    Source source = run.setting("failureDetection", timer).stalls(RAFT, 20, 600).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 0, 700);
+
+    assertThat(status(Family.RAFT, wanted, source)).isEqualTo(status);
+    assertThat(text(wanted, source)).contains("900 ms with failure detection " + timer);
+  }
+
+  @Test
+  void shouldRuleOutAStallAtTheShortestTimerThatTheNetworkAllows() {
+    Source source = run.setting("failureDetection", "210ms").stalls(RAFT, 20, 1_000).own();
+
+    assertThat(status(Family.RAFT, new Requirements(Survival.USUAL, 70, 0, 0, 1_000), source))
+        .isEqualTo(Status.MISSED);
+  }
+
+  @Test
+  void shouldMeetNoLimitAfterAStallThatDidNotEnd() {
+    run.setting("failureDetection", "3s")
+        .time(RAFT, "deployment", "append.p50", 2)
+        .atLeast(RAFT, "deployment", "node-kill.worst", 30_000, "ms");
+    Survival spread = new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE);
+
+    assertThat(status(Family.RAFT, new Requirements(spread, 0, 0, 0, 60_000), run.own()))
+        .isEqualTo(Status.OPEN);
+  }
+
+  @Test
+  void shouldJudgeAnExistingClusterAsItIsDeployed() {
+    run.total(KAFKA, "attach", "records.lost", 0, "records")
+        .total(KAFKA, "attach", "fault.stall.max", 900, "ms")
+        .time(KAFKA, "attach", "append.p99", 4);
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 10, 500);
+
+    assertThat(text(wanted, run.own()))
+        .contains("Within the limit: a p99 of 4 ms", "Ruled out: a stall of 900 ms");
+    assertThat(text(wanted, run.problem(Severity.DEGRADED, ISR).own()))
+        .contains("This run does not decide the p99 limit.", "Ruled out: a stall of 900 ms");
+  }
+
+  private static MadeUpRun attached(char digit) {
+    return new MadeUpRun(digit).total(KAFKA, "attach", "records.lost", 0, "records");
+  }
+
+  @Test
+  void shouldNotForgetAnOutageOfAnExistingCluster() {
+    Source good = attached('a').total(KAFKA, "attach", "fault.stall.max", 9_000, "ms").own();
+    Source open = attached('b').atLeast(KAFKA, "attach", "watch.stall.max", 5_000, "ms").own();
+    Source marked =
+        attached('c').time(KAFKA, "attach", "watch.stall.max", 60_000, Mark.QUOTA).own();
+    Source down = attached('d').total(KAFKA, "attach", "watch.unrecovered", 1, "trials").own();
+    Requirements loose = new Requirements(Survival.USUAL, 0, 0, 0, 10_000);
+    Requirements tight = new Requirements(Survival.USUAL, 0, 0, 0, 8_000);
+
+    assertThat(text(loose, good)).contains("Within the limit: a stall");
+    for (Source bad : List.of(open, marked, down)) {
+      assertThat(text(loose, good, bad)).doesNotContain("Within the limit: a stall");
+      assertThat(text(tight, good, bad)).contains("Ruled out: a stall");
+    }
+    assertThat(text(loose, good, down)).contains("not seen to recover in run " + down.key());
+  }
+
+  @Test
+  void shouldAdviseATimerThatCanReachTheLimit() {
+    Source source = run.planning(RAFT).published();
+
+    assertThat(text(new Requirements(Survival.USUAL, 0, 0, 0, 500), source))
+        .contains("failureDetection=100ms", "(a while)");
+    assertThat(text(new Requirements(Survival.USUAL, 0, 0, 0, 100), source))
+        .contains("Neither protocol")
+        .doesNotContain("./rvi run");
+  }
+
+  @Test
+  void shouldNeverGiveBetterHardwareAWorseVerdict() {
+    Random random = new Random(1);
+    Set<Status> seen = EnumSet.noneOf(Status.class);
+    for (int i = 0; i < 500; i++) {
+      Source[] sources = {randomRun('a', random), randomRun('b', random)};
+      boolean isP99 = random.nextBoolean();
+      Requirements slow =
+          new Requirements(
+              Survival.USUAL,
+              random.nextDouble(0.1, 12),
+              random.nextDouble(0.1, 12),
+              isP99 ? random.nextDouble(1, 40) : 0,
+              isP99 ? 0 : random.nextDouble(100, 3_000));
+      Requirements fast =
+          new Requirements(
+              Survival.USUAL,
+              slow.roundTripMs() * random.nextDouble(0.1, 1),
+              slow.fsyncMs() * random.nextDouble(0.1, 1),
+              slow.p99Ms(),
+              slow.stallMs());
+
+      for (Family family : Family.values()) {
+        Status before = status(family, slow, sources);
+        assertThat(status(family, fast, sources))
+            .as("%s against %s", fast, slow)
+            .isLessThanOrEqualTo(before);
+        seen.add(before);
+      }
+    }
+    assertThat(seen).containsExactly(Status.values());
+  }
+
+  @Test
+  void shouldNeverGiveALooserStallLimitAWorseVerdict() {
+    Random random = new Random(2);
+    for (int i = 0; i < 50; i++) {
+      Source[] sources = {randomRun('a', random), randomRun('b', random)};
+      for (Family family : Family.values()) {
+        assertThat(
+                Stream.iterate(100_000.0, ms -> ms > 100, ms -> ms * 0.8)
+                    .map(
+                        ms ->
+                            status(family, new Requirements(Survival.USUAL, 4, 4, 0, ms), sources)))
+            .isSorted();
+      }
+    }
+  }
+
+  @Test
+  void shouldAdviseAShorterTimerThanOneThatMissedTheLimit() {
+    Source missed = run.setting("failureDetection", "500ms").stalls(RAFT, 20, 1_500).own();
+    Source met =
+        new MadeUpRun('b').setting("failureDetection", "250ms").stalls(RAFT, 20, 700).own();
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 0, 2_000);
+
+    assertThat(text(wanted, missed))
+        .contains("election timeout of about 250 ms", "failureDetection=250ms");
+    assertThat(status(Family.RAFT, wanted, missed, met)).isEqualTo(Status.MET);
+  }
+
+  @Test
+  void shouldCountTheStallOfAZoneLossOnlyIfItIsRequired() {
+    run.time(RAFT, "deployment", "append.p50", 2)
+        .total(RAFT, "deployment", "node-kill.worst", 500, "ms")
+        .total(RAFT, "deployment", "zone-loss.worst", 2_000, "ms");
+    Requirements wanted =
+        new Requirements(new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE), 0, 0, 0, 1_000);
+
+    assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(Status.MET);
+    assertThat(status(Family.RAFT, wanted.with(ZONE), run.own())).isEqualTo(Status.MISSED);
+  }
+
+  @Test
+  void shouldSayIfRecordsSurviveADiskLossButAreNotServed() {
+    run.total(KAFKA, "tolerance", "permanent-loss.measured", 1, "")
+        .total(KAFKA, "tolerance", "permanent-loss.served", 0, "");
+
+    assertThat(text(Requirements.USUAL, run.own()))
+        .contains("on Kafka: 1 disk loss (records kept, but offline after all nodes had crashed)");
+  }
+
+  private static Source randomRun(char digit, Random random) {
+    MadeUpRun made =
+        new MadeUpRun(digit)
+            .setting("failureDetection", 100 * random.nextInt(1, 4) + "ms")
+            .setting(Conditions.ROUND_TRIP, random.nextInt(1, 9) + "ms")
+            .setting(Conditions.FSYNC, random.nextInt(1, 9) + "ms");
+    for (Cell cell : List.of(RAFT, random.nextBoolean() ? ISR : KAFKA)) {
+      made.latency(cell, random.nextDouble(2, 40)).stalls(cell, 20, random.nextDouble(300, 2_000));
+    }
+    return random.nextInt(4) == 0 ? made.published() : made.own();
+  }
+
+  @Test
+  void shouldTakeARowAndAChartOfTimesFromOneRun() {
+    Map<String, String> files =
+        files(run.latency(RAFT, 4).own(), new MadeUpRun('b').latency(ISR, 2).published());
+
+    assertThat(files.get("figures/append-latency.svg"))
+        .contains("Raft with fsync")
+        .doesNotContain("ISR without");
+    assertThat(files.get(Review.MARKDOWN)).containsPattern("p99 latency.* 4 ms \\| not measured");
+  }
+
+  @Test
+  void shouldNameTheRunOfKafkaAloneAndKeepItOutOfTheReadersOwnTimes() {
+    run.time(RAFT, "deployment", "zone-loss.led", 900)
+        .time(ISR, "deployment", "zone-loss.led", 800);
+    Source kafka =
+        new MadeUpRun('b')
+            .setting("preset", "alone")
+            .time(KAFKA, "deployment", "zone-loss.led", 700)
+            .published();
+
+    assertThat(files(run.published(), kafka).get(Review.MARKDOWN))
+        .contains("| 800 ms | 700 ms (run alone) |");
+    assertThat(files(run.own(), kafka).get(Review.MARKDOWN)).contains("| 800 ms | not measured |");
+  }
+
+  @Test
+  void shouldNotAttributeTheLossOfARaceToOneOrder() {
+    String lost = "acker-with-laggards.lost";
+    run.rules(13).total(KAFKA, "durability", lost, 12, "records");
+    Source ordered = new MadeUpRun('b').total(KAFKA, "durability", lost, 0, "records").published();
+
+    assertThat(files(run.own(), ordered).get(Review.MARKDOWN))
+        .containsPattern("one lost power \\S+ \\| lost 12 records")
+        .containsPattern("before the leader crashed \\S+ \\| lost nothing");
+    assertThat(files(run.published(), ordered).get(Review.MARKDOWN)).doesNotContain("| lost 12");
+  }
+
+  @Test
+  void shouldKeepUserTextAsText() {
+    String text = "</script><!--\"><img src=x><b>bold";
+    List.of("preset", "placement", "failureDetection").forEach(key -> run.setting(key, text));
+
+    Map<String, String> files = files(run.latency(RAFT, 4).stalls(RAFT, 20, 600).own());
+
+    Element page = Jsoup.parse(Objects.requireNonNull(files.get(Review.HTML)));
+    assertThat(page.select("img, b")).isEmpty();
+    assertThat(List.of(".times", ".table", ".runs"))
+        .allSatisfy(part -> assertThat(page.select(part).text()).contains(text));
+    assertThat(Json.parse(page.expectFirst("#review script").data()).path("pool").toString())
+        .contains("&lt;img")
+        .doesNotContain("<img", "<b>");
+    assertThat(files.get(Review.MARKDOWN)).doesNotContain("<img", "<b>");
+  }
+
+  private static Requirements surviving(Survival survival) {
+    return Requirements.USUAL.with(survival);
+  }
+
+  private static Requirements p99(double ms) {
+    return new Requirements(Survival.USUAL, 0, 0, ms, 0);
+  }
+
+  private static Status status(Family family, Requirements wanted, Source... sources) {
+    Sizing sizing = Sizing.smallest(family.protocol, wanted.survival()).orElseThrow();
+    return new Timing(new Library(List.of(sources)), sizing, wanted)
+        .times()
+        .verdicts(wanted)
+        .findFirst()
+        .orElseThrow()
+        .status();
+  }
+
+  private static List<String> recommended(Requirements wanted, Source... sources) {
+    return new Review(List.of(sources))
+        .answer(wanted)
+        .json()
+        .path("recommendations")
+        .findValuesAsString("protocol");
+  }
+
+  private static String text(Requirements wanted, Source... sources) {
+    return String.join(
+        "\n",
+        TextRenderer.render(
+            new Review(List.of(sources)).answer(wanted).forTerminal(settings -> "a while"), 1_000));
+  }
+
+  private static Map<String, String> files(Source... sources) {
+    return new Review(List.of(sources)).files(Requirements.USUAL, new Sentence());
+  }
+}
