@@ -18,6 +18,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.documents.report.Metrics;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
@@ -25,13 +26,12 @@ import io.rvi.bench.internal.stored.plan.Rules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -196,7 +196,8 @@ final class ArchitectureTest {
       if (type.isTopLevelClass()
           && !type.isEquivalentTo(Metrics.class)
           && !type.getPackageName()
-              .matches(".*(internal.(experiments|tools.attach.report|stored.legacy).*|jmh_generated)")) {
+              .matches(
+                  ".*(internal.(experiments|tools.attach.report|stored.legacy).*|jmh_generated)")) {
         String source = Files.readString(Sources.file(type));
         names
             .matcher(source)

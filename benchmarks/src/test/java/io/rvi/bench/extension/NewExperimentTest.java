@@ -3,8 +3,7 @@ package io.rvi.bench.extension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
-import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.analysis.Registration;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.ResultId;
 import java.nio.file.Path;
@@ -28,11 +27,8 @@ final class NewExperimentTest {
 
   @Test
   void shouldAppearInPlanReportVerifyAndCite() throws Exception {
-    Path jar = Rvi.jar(temp.resolve("new.jar"), Experiment.class, FirstAppendExperiment.class);
-    Path analysis =
-        Rvi.jar(
-            temp.resolve("analysis.jar"), ExperimentAnalysis.class, FirstAppendExperiment.class);
-    Rvi rvi = new Rvi(temp, List.of(jar, analysis));
+    Path jar = Rvi.jar(temp.resolve("new.jar"), Registration.class, FirstAppendExperiment.class);
+    Rvi rvi = new Rvi(temp, List.of(jar));
 
     assertThat(rvi.run(0, "plan --verbose" + OPTIONS))
         .contains(

@@ -41,6 +41,11 @@ public final class FirstAppendExperiment
   public record Finding(String cell, long records, @Nullable String failure) {}
 
   @Override
+  public ExperimentAnalysis analysis() {
+    return this;
+  }
+
+  @Override
   public String name() {
     return "first-append";
   }

@@ -14,11 +14,13 @@ import java.util.function.Function;
 
 /** The registered analyses. Their order decides step seeds, so new ones go last. */
 public final class Analyses {
-  private static final List<ExperimentAnalysis> ALL =
-      ServiceLoader.load(ExperimentAnalysis.class, ExperimentAnalysis.class.getClassLoader())
-          .stream()
+  private static final List<Registration> REGISTERED =
+      ServiceLoader.load(Registration.class, Registration.class.getClassLoader()).stream()
           .map(ServiceLoader.Provider::get)
           .toList();
+
+  private static final List<ExperimentAnalysis> ALL =
+      REGISTERED.stream().map(Registration::analysis).toList();
 
   private Analyses() {}
 
@@ -32,18 +34,9 @@ public final class Analyses {
     return ALL.stream().map(part).flatMap(List::stream).toList();
   }
 
-  /** The analysis of an experiment, which every experiment must have. */
-  public static ExperimentAnalysis named(String name) {
-    return ALL.stream()
-        .filter(one -> one.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "experiment "
-                        + name
-                        + " has no analysis; list one in META-INF/services/"
-                        + ExperimentAnalysis.class.getName()));
+  /** The registrations of one type, in order. */
+  public static <T extends Registration> List<T> registered(Class<T> type) {
+    return REGISTERED.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   /** The name of the experiment that measures each subject of a design review. */

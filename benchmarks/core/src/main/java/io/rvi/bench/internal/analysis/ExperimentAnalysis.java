@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The half of an experiment that needs no cluster: the order of its steps, what theory expects, and
- * what its stored data mean. Implementations are stateless and are listed in {@code
- * META-INF/services}.
+ * The part of an experiment that needs no cluster: the order of its steps, what theory expects, and
+ * what its stored data mean. Implementations are stateless, and a {@link Registration} returns
+ * each.
  *
  * <p>Every method is called for every run, and returns nothing if the experiment was not part of
  * it.

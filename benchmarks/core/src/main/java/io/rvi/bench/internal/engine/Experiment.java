@@ -4,7 +4,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.analysis.Registration;
 import io.rvi.bench.internal.trial.FollowUp;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.ClusterSpec;
@@ -16,16 +16,17 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * One kind of measurement, from its keys to its trials. The {@link ExperimentAnalysis} of the same
- * name reads what they store. Implementations are stateless and are listed in {@code
- * META-INF/services}.
+ * One kind of measurement, from its keys to its trials. Its {@link #analysis} reads what they
+ * store. Implementations are stateless, and each is listed once, as a {@link Registration}.
  *
  * <p>Only {@link #plan} depends on the selection. Every other method is called for every run, and
  * returns nothing if the experiment was not part of it.
  */
-public interface Experiment {
+public interface Experiment extends Registration {
   /** Its name in key {@code experiment}. */
-  String name();
+  default String name() {
+    return analysis().name();
+  }
 
   /** What it measures, in a few words for the description of key {@code experiment}. */
   String summary();

@@ -4,19 +4,13 @@ import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
-import java.util.Comparator;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The registered experiments, in the order of their {@link Analyses}. */
+/** The registered experiments. */
 public final class Experiments {
-  private static final List<Experiment> ALL =
-      ServiceLoader.load(Experiment.class, Experiment.class.getClassLoader()).stream()
-          .map(ServiceLoader.Provider::get)
-          .sorted(Comparator.comparing(one -> Analyses.all().indexOf(Analyses.named(one.name()))))
-          .toList();
+  private static final List<Experiment> ALL = Analyses.registered(Experiment.class);
 
   /** The key that selects experiments; the first two are the default. */
   public static final Setting<List<String>> KEY = key();

@@ -64,7 +64,7 @@ public final class PlanDraft {
         draft.experiment = one.name();
         int before = draft.extras.size();
         one.plan(draft);
-        if (!Analyses.named(one.name()).usesWorkloadKeys()
+        if (!one.analysis().usesWorkloadKeys()
             && (one.isSelectable() || draft.extras.size() > before)) {
           single.add(one.name());
         }

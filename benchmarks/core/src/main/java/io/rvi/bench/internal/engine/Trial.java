@@ -3,7 +3,6 @@ package io.rvi.bench.internal.engine;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Step;
-import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.figures.CellFilter;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +40,7 @@ public record Trial(
     List<Trial> trials = new ArrayList<>();
     for (Experiment one : Experiments.all()) {
       one.task(plan, step)
-          .map(task -> Analyses.named(one.name()).isEarly(plan, step) ? task.early() : task)
+          .map(task -> one.analysis().isEarly(plan, step) ? task.early() : task)
           .ifPresent(
               task ->
                   trials.add(

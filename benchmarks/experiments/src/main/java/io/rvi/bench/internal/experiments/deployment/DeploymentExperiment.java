@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -75,8 +76,8 @@ public final class DeploymentExperiment implements Experiment {
   private static final double PARTITION_S = 0.75;
 
   @Override
-  public String name() {
-    return DeploymentPlan.NAME;
+  public ExperimentAnalysis analysis() {
+    return new DeploymentAnalysis();
   }
 
   @Override

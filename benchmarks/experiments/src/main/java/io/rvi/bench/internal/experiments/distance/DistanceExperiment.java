@@ -7,6 +7,7 @@ import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlanDraft;
@@ -80,8 +81,8 @@ public final class DistanceExperiment implements Experiment {
   private static final int TRIPS_TO_FILL_WINDOW = 10;
 
   @Override
-  public String name() {
-    return Distance.NAME;
+  public ExperimentAnalysis analysis() {
+    return new DistanceAnalysis();
   }
 
   @Override

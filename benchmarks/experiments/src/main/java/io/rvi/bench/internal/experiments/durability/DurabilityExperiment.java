@@ -15,6 +15,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.engine.Experiment;
@@ -100,8 +101,8 @@ public final class DurabilityExperiment implements Experiment {
   private static final double VOLUME_S = 0.3;
 
   @Override
-  public String name() {
-    return DurabilityAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new DurabilityAnalysis();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -40,8 +41,8 @@ public final class FaultsExperiment implements Experiment {
               + " aim: leader}].");
 
   @Override
-  public String name() {
-    return FaultsAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new FaultsAnalysis();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.experiments.jmh;
 
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.spi.Setting;
@@ -9,8 +10,8 @@ import java.util.List;
 public final class JmhExperiment implements Experiment {
 
   @Override
-  public String name() {
-    return JmhAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new JmhAnalysis();
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.analysis.StepOrder;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
@@ -121,8 +122,8 @@ public final class LatencyExperiment implements Experiment {
   private static final int TRIPS_A_DETECTION = 4;
 
   @Override
-  public String name() {
-    return LatencyAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new LatencyAnalysis();
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
@@ -137,8 +138,8 @@ public final class OutageExperiment implements Experiment {
   private static final double MAJORITY_ORDERLY_STOP_S = 1.2;
 
   @Override
-  public String name() {
-    return OutageAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new OutageAnalysis();
   }
 
   @Override

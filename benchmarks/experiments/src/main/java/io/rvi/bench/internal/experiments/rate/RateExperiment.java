@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.rate.RateClimb;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedLoad;
@@ -80,8 +81,8 @@ public final class RateExperiment implements Experiment {
       KeyChecks.counts("rateReplicas", "3", "Replica counts for the rate sweep.");
 
   @Override
-  public String name() {
-    return RateAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new RateAnalysis();
   }
 
   @Override

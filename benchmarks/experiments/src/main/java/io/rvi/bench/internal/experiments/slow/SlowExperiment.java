@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.SlowLevels;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
@@ -97,8 +98,8 @@ public final class SlowExperiment implements Experiment {
               + " and repetition.");
 
   @Override
-  public String name() {
-    return SlowAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new SlowAnalysis();
   }
 
   @Override

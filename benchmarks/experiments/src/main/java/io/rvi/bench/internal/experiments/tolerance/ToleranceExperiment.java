@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
@@ -87,8 +88,8 @@ public final class ToleranceExperiment implements Experiment {
   private static final int DETECTIONS_PER_TRIAL = 7;
 
   @Override
-  public String name() {
-    return ToleranceAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new ToleranceAnalysis();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellCluster;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
@@ -83,8 +84,8 @@ public final class DetectionExperiment implements Experiment {
   }
 
   @Override
-  public String name() {
-    return DetectionAnalysis.NAME;
+  public ExperimentAnalysis analysis() {
+    return new DetectionAnalysis();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.analysis.ExperimentAnalysis;
+import io.rvi.bench.internal.analysis.Registration;
 import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.figures.RunData;
@@ -16,11 +17,16 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Judges the measurements of existing clusters. No theory applies to them. */
-public final class AttachAnalysis implements ExperimentAnalysis {
+public final class AttachAnalysis implements Registration, ExperimentAnalysis {
   public static final String NAME = "attach";
 
   private static final String NO_EVIDENCE =
       "no broker or in-sync set changed, and no stall was long enough to confirm it";
+
+  @Override
+  public ExperimentAnalysis analysis() {
+    return this;
+  }
 
   @Override
   public String name() {
