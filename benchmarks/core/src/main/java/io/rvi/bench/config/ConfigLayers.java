@@ -8,6 +8,7 @@ import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.Variables;
 import io.rvi.bench.config.internal.WorkloadKeys;
@@ -16,6 +17,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.backend.BackendPath;
@@ -24,6 +26,7 @@ import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import io.rvi.spi.server.ServerBackend;
@@ -65,6 +68,7 @@ final class ConfigLayers implements HostKeys.Values {
   private final Set<String> backends = new TreeSet<>();
   private final Map<String, Sourced> given = new LinkedHashMap<>();
   private final List<Deviation> deviations = new ArrayList<>();
+  private final List<LogBackend> available;
   private final String home;
 
   /**
@@ -99,7 +103,9 @@ final class ConfigLayers implements HostKeys.Values {
               + ": is an OpenMessaging Benchmark workload; name it with the key workload, not with -c");
     }
     loadBackends(inputs, problems);
-    addKeys(BackendPath.addTo(builtIn), selected(inputs));
+    available = List.copyOf(BackendPath.addTo(builtIn));
+    names.add("", SharedKeys.of(available));
+    addKeys(available, selected(inputs));
     // A backend's block whose keys are all commented out.
     inputs.removeIf(
         input ->
@@ -131,6 +137,47 @@ final class ConfigLayers implements HostKeys.Values {
     BackendPath.addTo(builtIn).stream()
         .filter(backend -> value(RunKeys.BACKEND).contains(backend.name()))
         .forEach(this::noteSuperseded);
+  }
+
+  /**
+   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A
+   * backend's own key wins, unless it comes from a weaker source.
+   */
+  void share(Collection<String> selected, Problems problems) {
+    for (Setting<?> shared : SharedKeys.of(available)) {
+      Sourced value = given.remove(shared.key());
+      if (value == null) {
+        continue;
+      }
+      List<LogBackend> takers =
+          available.stream()
+              .filter(backend -> selected.contains(backend.name()))
+              .filter(backend -> SharedKeys.declared(backend, shared.key()).isPresent())
+              .toList();
+      takers.forEach(backend -> share(backend, shared.key(), value, problems));
+      if (takers.isEmpty() && value.origin().isUsers()) {
+        deviations.add(
+            Deviation.unused(shared.key(), value.origin(), "no selected backend has this setting"));
+      }
+    }
+  }
+
+  private void share(LogBackend backend, String sharedKey, Sourced value, Problems problems) {
+    String key = backend.name() + "." + sharedKey;
+    Sourced own = given.get(key);
+    if (own != null && own.origin().kind().compareTo(value.origin().kind()) >= 0) {
+      return;
+    }
+    Setting<?> setting = SharedKeys.declared(backend, sharedKey).orElseThrow();
+    try {
+      given.put(key, new Sourced(setting.normalize(value.text()), value.origin()));
+    } catch (SettingException e) {
+      problems.add(key, value.origin(), e.complaint());
+    }
+    if (own != null && own.origin().isUsers() && !own.text().equals(value.text())) {
+      String reason = "overridden by " + value.origin().withoutDirectory();
+      deviations.add(new Deviation(key, own.origin(), Deviations.Kind.OVERRIDDEN, reason));
+    }
   }
 
   /**
@@ -402,7 +449,9 @@ final class ConfigLayers implements HostKeys.Values {
         .all()
         .forEach(
             (key, setting) -> {
-              if (key.equals(setting.key()) || isShown(key, setting, selected)) {
+              if (key.equals(setting.key())
+                  ? !SharedKeys.contains(key)
+                  : isShown(key, setting, selected)) {
                 Sourced sourced = sourced(key, setting);
                 assignments.add(
                     new Assignment(key, sourced.text(), sourced.origin(), setting.meaning()));

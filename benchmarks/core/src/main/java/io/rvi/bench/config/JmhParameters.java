@@ -69,9 +69,10 @@ public final class JmhParameters {
     if (explicit.apply("backend").isEmpty()) {
       layers.checkBackends(problems);
     }
+    this.explicit = explicit;
+    layers.share(backends(), problems);
     problems.throwIfAny();
     used.add(RunKeys.BACKEND_PATH.key());
-    this.explicit = explicit;
     map("backend", RunKeys.BACKEND, names -> names);
     map("replicas", RunKeys.REPLICAS, JmhParameters::texts);
     map("flush", RunKeys.FLUSH, JmhParameters::texts);

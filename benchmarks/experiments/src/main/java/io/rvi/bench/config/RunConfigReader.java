@@ -65,6 +65,7 @@ public final class RunConfigReader {
     Problems problems = new Problems();
     ConfigLayers layers = new ConfigLayers(given, sources, file, Map.of(), problems);
     layers.checkBackends(problems);
+    layers.share(layers.value(RunKeys.BACKEND), problems);
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
     // Combinations are checked only once every value is valid by itself.
     problems.throwIfAny();
@@ -115,6 +116,7 @@ public final class RunConfigReader {
     Problems problems = new Problems();
     ConfigLayers layers =
         new ConfigLayers(given, sources, sources.readFile(), weakest, Map.of(), problems);
+    layers.share(layers.backends(), problems);
     problems.throwIfAny();
     layers.deviations().forEach(deviations);
     return layers.assignments(layers.backends()).stream()

@@ -1,0 +1,37 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The keys that only some backends have, and that mean the same on all of those. Without a prefix,
+ * such a key stands for the prefixed key of each selected backend that has it.
+ */
+public final class SharedKeys {
+  private static final List<String> KEYS =
+      List.of(RetentionPolicy.BYTES_KEY, RetentionPolicy.AGE_KEY);
+
+  private SharedKeys() {}
+
+  /** A setting for each key that some backend has, to find and parse it by. */
+  public static List<Setting<?>> of(Collection<LogBackend> backends) {
+    return KEYS.stream()
+        .<Setting<?>>flatMap(
+            key -> backends.stream().flatMap(backend -> declared(backend, key).stream()).limit(1))
+        .toList();
+  }
+
+  /** Whether this is one of the keys, without a prefix. */
+  public static boolean contains(String key) {
+    return KEYS.contains(key);
+  }
+
+  /** A backend's own setting for a key. */
+  public static Optional<Setting<?>> declared(LogBackend backend, String key) {
+    return backend.settings().stream().filter(setting -> setting.key().equals(key)).findFirst();
+  }
+}
