@@ -9,8 +9,11 @@ import io.rvi.api.LogClient;
 import io.rvi.api.LogException;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
@@ -28,6 +31,7 @@ final class BitFlips {
   private final Leaders leaders;
   private final Load load;
   private final Journal journal;
+  private final boolean keepsAll;
   private String lastFailure = "";
 
   BitFlips(Cluster cluster, LogClient client, Leaders leaders, Load load, Journal journal) {
@@ -36,9 +40,10 @@ final class BitFlips {
     this.leaders = leaders;
     this.load = load;
     this.journal = journal;
+    this.keepsAll = CheckedLoad.retention(cluster).map(RetentionPolicy::keepsAll).orElse(true);
   }
 
-  private record Target(long offset, ByteBuffer payload, Segments.Location location) {}
+  private record Target(long offset, ByteBuffer payload, Segments.Location location, int bit) {}
 
   /** Needs a recovered cluster, and leaves the node running on its damaged log. */
   void inject(Fault.BitFlip flip) throws Exception {
@@ -46,9 +51,12 @@ final class BitFlips {
     Random random = new Random(flip.seed());
     int partition = leaders.partitionLedBy(node);
     ReplicatedLog log = client.open(Layout.TOPIC, partition);
-    Target target = choose(log, Segments.directory(cluster, node, partition), random);
-    int bit = random.nextInt(target.payload().remaining() * Byte.SIZE);
-    Segments.flip(target.location(), bytes(target.payload()), bit);
+    Path segments = Segments.directory(cluster, node, partition);
+    Target target =
+        Polls.first(
+            "an old record that is stored once in " + segments,
+            () -> damage(log, segments, random));
+    int bit = target.bit();
     String record = "record " + target.offset() + " of partition " + partition;
     journal.note("flipped bit " + bit + " of " + record + " at " + target.location());
     lastFailure = "";
@@ -66,28 +74,52 @@ final class BitFlips {
         () ->
             (cluster.leader(Layout.TOPIC, partition).filter(now -> !now.equals(node)).isPresent()
                     || replaced.call())
-                && serves(log, target));
-    journal.note("read " + record + " intact after " + node + " handed over");
+                && (serves(log, target) || isDeleted(log, target.offset())));
+    journal.note(
+        isDeleted(log, target.offset())
+            ? "retention has deleted " + record
+            : "read " + record + " intact after " + node + " handed over");
     // The repair would hide a partition that only serves once the damaged node is gone.
     load.awaitProgress();
   }
 
-  private Target choose(ReplicatedLog log, Path segments, Random random) throws Exception {
-    return Polls.first(
-        "an old record that is stored once in " + segments,
-        () -> {
-          long old = load.consumed(log.partition()) - READER_LEAD;
-          return old > 0 ? locate(log, segments, random.nextLong(old)) : Optional.empty();
-        });
-  }
-
-  private Optional<Target> locate(ReplicatedLog log, Path segments, long offset) throws Exception {
+  /** Flips a bit of a random old record; empty if that record does not suit. */
+  private Optional<Target> damage(ReplicatedLog log, Path segments, Random random)
+      throws Exception {
+    long old = load.consumed(log.partition()) - READER_LEAD;
+    // The oldest records would be deleted before the node reads them.
+    long first = keepsAll ? 0 : Math.max(0, old - READER_LEAD);
+    if (old <= first) {
+      return Optional.empty();
+    }
+    long offset = random.nextLong(first, old);
     Optional<ByteBuffer> payload = read(log, offset);
     if (payload.isEmpty()) {
       return Optional.empty();
     }
-    return Segments.locate(segments, bytes(payload.get()))
-        .map(location -> new Target(offset, payload.get(), location));
+    byte[] bytes = bytes(payload.get());
+    try {
+      Optional<Segments.Location> location = Segments.locate(segments, bytes);
+      if (location.isEmpty()) {
+        return Optional.empty();
+      }
+      int bit = random.nextInt(bytes.length * Byte.SIZE);
+      Segments.flip(location.get(), bytes, bit);
+      return Optional.of(new Target(offset, payload.get(), location.get(), bit));
+    } catch (NoSuchFileException e) {
+      if (keepsAll) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private boolean isDeleted(ReplicatedLog log, long offset) throws Exception {
+    try {
+      return !keepsAll && log.startOffset().get(1, TimeUnit.MINUTES) > offset;
+    } catch (ExecutionException e) {
+      return Requests.succeeded(e.getCause()); // Throws unless a fault explains it.
+    }
   }
 
   /**
@@ -135,7 +167,11 @@ final class BitFlips {
       assertThat(batch.records().get(0).offset()).isEqualTo(offset);
       return Optional.of(ByteBuffer.wrap(batch.records().get(0).payload()));
     } catch (ExecutionException e) {
-      if (!(e.getCause() instanceof LogException typed && typed.code() == ErrorCode.STORAGE)) {
+      boolean isExplained =
+          e.getCause() instanceof LogException typed
+              && (typed.code() == ErrorCode.STORAGE
+                  || (typed.code() == ErrorCode.OFFSET_OUT_OF_RANGE && !keepsAll));
+      if (!isExplained) {
         var unused = Requests.succeeded(e.getCause()); // Throws unless a fault explains it.
       }
       String failure = String.valueOf(e.getCause());

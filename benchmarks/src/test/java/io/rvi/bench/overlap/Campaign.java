@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rvi.api.LogClient;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
+import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.check.Verdict;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
@@ -276,12 +278,19 @@ final class Campaign {
     load.stop();
     TopicDescription topic = replication.awaitConverged();
     List<String> summary = new ArrayList<>();
-    for (Verdict verdict : load.check(admin)) {
+    load.scanServed(admin);
+    List<Replication.Log> served = Replication.served(topic, admin);
+    cluster.nodes().forEach(cluster::kill);
+    boolean keepsAll = CheckedLoad.retention(cluster).map(RetentionPolicy::keepsAll).orElse(true);
+    for (Verdict verdict : load.check(cluster, topic)) {
       assertThat(verdict.status()).as("%s", verdict.lines()).isEqualTo(Verdict.Status.SAFE);
-      assertThat(verdict.remarks()).as("limits of the verdict on %s", verdict.log()).isEmpty();
+      // With retention, one remark counts the deleted records. Without any, nothing was tested.
+      assertThat(verdict.remarks())
+          .as("limits of the verdict on %s, whose log must outgrow any retention", verdict.log())
+          .hasSize(keepsAll ? 0 : 1);
       summary.addAll(verdict.lines());
     }
-    replication.requireEqualLogs(topic, admin);
+    replication.requireEqualLogs(topic, served);
     summary.add("completed " + transfers + " transfers and " + reassignments + " reassignments");
     summary.add("successful requests during outages: " + load.successesDuringFaults());
     summary.addAll(progress.summary());

@@ -1,7 +1,10 @@
 package io.rvi.bench.overlap;
 
 import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
+import io.rvi.api.TopicDescription;
 import io.rvi.bench.check.Verdict;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.Party;
 import io.rvi.bench.lab.Waits;
@@ -40,7 +43,9 @@ final class Load implements AutoCloseable {
     List<LogClient> readers = connect(cluster, Layout.READERS);
     LogClient probing = cluster.connect("probe", PROBE_SETTINGS);
     for (int partition = 0; partition < Layout.PARTITIONS; partition++) {
-      PartitionLoad load = new PartitionLoad(partition, directory, producers, readers, probing);
+      PartitionLoad load =
+          new PartitionLoad(
+              partition, directory, CheckedLoad.retention(cluster), producers, readers, probing);
       partitions.add(load);
       clients.addAll(load.clients());
       clientsAndProbes.addAll(load.clients());
@@ -150,10 +155,21 @@ final class Load implements AutoCloseable {
     requireNoUnexpectedFailure();
   }
 
-  List<Verdict> check(LogClient scanner) throws IOException, InterruptedException {
-    List<Verdict> verdicts = new ArrayList<>();
+  void scanServed(LogClient scanner) throws InterruptedException {
     for (PartitionLoad partition : partitions) {
-      verdicts.add(partition.check(scanner));
+      partition.scanServed(scanner);
+    }
+  }
+
+  /** Adds the replicas' disks to the histories and checks them. The nodes must be down. */
+  List<Verdict> check(Cluster cluster, TopicDescription topic) throws IOException {
+    List<Verdict> verdicts = new ArrayList<>();
+    for (TopicDescription.Partition placed : topic.partitions()) {
+      PartitionLoad partition = partitions.get(placed.partition());
+      for (NodeId node : placed.replicas()) {
+        partition.scanDisk(cluster, node);
+      }
+      verdicts.add(partition.check());
     }
     return verdicts;
   }

@@ -1,5 +1,6 @@
 package io.rvi.bench.overlap;
 
+import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LoopVolume;
@@ -21,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The campaign on real processes. System properties select the backend, seed, length and flush
- * class.
+ * The campaign on real processes. System properties select the backend, seed, length, flush class
+ * and retention.
  */
 final class OverlappingFaultsTest {
   static List<String> backends() {
@@ -51,6 +52,7 @@ final class OverlappingFaultsTest {
     int faults = property("campaign.faults", defaultFaults);
     int rollbacks = property("campaign.rollbacks", defaultRollbacks);
     String flush = System.getProperty("campaign.flush", "group");
+    String retention = System.getProperty("campaign.retention", "0B");
     boolean zooKeeper = Lab.backend(backend).services().contains(Service.ZOOKEEPER);
     List<List<Step>> rounds =
         faults == 0 && rollbacks > 0 ? List.of() : Schedule.generate(seed, faults, zooKeeper);
@@ -60,15 +62,15 @@ final class OverlappingFaultsTest {
             backend + "-seed" + seed + "-");
     System.out.printf(
         "-Dcampaign.backend=%s -Dcampaign.seed=%d -Dcampaign.faults=%d -Dcampaign.rollbacks=%d"
-            + " -Dcampaign.flush=%s%n",
-        backend, seed, faults, rollbacks, flush);
+            + " -Dcampaign.flush=%s -Dcampaign.retention=%s%n",
+        backend, seed, faults, rollbacks, flush, retention);
 
     Optional<String> noVolumes = LoopVolume.unavailable(directory);
     List<List<Step>> absences =
         AbsenceSchedule.generate(seed, rounds.size(), zooKeeper, noVolumes.isEmpty());
     List<Step> scenes = RollbackSchedule.generate(seed, rollbacks, zooKeeper, noVolumes.isEmpty());
     ClusterSpec spec =
-        cluster(backend, flush)
+        cluster(backend, flush, retention)
             .withVolumes(noVolumes.isEmpty() ? Volumes.LOOP_MOUNTS : Volumes.DIRECTORIES);
 
     Campaign.run(spec, scenes, rounds, absences, directory).forEach(System.out::println);
@@ -76,9 +78,12 @@ final class OverlappingFaultsTest {
         why -> System.out.println("left out full disks, hung disks and power losses: " + why));
   }
 
-  private static ClusterSpec cluster(String backend, String flush) {
+  private static ClusterSpec cluster(String backend, String flush, String retention) {
     Map<String, String> settings =
         new HashMap<>(Map.of("flush", flush, "leader.imbalance.check.interval", "10s"));
+    if (!retention.equals("0B")) {
+      settings.put(RetentionPolicy.BYTES_KEY, retention);
+    }
     if (backend.equals("isr")) {
       // With the default of 1, a wipe may destroy the only copy of an acknowledged record.
       settings.put("min.insync.replicas", "2");

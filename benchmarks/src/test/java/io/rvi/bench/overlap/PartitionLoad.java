@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Consistency;
 import io.rvi.api.LogClient;
+import io.rvi.api.NodeId;
 import io.rvi.bench.check.Checker;
 import io.rvi.bench.check.HistoryClock;
 import io.rvi.bench.check.HistoryEvent;
@@ -11,13 +12,18 @@ import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.check.RecordedReader;
+import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.check.Verdict;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.spi.OfflineLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,6 +36,7 @@ final class PartitionLoad implements AutoCloseable {
   private final int partition;
   private final Path file;
   private final HistoryWriter history;
+  private final LogScan scan;
   private final List<Client> producers = new ArrayList<>();
   private final List<Client> readers = new ArrayList<>();
   private final List<AtomicLong> positions = new ArrayList<>();
@@ -42,6 +49,7 @@ final class PartitionLoad implements AutoCloseable {
   PartitionLoad(
       int partition,
       Path directory,
+      Optional<RetentionPolicy> retention,
       List<LogClient> producing,
       List<LogClient> reading,
       LogClient probing)
@@ -51,6 +59,11 @@ final class PartitionLoad implements AutoCloseable {
     this.file = directory.resolve(name + ".history");
     // The final replicas are not known yet; Replication compares their disks instead.
     this.history = new HistoryWriter(file, new HistoryEvent.Begun(name, List.of()));
+    List<Integer> sizes =
+        new ArrayList<>(Collections.nCopies(producing.size() + 1, Layout.RECORD_BYTES));
+    sizes.add(Layout.LARGE_RECORD_BYTES);
+    this.scan = new LogScan(history, HistoryClock::nowNs, retention, sizes);
+    boolean keepsAll = retention.map(RetentionPolicy::keepsAll).orElse(true);
     // First, because the history is most compact for the record size that was announced last.
     this.largeProbe = producer(probing, producing.size() + 1, Layout.LARGE_RECORD_BYTES, name);
     this.probe = producer(probing, producing.size(), Layout.RECORD_BYTES, name);
@@ -67,9 +80,13 @@ final class PartitionLoad implements AutoCloseable {
           new Client(
               "reader " + readers.size() + " of " + name,
               () ->
-                  reader
-                      .read(next.get(), READ_BYTES, Consistency.LINEARIZABLE)
-                      .thenAccept(batch -> next.set(batch.nextOffset()))));
+                  keepsAll
+                      ? reader
+                          .read(next.get(), READ_BYTES, Consistency.LINEARIZABLE)
+                          .thenAccept(batch -> next.set(batch.nextOffset()))
+                      : reader
+                          .follow(next.get(), READ_BYTES, Consistency.LINEARIZABLE)
+                          .thenAccept(next::set)));
     }
   }
 
@@ -134,16 +151,28 @@ final class PartitionLoad implements AutoCloseable {
     return Stream.concat(producers.stream(), readers.stream()).toList();
   }
 
-  /** Adds the served log to the history and checks it. The clients must be idle. */
-  Verdict check(LogClient scanner) throws IOException, InterruptedException {
+  /** Adds the served log to the history. The clients must be idle. */
+  void scanServed(LogClient scanner) throws InterruptedException {
     String problem =
-        new LogScan(history, HistoryClock::nowNs)
-            .live(
-                scanner.open(Layout.TOPIC, partition),
-                "scanner",
-                Consistency.LINEARIZABLE,
-                Duration.ofMinutes(1));
+        scan.live(
+            scanner.open(Layout.TOPIC, partition),
+            "scanner",
+            Consistency.LINEARIZABLE,
+            Duration.ofMinutes(1));
     assertThat(problem).as("final scan of partition %d", partition).isEmpty();
+  }
+
+  /** Adds a replica's disk to the history, so that the checker judges what it has deleted. */
+  void scanDisk(Cluster cluster, NodeId node) throws IOException {
+    try (OfflineLog log =
+        cluster.backend().readOffline(cluster.dataDir(node), Layout.TOPIC, partition)) {
+      assertThat(scan.offline(node.toString(), log))
+          .as("scan of partition %d on %s", partition, node)
+          .isEmpty();
+    }
+  }
+
+  Verdict check() throws IOException {
     history.close();
     return Checker.check(file);
   }

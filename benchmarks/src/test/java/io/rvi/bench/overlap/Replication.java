@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -120,56 +121,86 @@ final class Replication {
     throw new InterruptedException();
   }
 
-  /** Kills all nodes and requires each replica's disk to hold exactly the log that was served. */
-  void requireEqualLogs(TopicDescription topic, LogClient reader) throws Exception {
-    List<List<Stored>> served = new ArrayList<>();
+  /** The log of each partition as the idle cluster serves it. */
+  static List<Log> served(TopicDescription topic, LogClient reader) throws Exception {
+    List<Log> served = new ArrayList<>();
     for (TopicDescription.Partition partition : topic.partitions()) {
-      served.add(
-          served(reader.open(Layout.TOPIC, partition.partition()), partition.highWatermark()));
+      ReplicatedLog log = reader.open(Layout.TOPIC, partition.partition());
+      served.add(Polls.first("the served log", () -> served(log, partition.highWatermark())));
     }
-    cluster.nodes().forEach(cluster::kill);
+    return served;
+  }
+
+  /**
+   * Requires each stopped replica's disk to hold exactly the log that was served. Each replica
+   * deletes old records by itself, so the comparison begins at the later start.
+   */
+  void requireEqualLogs(TopicDescription topic, List<Log> served) throws IOException {
     for (TopicDescription.Partition partition : topic.partitions()) {
       for (NodeId node : partition.replicas()) {
-        int mismatch =
-            Arrays.mismatch(
-                onDisk(node, partition.partition()).toArray(),
-                served.get(partition.partition()).toArray());
+        Log expected = served.get(partition.partition());
+        Log found = onDisk(node, partition.partition());
+        long start = Math.max(expected.start(), found.start());
+        int mismatch = Arrays.mismatch(found.from(start), expected.from(start));
         assertThat(mismatch)
             .withFailMessage(
                 "partition %d on %s differs from the served log at offset %d",
-                partition.partition(), node, mismatch)
+                partition.partition(), node, start + mismatch)
             .isNegative();
+        assertThat(found.end())
+            .as("the end of partition %d on %s", partition.partition(), node)
+            .isEqualTo(expected.end());
       }
     }
   }
 
-  private static List<Stored> served(ReplicatedLog log, long end) throws Exception {
+  /** Empty if retention deleted records meanwhile. */
+  private static Optional<Log> served(ReplicatedLog log, long end) throws Exception {
+    long start = log.startOffset().get(1, TimeUnit.MINUTES);
     List<Stored> records = new ArrayList<>();
-    while (records.size() < end) {
-      Batch batch =
-          log.read(records.size(), 1 << 20, Consistency.LINEARIZABLE).get(1, TimeUnit.MINUTES);
-      assertThat(batch.records())
-          .as("records at offset %d of %d", records.size(), end)
-          .isNotEmpty();
+    while (start + records.size() < end) {
+      long next = start + records.size();
+      Batch batch;
+      try {
+        batch = log.read(next, 1 << 20, Consistency.LINEARIZABLE).get(1, TimeUnit.MINUTES);
+      } catch (ExecutionException e) {
+        if (log.startOffset().get(1, TimeUnit.MINUTES) > next) {
+          return Optional.empty();
+        }
+        throw e;
+      }
+      assertThat(batch.records()).as("records at offset %d of %d", next, end).isNotEmpty();
       batch
           .records()
           .forEach(
               record ->
                   records.add(new Stored(record.offset(), ByteBuffer.wrap(record.payload()))));
     }
-    return records;
+    return Optional.of(new Log(start, records));
   }
 
-  private List<Stored> onDisk(NodeId node, int partition) throws IOException {
+  private Log onDisk(NodeId node, int partition) throws IOException {
     List<Stored> records = new ArrayList<>();
     try (OfflineLog log =
         cluster.backend().readOffline(cluster.dataDir(node), Layout.TOPIC, partition)) {
       for (var entry = log.next(); entry.isPresent(); entry = log.next()) {
         records.add(new Stored(entry.get().offset(), ByteBuffer.wrap(entry.get().payload())));
       }
+      return new Log(log.startOffset(), records);
     }
-    return records;
   }
 
-  private record Stored(long offset, ByteBuffer payload) {}
+  /** The records of a log from its start offset on. */
+  record Log(long start, List<Stored> records) {
+    Object[] from(long offset) {
+      return records.stream().skip(offset - start).toArray();
+    }
+
+    long end() {
+      return start + records.size();
+    }
+  }
+
+  /** One record. */
+  record Stored(long offset, ByteBuffer payload) {}
 }

@@ -6,11 +6,13 @@ import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
 import java.io.File;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -95,9 +97,10 @@ final class Segments {
   static void flip(Location location, byte[] payload, int bit) throws IOException {
     int index = bit / Byte.SIZE;
     int mask = 1 << (bit % Byte.SIZE);
-    try (RandomAccessFile file = new RandomAccessFile(location.file().toFile(), "rw")) {
-      file.seek((long) location.position() + index);
-      file.write(payload[index] ^ mask);
+    // This must not create a file that retention has just deleted.
+    try (FileChannel file = FileChannel.open(location.file(), StandardOpenOption.WRITE)) {
+      ByteBuffer flipped = ByteBuffer.wrap(new byte[] {(byte) (payload[index] ^ mask)});
+      file.write(flipped, (long) location.position() + index);
     }
     assertThat(isFlipped(location, payload, bit))
         .as("the record at %s, intact with its bit flipped back", location)

@@ -2,6 +2,7 @@ package io.rvi.bench.check;
 
 import io.rvi.bench.check.HistoryEvent.Append;
 import io.rvi.bench.check.HistoryEvent.Begun;
+import io.rvi.bench.check.HistoryEvent.Deleted;
 import io.rvi.bench.check.HistoryEvent.Read;
 import io.rvi.bench.check.HistoryEvent.ReadFailed;
 import io.rvi.bench.check.HistoryEvent.ScanBegun;
@@ -96,6 +97,8 @@ public final class Checker {
       scanRules.begin(begun);
     } else if (event instanceof ScanEnded ended) {
       scanRules.end(ended);
+    } else if (event instanceof Deleted deleted) {
+      scanRules.skip(deleted);
     }
   }
 

@@ -4,6 +4,7 @@ import io.rvi.api.Consistency;
 import io.rvi.api.ErrorCode;
 import io.rvi.bench.check.HistoryEvent.Append;
 import io.rvi.bench.check.HistoryEvent.Begun;
+import io.rvi.bench.check.HistoryEvent.Deleted;
 import io.rvi.bench.check.HistoryEvent.Observed;
 import io.rvi.bench.check.HistoryEvent.Read;
 import io.rvi.bench.check.HistoryEvent.ReadFailed;
@@ -20,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the output of {@link EventEncoder}, as well as version 1 of the format. */
+/** Decodes the output of {@link EventEncoder}, as well as the earlier versions of the format. */
 final class EventDecoder {
   /** The maximum length of a string or list in a history. A larger length means corruption. */
   private static final int LENGTH_MAX = 1 << 20;
@@ -69,6 +70,7 @@ final class EventDecoder {
       case EventEncoder.SCAN_BEGUN -> Optional.of(scanBegun());
       case EventEncoder.SCANNED -> Optional.of(new Scanned((int) number(), records()));
       case EventEncoder.SCAN_ENDED -> Optional.of(new ScanEnded((int) number(), text()));
+      case EventEncoder.DELETED -> Optional.of(deleted());
       case EventEncoder.END -> Optional.empty();
       default -> throw new IOException("unknown tag " + tag);
     };
@@ -138,6 +140,18 @@ final class EventDecoder {
     String source = text();
     long highWatermark = number();
     return new ScanBegun(scan, kind, source, highWatermark, time());
+  }
+
+  private Deleted deleted() throws IOException {
+    int scan = (int) number();
+    long startOffset = number();
+    long seenNs = time();
+    RetentionPolicy policy = new RetentionPolicy(number(), number());
+    List<Integer> recordBytes = new ArrayList<>();
+    for (int left = length(); left > 0; left--) {
+      recordBytes.add((int) number());
+    }
+    return new Deleted(scan, startOffset, seenNs, policy, recordBytes);
   }
 
   private List<Observed> records() throws IOException {

@@ -3,6 +3,7 @@ package io.rvi.bench.check;
 import io.rvi.api.Consistency;
 import io.rvi.bench.check.HistoryEvent.Append;
 import io.rvi.bench.check.HistoryEvent.Begun;
+import io.rvi.bench.check.HistoryEvent.Deleted;
 import io.rvi.bench.check.HistoryEvent.Observed;
 import io.rvi.bench.check.HistoryEvent.Read;
 import io.rvi.bench.check.HistoryEvent.ReadFailed;
@@ -30,6 +31,7 @@ final class EventEncoder {
   static final int SCANNED = 6;
   static final int SCAN_ENDED = 7;
   static final int END = 8;
+  static final int DELETED = 10;
 
   /** An append flag, stored in the same byte as the outcome: the append completed. */
   static final int ENDED = 0x10;
@@ -79,6 +81,8 @@ final class EventEncoder {
       text(ended.complaint());
     } else if (event instanceof Begun begun) {
       write(begun);
+    } else if (event instanceof Deleted deleted) {
+      write(deleted);
     }
   }
 
@@ -142,6 +146,19 @@ final class EventEncoder {
     text(begun.source());
     number(begun.highWatermark());
     time(begun.startedNs());
+  }
+
+  private void write(Deleted deleted) throws IOException {
+    out.writeByte(DELETED);
+    number(deleted.scan());
+    number(deleted.startOffset());
+    time(deleted.seenNs());
+    number(deleted.policy().bytes());
+    number(deleted.policy().ageMs());
+    number(deleted.recordBytes().size());
+    for (int bytes : deleted.recordBytes()) {
+      number(bytes);
+    }
   }
 
   private void records(List<Observed> records) throws IOException {

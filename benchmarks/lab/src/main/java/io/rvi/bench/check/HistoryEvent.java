@@ -105,6 +105,26 @@ public sealed interface HistoryEvent {
   }
 
   /**
+   * A scan found that the log starts beyond its position, and continues there.
+   *
+   * @param startOffset the offset of the first record that has not been deleted
+   * @param seenNs a time after the deletion
+   * @param policy what the log had to keep
+   * @param recordBytes the record size of each producer, by id; the last one also applies to all
+   *     higher ids
+   */
+  record Deleted(
+      int scan, long startOffset, long seenNs, RetentionPolicy policy, List<Integer> recordBytes)
+      implements HistoryEvent {
+    public Deleted {
+      recordBytes = List.copyOf(recordBytes);
+      if (startOffset < 0 || recordBytes.isEmpty()) {
+        throw new IllegalArgumentException("a deletion needs a start offset and a record size");
+      }
+    }
+  }
+
+  /**
    * The end of a scan.
    *
    * @param complaint why the scan stopped early, or empty if it read the whole log

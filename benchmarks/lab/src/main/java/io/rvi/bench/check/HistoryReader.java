@@ -32,7 +32,9 @@ public final class HistoryReader implements AutoCloseable {
     InputStream bytes = Files.newInputStream(file);
     byte[] magic = bytes.readNBytes(HistoryWriter.MAGIC.length);
     boolean isFirstVersion = Arrays.equals(magic, HistoryWriter.MAGIC_FIRST);
-    if (!isFirstVersion && !Arrays.equals(magic, HistoryWriter.MAGIC)) {
+    if (!isFirstVersion
+        && !Arrays.equals(magic, HistoryWriter.MAGIC_SECOND)
+        && !Arrays.equals(magic, HistoryWriter.MAGIC)) {
       bytes.close();
       throw new IOException(file + " is not a history, or of another version");
     }

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistoryWriter implements AutoCloseable {
   /** The first bytes of a file, which give the name and version of the format. */
-  static final byte[] MAGIC = "rvi-history-2\n".getBytes(StandardCharsets.US_ASCII);
+  static final byte[] MAGIC = "rvi-history-3\n".getBytes(StandardCharsets.US_ASCII);
+
+  /** The magic bytes of format version 2, which only lacks {@link HistoryEvent.Deleted}. */
+  static final byte[] MAGIC_SECOND = "rvi-history-2\n".getBytes(StandardCharsets.US_ASCII);
 
   /** The magic bytes of format version 1, which is supported for reading only. */
   static final byte[] MAGIC_FIRST = "rvi-history-1\n".getBytes(StandardCharsets.US_ASCII);

@@ -4,6 +4,7 @@ import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
 import io.rvi.api.LogException;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.check.HistoryEvent.Deleted;
 import io.rvi.bench.check.HistoryEvent.Observed;
 import io.rvi.bench.check.HistoryEvent.ScanBegun;
 import io.rvi.bench.check.HistoryEvent.ScanEnded;
@@ -31,16 +32,36 @@ public final class LogScan {
 
   private final HistoryWriter history;
   private final LongSupplier clockNs;
+  private final Optional<RetentionPolicy> retention;
+  private final List<Integer> recordBytes;
   private int scans;
 
   /**
-   * Creates a scanner. Use only one per history, because it numbers the scans.
+   * Creates a scanner for a log whose retention is unknown. Use only one per history, because it
+   * numbers the scans.
    *
    * @param clockNs the history's clock
    */
   public LogScan(HistoryWriter history, LongSupplier clockNs) {
+    this(history, clockNs, Optional.empty(), List.of());
+  }
+
+  /**
+   * Creates a scanner that skips deleted records, and leaves it to the checker whether their
+   * deletion was allowed.
+   *
+   * @param retention empty if it is unknown; a scan that meets deleted records is then incomplete
+   * @param recordBytes see {@link Deleted#recordBytes}
+   */
+  public LogScan(
+      HistoryWriter history,
+      LongSupplier clockNs,
+      Optional<RetentionPolicy> retention,
+      List<Integer> recordBytes) {
     this.history = history;
     this.clockNs = clockNs;
+    this.retention = retention;
+    this.recordBytes = List.copyOf(recordBytes);
   }
 
   /**
@@ -63,14 +84,7 @@ public final class LogScan {
       begin(scan, ScanKind.LIVE, source, end);
       begun = true;
       for (long next = 0; next < end; ) {
-        Batch batch =
-            log.read(next, READ_BYTES, Consistency.COMMITTED)
-                .get(untilNs - System.nanoTime(), TimeUnit.NANOSECONDS);
-        record(scan, RecordedReader.observe(batch.records()));
-        if (batch.records().isEmpty()) {
-          TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MS); // A lagging replica responded.
-        }
-        next = batch.nextOffset();
+        next = advance(scan, log, next, untilNs);
       }
     } catch (ExecutionException e) {
       complaint = String.valueOf(e.getCause() == null ? e : e.getCause().getMessage());
@@ -84,6 +98,41 @@ public final class LogScan {
     return complaint;
   }
 
+  /** Reads one batch or skips deleted records, and returns the offset at which to continue. */
+  private long advance(int scan, ReplicatedLog log, long next, long untilNs)
+      throws ExecutionException, TimeoutException, InterruptedException {
+    Batch batch;
+    try {
+      batch =
+          log.read(next, READ_BYTES, Consistency.COMMITTED)
+              .get(untilNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      if (retention.isEmpty() || !RecordedReader.isOutOfRange(e.getCause())) {
+        throw e;
+      }
+      long start = log.startOffset().get(untilNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+      if (start > next) {
+        skip(scan, start);
+        return start;
+      }
+      if (retention.get().keepsAll() || untilNs - System.nanoTime() < 0) {
+        throw e;
+      }
+      TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MS); // A new leader may have kept more.
+      return next;
+    }
+    record(scan, RecordedReader.observe(batch.records()));
+    if (batch.records().isEmpty()) {
+      TimeUnit.MILLISECONDS.sleep(BETWEEN_LOOKS_MS); // A lagging replica responded.
+    }
+    return batch.nextOffset();
+  }
+
+  private void skip(int scan, long start) {
+    history.record(
+        new Deleted(scan, start, clockNs.getAsLong(), retention.orElseThrow(), recordBytes));
+  }
+
   /**
    * Reads the log of a stopped replica.
    *
@@ -94,7 +143,9 @@ public final class LogScan {
   public String offline(String replica, OfflineLog log) {
     int scan = scans++;
     begin(scan, ScanKind.OFFLINE, replica, log.highWatermark());
-    if (log.startOffset() > 0) {
+    if (log.startOffset() > 0 && retention.isPresent()) {
+      skip(scan, log.startOffset());
+    } else if (log.startOffset() > 0) {
       // It is impossible to tell whether the earlier records were lost or deleted by retention.
       String deleted = "the records before offset " + log.startOffset() + " are deleted";
       history.record(new ScanEnded(scan, deleted));

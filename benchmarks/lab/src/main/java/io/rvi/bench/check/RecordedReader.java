@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** A reader that records its reads in the history. It allows one read in flight at a time. */
 public final class RecordedReader {
@@ -49,6 +50,24 @@ public final class RecordedReader {
   }
 
   /**
+   * Reads like {@link #read}, and returns the offset at which to continue. If retention has deleted
+   * the records, that is the start of the log.
+   */
+  public CompletableFuture<Long> follow(long fromOffset, int maxBytes, Consistency consistency) {
+    return read(fromOffset, maxBytes, consistency)
+        .thenApply(Batch::nextOffset)
+        .exceptionallyCompose(
+            failure ->
+                isOutOfRange(failure)
+                    // The offset may also be beyond a log that has shrunk, which the checker finds
+                    // in the recorded high watermark.
+                    ? highWatermark(consistency)
+                        .thenCompose(end -> log.startOffset())
+                        .thenApply(start -> Math.max(start, fromOffset))
+                    : CompletableFuture.failedFuture(failure));
+  }
+
+  /**
    * Calls {@link ReplicatedLog#highWatermark}, and records the result before the future completes.
    */
   public CompletableFuture<Long> highWatermark(Consistency consistency) {
@@ -69,12 +88,16 @@ public final class RecordedReader {
   }
 
   private HistoryEvent failed(long sentNs, Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    ErrorCode code = cause instanceof LogException typed ? typed.code() : ErrorCode.INTERNAL;
-    return new HistoryEvent.ReadFailed(reader, sentNs, clockNs.getAsLong(), code);
+    return new HistoryEvent.ReadFailed(reader, sentNs, clockNs.getAsLong(), code(failure));
+  }
+
+  static boolean isOutOfRange(@Nullable Throwable failure) {
+    return code(failure) == ErrorCode.OFFSET_OUT_OF_RANGE;
+  }
+
+  private static ErrorCode code(@Nullable Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof LogException typed ? typed.code() : ErrorCode.INTERNAL;
   }
 
   static List<Observed> observe(List<LogRecord> records) {

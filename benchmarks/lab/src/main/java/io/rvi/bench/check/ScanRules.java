@@ -1,6 +1,7 @@
 package io.rvi.bench.check;
 
 import io.rvi.bench.check.HistoryEvent.Begun;
+import io.rvi.bench.check.HistoryEvent.Deleted;
 import io.rvi.bench.check.HistoryEvent.Observed;
 import io.rvi.bench.check.HistoryEvent.ScanBegun;
 import io.rvi.bench.check.HistoryEvent.ScanEnded;
@@ -8,6 +9,7 @@ import io.rvi.bench.check.HistoryEvent.ScanKind;
 import io.rvi.bench.check.HistoryEvent.Scanned;
 import io.rvi.bench.check.Violation.Kind;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +22,9 @@ import java.util.Set;
  * <p>A record above a stopped replica's stored high watermark proves nothing about what was
  * committed, because a deposed leader keeps uncommitted records until it hears from the new leader.
  * Such a record only shows that a copy exists on some disk.
+ *
+ * <p>A missing record is not lost if it lies in a deleted prefix that retention explains, unless
+ * another record is known to have taken its offset.
  */
 final class ScanRules {
   private final Begun about;
@@ -29,12 +34,23 @@ final class ScanRules {
   private final List<String> remarks;
   private final Map<Integer, Scan> open = new HashMap<>();
   private final Set<String> disksRead = new HashSet<>();
+  private final List<Deletion> deletions = new ArrayList<>();
 
   /** The lowest end offset of any finished live scan, or -1 if there is none. */
   private long liveEnd = -1;
 
   private String liveSource = "";
   private long unavailable;
+
+  /** Retention explains why a live scan lacks the records below this offset. */
+  private long liveStart;
+
+  /** Retention explains why at least one scan, live or offline, lacks the records below this. */
+  private long anyStart;
+
+  private long expired;
+
+  private record Deletion(Scan scan, Deleted event) {}
 
   private static final class Scan {
     private final ScanBegun begun;
@@ -88,13 +104,24 @@ final class ScanRules {
   }
 
   void observe(Scanned scanned) throws IOException {
-    Scan scan = open.get(scanned.scan());
-    if (scan == null) {
-      throw new IOException("ill-formed history: scan " + scanned.scan() + " has not begun");
-    }
+    Scan scan = begun(scanned.scan());
     for (Observed record : scanned.records()) {
       observe(scan, record);
     }
+  }
+
+  void skip(Deleted deleted) throws IOException {
+    Scan scan = begun(deleted.scan());
+    scan.next = Math.max(scan.next, deleted.startOffset());
+    deletions.add(new Deletion(scan, deleted));
+  }
+
+  private Scan begun(int number) throws IOException {
+    Scan scan = open.get(number);
+    if (scan == null) {
+      throw new IOException("ill-formed history: scan " + number + " has not begun");
+    }
+    return scan;
   }
 
   private void observe(Scan scan, Observed record) {
@@ -138,7 +165,12 @@ final class ScanRules {
       remarks.add(scan.name() + " was not finished: the history ends before");
     }
     boolean allDisks = !about.replicas().isEmpty() && disksRead.containsAll(about.replicas());
+    deletions.forEach(this::judge);
     appends.forEach(AppendOutcome.COMMITTED, id -> judge(id, allDisks));
+    if (expired > 0) {
+      remarks.add(
+          "retention deleted " + expired + " acknowledged records before they were read back");
+    }
     if (unavailable > 0) {
       remarks.add(
           "no live scan was finished"
@@ -147,10 +179,37 @@ final class ScanRules {
     }
   }
 
+  private void judge(Deletion deletion) {
+    long start = deletion.event().startOffset();
+    long allowed = new DeletionRules(appends, placements).allowedStart(deletion.event());
+    if (allowed < start) {
+      violations.add(
+          Kind.HOLE,
+          () ->
+              deletion.scan().name()
+                  + " starts at offset "
+                  + start
+                  + ", though retention had to keep the records from offset "
+                  + allowed);
+    }
+    anyStart = Math.max(anyStart, allowed);
+    if (deletion.scan().isLive()) {
+      liveStart = Math.max(liveStart, allowed);
+    }
+  }
+
+  private boolean isExpired(long id, long start) {
+    long offset = appends.offset(id);
+    return offset >= 0 && offset < start && placements.at((int) offset) == id;
+  }
+
   private void judge(long id, boolean allDisks) {
     long offset = appends.offset(id);
     if (liveEnd >= 0) {
-      if (offset >= liveEnd || !appends.isMarked(id, Appends.SEEN_LIVE)) {
+      boolean isSeen = appends.isMarked(id, Appends.SEEN_LIVE);
+      if (!isSeen && offset < liveEnd && isExpired(id, liveStart)) {
+        expired++;
+      } else if (offset >= liveEnd || !isSeen) {
         violations.add(
             Kind.LOST,
             () ->
@@ -162,7 +221,7 @@ final class ScanRules {
                     + ", which ended at "
                     + liveEnd);
       }
-    } else if (allDisks && !appends.isMarked(id, Appends.ON_DISK)) {
+    } else if (allDisks && !appends.isMarked(id, Appends.ON_DISK) && !isExpired(id, anyStart)) {
       violations.add(
           Kind.LOST,
           () ->

@@ -14,7 +14,10 @@ public record Violation(Kind kind, String text) {
     DUPLICATED,
     /** Replicas or readers disagree about which record is at an offset. */
     DIVERGED,
-    /** An offset has no record, or is higher than the number of appends allows. */
+    /**
+     * An offset that retention must keep has no record, or an offset is higher than the number of
+     * appends allows.
+     */
     HOLE,
     /**
      * A record precedes one that was already known to be committed when it was sent, or precedes an

@@ -4,6 +4,7 @@ import io.rvi.api.Consistency;
 import io.rvi.api.ErrorCode;
 import io.rvi.bench.check.HistoryEvent.Append;
 import io.rvi.bench.check.HistoryEvent.Begun;
+import io.rvi.bench.check.HistoryEvent.Deleted;
 import io.rvi.bench.check.HistoryEvent.Observed;
 import io.rvi.bench.check.HistoryEvent.Read;
 import io.rvi.bench.check.HistoryEvent.ReadFailed;
@@ -98,6 +99,22 @@ final class Story {
   /** Adds a finished scan of a replica's directory. */
   Story disk(String replica, long highWatermark, String records) {
     return scan(ScanKind.OFFLINE, replica, highWatermark, records(records, 0), "");
+  }
+
+  /**
+   * Adds a finished scan of a log that starts at an offset, with records of 744 bytes.
+   *
+   * @param source "reader" for a live scan, or a replica
+   */
+  Story retained(String source, RetentionPolicy policy, long seenNs, long start, String records) {
+    List<Observed> all = records(records, start);
+    int scan = scans++;
+    ScanKind kind = source.equals("reader") ? ScanKind.LIVE : ScanKind.OFFLINE;
+    events.add(new ScanBegun(scan, kind, source, start + all.size(), seenNs));
+    events.add(new Deleted(scan, start, seenNs, policy, List.of(744)));
+    events.add(new Scanned(scan, all));
+    events.add(new ScanEnded(scan, ""));
+    return this;
   }
 
   Story diskDamaged(String replica, String records) {

@@ -4,6 +4,7 @@ import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
 import io.rvi.api.LogRecord;
 import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.AckedOffsets.Ack;
@@ -21,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares acknowledged records with what a cluster serves.
  *
- * <p>A record is lost only on evidence: its offset holds other bytes, or the log provably ends
- * before it. Failed reads prove nothing, and neither does a short answer from a stale leader.
+ * <p>A record is lost only on evidence: its offset holds other bytes, the log provably ends before
+ * it, or it was deleted against the retention policy. Failed reads prove nothing, and neither does
+ * a short answer from a stale leader.
  */
 final class ReadBack {
   private static final int READ_BYTES = 1 << 20;
@@ -129,7 +131,11 @@ final class ReadBack {
     long start = BoundedWait.result(log.startOffset(), patience, "asking for the log's start");
     if (offset < start) {
       int deleted = (int) acks.stream().takeWhile(ack -> ack.offset() < start).count();
-      expired += deleted;
+      if (mayDeleteBefore(log, start, acks.get(0))) {
+        expired += deleted;
+      } else {
+        lose(deleted, place(log, offset) + " was deleted, though retention had to keep more");
+      }
       return deleted;
     }
     if (endsBefore(log, offset)) {
@@ -137,6 +143,21 @@ final class ReadBack {
       return acks.size();
     }
     return 0;
+  }
+
+  /** Acknowledgements carry no time, so a limit on the age explains any deletion. */
+  private boolean mayDeleteBefore(ReplicatedLog log, long start, Ack sample)
+      throws TrialException, InterruptedException {
+    RetentionPolicy policy = CheckedLoad.retention(cluster).orElse(null);
+    if (policy == null || policy.ageMs() > 0) {
+      return true;
+    }
+    long end =
+        BoundedWait.result(
+            log.highWatermark(CheckedLoad.strongestRead(cluster)),
+            patience,
+            "asking for the log's end");
+    return policy.mayBeFilledBy(end - start, (end - start) * records.apply(sample.stamp()).length);
   }
 
   /** Without linearizable reads, only all replicas together can rule a record out. */

@@ -22,6 +22,7 @@ import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.internal.trial.AckedOffsets.Ack;
 import io.rvi.bench.internal.trial.LoadAudit.Extent;
 import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.stats.Mark;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Read-backs and repeated rounds, on in-memory backends. */
@@ -102,6 +104,23 @@ final class LoadAuditTest {
     assertThat(read(cluster, new Reads(log, 1, stale), 0, PATIENCE))
         .isEqualTo(new Records(0, 0, 1, 0, ""));
     assertThat(read(cluster, log, 1, PATIENCE).lost()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0B, 1", "1GiB, 1", "100B, 0"})
+  void shouldCallARecordLostThatRetentionHadToKeep(String retention, long lost) throws Exception {
+    Map<String, String> settings = Map.of("log.retention.bytes", retention);
+    Cluster cluster = lab.start(ClusterSpec.of("isr", 1, Topology.EMBEDDED).withSettings(settings));
+    LogClient client = cluster.connect("load", Map.of());
+    Topics.create(client, "t", 1);
+    ReplicatedLog log = client.open("t", 0);
+    log.append(new byte[1]).join();
+    log.append(new byte[1]).join();
+    Reads deleted = new Reads(log, 1, offset -> completedFuture(new Batch(offset, List.of(), 2)));
+
+    Records records = read(cluster, deleted, 0, PATIENCE);
+
+    assertThat(records).isEqualTo(new Records(0, lost, 1 - lost, 0, records.detail()));
   }
 
   @Test

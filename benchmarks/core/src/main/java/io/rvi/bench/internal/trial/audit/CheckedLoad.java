@@ -10,6 +10,7 @@ import io.rvi.bench.check.HistoryWriter;
 import io.rvi.bench.check.LogScan;
 import io.rvi.bench.check.RecordedProducer;
 import io.rvi.bench.check.RecordedReader;
+import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.experiment.internal.audit.Audits;
@@ -48,6 +49,7 @@ public final class CheckedLoad implements AutoCloseable {
 
   private final Cluster cluster;
   private final Schedule schedule;
+  private int recordBytesMax;
   private final List<Recorded> partitions = new ArrayList<>();
   private final long startEpochMs;
   private final HoldableClock clock = new HoldableClock();
@@ -81,6 +83,7 @@ public final class CheckedLoad implements AutoCloseable {
       throws IOException, InterruptedException {
     this.cluster = cluster;
     this.schedule = schedule;
+    this.recordBytesMax = recordBytes;
     try {
       plan =
           new OpenLoopPlan(
@@ -189,7 +192,8 @@ public final class CheckedLoad implements AutoCloseable {
     follower =
         FollowingReader.start(
             new RecordedReader(log, 0, partitions.get(0).history(), HistoryClock::nowNs),
-            strongestRead(cluster));
+            strongestRead(cluster),
+            retention(cluster).map(RetentionPolicy::keepsAll).orElse(true));
   }
 
   /** Sends nothing until {@link #release}, and stops the load's clock meanwhile. */
@@ -232,6 +236,7 @@ public final class CheckedLoad implements AutoCloseable {
   /** One more producer in the first partition's history. Close it before {@link #audit}. */
   public RecordedProducer probe(ReplicatedLog log, int recordBytes) {
     Recorded first = partitions.get(0);
+    recordBytesMax = Math.max(recordBytesMax, recordBytes);
     return new RecordedProducer(
         log, first.producers().size(), recordBytes, first.history(), HistoryClock::nowNs);
   }
@@ -254,7 +259,7 @@ public final class CheckedLoad implements AutoCloseable {
       throws InterruptedException {
     Recorded partition = partitions.get(index);
     partition.producers().forEach(RecordedProducer::close);
-    LogScan scan = new LogScan(partition.history(), HistoryClock::nowNs);
+    LogScan scan = scan(cluster, partition.history(), recordBytesMax);
     // A scan that stops early is in the history, and what it lacks counts as unavailable.
     String unused = scan.live(reader, name, strongestRead(cluster), READ_BACK_MAX);
     return scan;
@@ -287,6 +292,16 @@ public final class CheckedLoad implements AutoCloseable {
       partition.producers().forEach(RecordedProducer::close);
       partition.history().close();
     }
+  }
+
+  /** A scanner for a history of a cluster, whose records have at most the given size. */
+  public static LogScan scan(Cluster cluster, HistoryWriter history, int recordBytes) {
+    return new LogScan(history, HistoryClock::nowNs, retention(cluster), List.of(recordBytes));
+  }
+
+  /** What a cluster's replicas must keep; empty if its backend does not say. */
+  public static Optional<RetentionPolicy> retention(Cluster cluster) {
+    return RetentionPolicy.of(cluster.backend(), cluster.spec().settings());
   }
 
   /** The strongest read level that a cluster's backend offers. */

@@ -15,23 +15,27 @@ final class FollowingReader {
   private final Thread thread;
   private volatile boolean isStopped;
 
-  private FollowingReader(RecordedReader reader, Consistency level) {
-    thread = new Thread(() -> read(reader, level), "load-reader");
+  private FollowingReader(RecordedReader reader, Consistency level, boolean keepsAll) {
+    thread = new Thread(() -> read(reader, level, keepsAll), "load-reader");
     thread.setDaemon(true);
   }
 
-  static FollowingReader start(RecordedReader reader, Consistency level) {
-    FollowingReader following = new FollowingReader(reader, level);
+  /** Unless the log keeps all its records, the reader skips those that were deleted. */
+  static FollowingReader start(RecordedReader reader, Consistency level, boolean keepsAll) {
+    FollowingReader following = new FollowingReader(reader, level, keepsAll);
     following.thread.start();
     return following;
   }
 
-  private void read(RecordedReader reader, Consistency level) {
+  private void read(RecordedReader reader, Consistency level, boolean keepsAll) {
     long next = 0;
     while (!isStopped) {
       long dueNs = System.nanoTime() + READ_EVERY_NS;
       try {
-        next = reader.read(next, READ_BYTES, level).join().nextOffset();
+        next =
+            keepsAll
+                ? reader.read(next, READ_BYTES, level).join().nextOffset()
+                : reader.follow(next, READ_BYTES, level).join();
       } catch (CompletionException recorded) {
         // The failure is in the history. The next read requests the same records again.
       }

@@ -15,27 +15,36 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Counts one producer's lost records independently of the history and its checker. It compares the
- * sequence numbers that were acknowledged with those found in the payloads of the log.
+ * sequence numbers that were acknowledged with those found in the payloads of the log. A record
+ * below the log's start counts as found, because only the checker can judge a deletion.
  */
 public final class AckLedger {
 
   private static final int READ_BYTES = 1 << 18;
 
   private final Set<Long> acked = new ConcurrentSkipListSet<>();
+
+  /** The sequence number that was last acknowledged at each offset. */
+  private final NavigableMap<Long, Long> byOffset = new ConcurrentSkipListMap<>();
+
+  private final Set<Long> deleted = new TreeSet<>();
   private final Set<Long> served = new TreeSet<>();
   private final Set<Long> onDisks = new TreeSet<>();
   private boolean isServedToTheEnd;
 
   /** Records that the append with this sequence number was acknowledged. Thread-safe. */
-  void acknowledged(long sequence) {
+  void acknowledged(long sequence, long offset) {
     acked.add(sequence);
+    byOffset.put(offset, sequence);
   }
 
   /** The number of records acknowledged so far. */
@@ -53,17 +62,32 @@ public final class AckLedger {
       long untilNs = System.nanoTime() + patience.toNanos();
       long next = 0;
       while (next < end && System.nanoTime() < untilNs) {
-        Batch batch =
-            BoundedWait.result(
-                log.read(next, READ_BYTES, Consistency.COMMITTED), patience, "reading the log");
-        for (LogRecord record : batch.records()) {
-          Payload.decode(record.payload()).ifPresent(told -> served.add(told.sequence()));
-        }
-        next = batch.nextOffset();
+        next = readBatch(log, next, patience);
       }
       isServedToTheEnd = next >= end;
     } catch (TrialException notServed) {
       isServedToTheEnd = false;
+    }
+  }
+
+  /** Returns the offset at which to continue. */
+  private long readBatch(ReplicatedLog log, long next, Duration patience)
+      throws TrialException, InterruptedException {
+    try {
+      Batch batch =
+          BoundedWait.result(
+              log.read(next, READ_BYTES, Consistency.COMMITTED), patience, "reading the log");
+      for (LogRecord record : batch.records()) {
+        Payload.decode(record.payload()).ifPresent(told -> served.add(told.sequence()));
+      }
+      return batch.nextOffset();
+    } catch (TrialException e) {
+      long start = BoundedWait.result(log.startOffset(), patience, "asking for the log's start");
+      if (start <= next) {
+        throw e;
+      }
+      deleted.addAll(byOffset.subMap(next, start).values());
+      return start;
     }
   }
 
@@ -75,12 +99,15 @@ public final class AckLedger {
   long readDisk(OfflineLog log) throws IOException {
     Set<Long> here = held(log);
     onDisks.addAll(here);
+    if (!isServedToTheEnd) {
+      deleted.addAll(byOffset.headMap(log.startOffset()).values());
+    }
     return here.size();
   }
 
-  /** The acknowledged records that a log holds. */
+  /** The acknowledged records that a log holds, or held until retention deleted them. */
   Set<Long> held(OfflineLog log) throws IOException {
-    Set<Long> here = new TreeSet<>();
+    Set<Long> here = new TreeSet<>(byOffset.headMap(log.startOffset()).values());
     for (Optional<OfflineLog.Entry> e = log.next(); e.isPresent(); e = log.next()) {
       Payload.decode(e.get().payload()).ifPresent(told -> here.add(told.sequence()));
     }
@@ -94,13 +121,17 @@ public final class AckLedger {
    */
   long lost() {
     Set<Long> found = isServedToTheEnd ? served : onDisks;
-    return acked.stream().filter(sequence -> !found.contains(sequence)).count();
+    return retained().stream().filter(sequence -> !found.contains(sequence)).count();
   }
 
-  /** Writes a line for each acknowledged record. */
+  private List<Long> retained() {
+    return acked.stream().filter(sequence -> !deleted.contains(sequence)).toList();
+  }
+
+  /** Writes a line for each acknowledged record that retention has not deleted. */
   void write(Path file) throws IOException {
     List<String> lines = new ArrayList<>(List.of(AckFile.HEADER));
-    for (long sequence : acked) {
+    for (long sequence : retained()) {
       String inLog = isServedToTheEnd ? String.valueOf(served.contains(sequence)) : "";
       lines.add(sequence + "," + inLog + "," + onDisks.contains(sequence));
     }

@@ -28,6 +28,7 @@ import io.rvi.bench.internal.stored.plan.Scenarios;
 import io.rvi.bench.internal.trial.BoundedWait;
 import io.rvi.bench.internal.trial.Clusters;
 import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.internal.trial.audit.CheckedLoad;
 import io.rvi.bench.internal.trial.recovery.Recovery;
 import io.rvi.bench.internal.trial.recovery.RecoveryWatch;
 import io.rvi.bench.internal.trial.recovery.RetriedRequest;
@@ -133,7 +134,7 @@ final class DurabilityTrial {
       Topics.create(client, TOPIC, cell.replicas());
       requireLevel();
       seen = harm(client, history);
-      LogScan scan = new LogScan(history, HistoryClock::nowNs);
+      LogScan scan = CheckedLoad.scan(cluster, history, cell.recordBytes());
       readBack(scan, RestartProbe.forReads(event, cell, seen.resumption().outageMs() == null));
       readDisks(scan);
     }
@@ -281,7 +282,7 @@ final class DurabilityTrial {
         .append(HistoryClock.nowNs())
         .thenApply(
             appended -> {
-              count.acknowledged(sequence);
+              count.acknowledged(sequence, appended.offset());
               return appended;
             });
   }

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
  * of the log gets its own history file with a copy of the appends, so that it has its own verdict
  * and can be rechecked from that file alone.
  */
-record LossHistory(Cluster cluster, String topic, Path directory) {
+record LossHistory(Cluster cluster, String topic, Path directory, int recordBytes) {
   /** How long an append may take to be acknowledged, which may include an ISR change. */
   static final Duration ACK_MAX = Duration.ofSeconds(60);
 
@@ -41,7 +41,7 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
    *
    * @throws TrialException if one is not acknowledged
    */
-  void append(LogClient client, int records, int recordBytes)
+  void append(LogClient client, int records)
       throws IOException, TrialException, InterruptedException {
     try (HistoryWriter history = new HistoryWriter(appendsFile(), begun(cluster.nodes()));
         RecordedProducer producer =
@@ -74,7 +74,7 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
     Path file = directory.resolve(topic + "-" + name + ".history");
     try (HistoryWriter history = new HistoryWriter(file, begun(replicas))) {
       Audits.forEachAppend(appendsFile(), history::record);
-      LogScan scan = new LogScan(history, HistoryClock::nowNs);
+      LogScan scan = CheckedLoad.scan(cluster, history, recordBytes);
       for (NodeId replica : replicas) {
         try (OfflineData data = new OfflineData(cluster, replica);
             OfflineLog log = cluster.backend().readOffline(data.directory(), topic, 0)) {
@@ -102,7 +102,7 @@ record LossHistory(Cluster cluster, String topic, Path directory) {
       Audits.forEachAppend(appendsFile(), history::record);
       // A read failure is recorded in the history and appears in the verdict's remarks.
       String unused =
-          new LogScan(history, HistoryClock::nowNs)
+          CheckedLoad.scan(cluster, history, recordBytes)
               .live(client.open(topic, 0), "reader", CheckedLoad.strongestRead(cluster), patience);
     }
     return Checker.check(file);

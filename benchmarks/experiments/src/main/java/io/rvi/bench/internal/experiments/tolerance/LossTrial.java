@@ -89,8 +89,8 @@ public final class LossTrial {
     this.directory = directory;
     this.seed = seed;
     this.random = new Random(seed);
-    this.full = new LossHistory(cluster, FULL, directory);
-    this.least = new LossHistory(cluster, LEAST, directory);
+    this.full = new LossHistory(cluster, FULL, directory, cell.recordBytes());
+    this.least = new LossHistory(cluster, LEAST, directory, cell.recordBytes());
   }
 
   /**
@@ -115,7 +115,7 @@ public final class LossTrial {
       Topics.create(client, FULL, cell.replicas());
       Topics.create(client, LEAST, cell.replicas());
       LoadedCluster.awaitLevel(cluster, LEAST, "before the disk losses");
-      full.append(client, Loads.lossRecords(shape), cell.recordBytes());
+      full.append(client, Loads.lossRecords(shape));
       LoadedCluster.awaitLevel(cluster, FULL, "before the disk losses");
       ackSet =
           Clusters.leaderFirst(cluster, LEAST, random).subList(0, Predictions.smallestAckSet(cell));
@@ -123,7 +123,7 @@ public final class LossTrial {
       if (!cutOff.isEmpty()) {
         prove(Harm.kill(cluster, cutOff));
       }
-      least.append(client, Loads.lossRecords(shape), cell.recordBytes());
+      least.append(client, Loads.lossRecords(shape));
       killAckSet(ackSet);
     }
     return lose(ackSet, cutOff, revives);
@@ -138,12 +138,12 @@ public final class LossTrial {
    */
   LossFinding replaceDisks(LossFinding counted)
       throws TrialException, InterruptedException, StartException, IOException {
-    LossHistory history = new LossHistory(cluster, REPLACED, directory);
+    LossHistory history = new LossHistory(cluster, REPLACED, directory, cell.recordBytes());
     try (LogClient client = patientClient("loss")) {
       Topics.create(client, REPLACED, cell.replicas());
       Topics.create(client, PROBE, cell.replicas());
       LoadedCluster.awaitLevel(cluster, PROBE, "before the disk losses");
-      history.append(client, Loads.lossRecords(shape), cell.recordBytes());
+      history.append(client, Loads.lossRecords(shape));
       LoadedCluster.awaitLevel(cluster, REPLACED, "before the disk losses");
     }
     List<NodeId> lost =

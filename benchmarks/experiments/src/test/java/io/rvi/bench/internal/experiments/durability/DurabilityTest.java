@@ -343,8 +343,8 @@ class DurabilityTest {
   @Test
   void shouldCountAgainFromItsFileWhatIsNeitherServedNorOnADisk() throws IOException {
     AckLedger count = new AckLedger();
-    count.acknowledged(0);
-    count.acknowledged(1);
+    count.acknowledged(0, 0);
+    count.acknowledged(1, 1);
     Path file = directory.resolve("acked.csv");
 
     count.write(file);
