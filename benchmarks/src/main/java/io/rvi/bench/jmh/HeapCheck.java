@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
-/** Warns of benchmarks that would exhaust the heap of a backend that never truncates its log. */
+/** Warns of benchmarks whose logs would exhaust the heap of a node. */
 final class HeapCheck {
   private HeapCheck() {}
 

@@ -27,7 +27,11 @@ final class WorkDirectoryTest {
   void shouldRefuseMoreDataThanFits() {
     SmallRun.of(
             "doctor", temp, "replicas=3", "recordBytes=1MiB", "ratePerSecond=1000", "duration=1h")
-        .expect(ExitCode.MACHINE, "UNFIT  disk", "MiB free, at least 10803016 MiB needed");
+        .expect(
+            ExitCode.MACHINE,
+            "UNFIT  disk",
+            "MiB free, at least 10803016 MiB needed",
+            "log.retention.bytes");
   }
 
   @ParameterizedTest

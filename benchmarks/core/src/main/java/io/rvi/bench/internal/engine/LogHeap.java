@@ -6,7 +6,7 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import java.util.Locale;
 
-/** Estimates the heap that a load takes from a backend that never truncates its log. */
+/** Estimates the heap that a load takes from a backend that keeps an index of its log there. */
 public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings settings) {
   /** About what a client sends to a partition on two cores. Higher rates make batches larger. */
   public static final double BATCHES_PER_SECOND_MAX = 1_000;
@@ -23,13 +23,15 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
   public String warning(String remedy) {
     return String.format(
         Locale.ROOT,
-        "%s would exhaust the heap: it keeps up to %d bytes for each log entry and never truncates"
-            + " its log, so about %,d entries need %s of %d MiB; %s, or lower %s",
+        "%s would exhaust the heap: it keeps up to %d bytes for each log entry, and %s, so about"
+            + " %,d entries need %s of %d MiB; %s%s, or lower %s",
         load.backend(),
         bytesPerEntry(),
+        log().cause(),
         Math.round(entries()),
         load.isEmbedded() ? "a heap in this JVM" : "a nodeHeap",
         (long) Math.ceil(bytes() / (1 << 20)),
+        log().remedy(),
         remedy,
         load.keys());
   }
@@ -39,13 +41,13 @@ public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings setting
     double batchesMax = BATCHES_PER_SECOND_MAX * layout.producers() * layout.partitions();
     int batchBytes = settings.get(CommonSettings.BATCH_BYTES);
     int recordsPerBatchMax = Math.max(1, batchBytes / load.cells().get(0).recordBytes());
-    double perReplica = 0;
-    for (PlannedLoad.Phase phase : load.phases()) {
-      double rate = phase.ratePerSecond();
-      perReplica +=
-          phase.seconds() * Math.max(Math.min(rate, batchesMax), rate / recordsPerBatchMax);
-    }
+    double perReplica =
+        log().peak(rate -> Math.max(Math.min(rate, batchesMax), rate / recordsPerBatchMax));
     return perReplica * (load.isEmbedded() ? load.replicas() : load.cells().size());
+  }
+
+  private RetainedLog log() {
+    return new RetainedLog(load, layout.partitions(), settings);
   }
 
   private int bytesPerEntry() {

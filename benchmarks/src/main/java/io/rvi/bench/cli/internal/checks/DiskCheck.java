@@ -1,6 +1,7 @@
 package io.rvi.bench.cli.internal.checks;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Grade;
 import io.rvi.bench.cli.internal.checks.PreflightChecks.Result;
 import io.rvi.bench.config.RunConfig;
@@ -9,6 +10,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.result.BundleWriter;
@@ -17,9 +19,9 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +91,11 @@ final class DiskCheck {
       return result(
           Grade.UNFIT,
           text
-              + "; set -P work=DIR to a larger disk, or lower "
+              + "; "
+              + (holdsData && hasRetention()
+                  ? "limit the logs with " + RetentionPolicy.BYTES_KEY + ", "
+                  : "")
+              + "set -P work=DIR to a larger disk, or lower "
               + (hasHighRate() ? "highRatePerSecond, " : "")
               + "ratePerSecond, duration or recordBytes");
     }
@@ -102,6 +108,14 @@ final class DiskCheck {
       return result(flushes ? Grade.POOR : Grade.FINE, text + "; in memory: fsync costs nothing");
     }
     return result(Grade.FINE, text);
+  }
+
+  private boolean hasRetention() {
+    return config.grid().backends().stream().anyMatch(backend -> retention(backend).isPresent());
+  }
+
+  private Optional<RetentionPolicy> retention(String backend) {
+    return RetentionPolicy.of(Lab.backend(backend), config.settingsOf(backend).given());
   }
 
   private boolean hasHighRate() {
@@ -118,14 +132,15 @@ final class DiskCheck {
   private double replicaBytes(Plan plan, Cell cell) {
     Shape shape = plan.shape();
     long millis = shape.warmUp().plus(shape.measured()).toMillis();
-    if (value(cell.backend(), "log.retention.ms") instanceof Duration age && age.toMillis() > 0) {
-      millis = Math.min(millis, age.toMillis());
+    RetentionPolicy policy = retention(cell.backend()).orElse(new RetentionPolicy(0, 0));
+    if (policy.ageMs() > 0) {
+      millis = Math.min(millis, policy.ageMs());
     }
     // Retention may delete the records of a lower rate, so the highest one gives a lower bound.
     double rate = Collections.max(LoadLevel.of(plan)).shape(plan).ratePerSecond();
     double bytes = rate * millis / 1e3 * cell.recordBytes();
-    return value(cell.backend(), "log.retention.bytes") instanceof Number max && max.longValue() > 0
-        ? Math.min(bytes, max.doubleValue())
+    return policy.bytes() > 0
+        ? Math.min(bytes, (double) policy.bytes() * Layouts.of(shape).partitions())
         : bytes;
   }
 

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.engine.LogHeap;
 import io.rvi.bench.internal.engine.PlannedLoad;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.engine.RetainedLog;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.Pairing;
@@ -27,9 +28,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns of fixed-rate loads that would exhaust the heap or the disk of a backend that never
- * truncates its log. It only warns, because batching and warm-ups depend on the machine, and a rate
- * sweep may stop early.
+ * Warns of fixed-rate loads that would exhaust the heap or the disk of a backend that keeps an
+ * index of its log in the heap. It only warns, because batching and warm-ups depend on the machine,
+ * and a rate sweep may stop early.
  */
 public record LogGrowthCheck(PlannedRun run) {
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
@@ -69,19 +70,21 @@ public record LogGrowthCheck(PlannedRun run) {
   Optional<Result> disk(long freeBytes) {
     return loads()
         .filter(load -> diskNeeded(load) > freeBytes)
-        .max(Comparator.comparingDouble(LogGrowthCheck::diskNeeded))
+        .max(Comparator.comparingDouble(this::diskNeeded))
         .map(
             load ->
                 warning(
                     String.format(
                         Locale.ROOT,
-                        "%s would fill the disk: it never truncates its log, so its replicas need about"
-                            + " %d MiB, and %s has %d MiB free; set -P work=DIR to a larger disk, or"
+                        "%s would fill the disk: %s, so its replicas need about"
+                            + " %d MiB, and %s has %d MiB free; %sset -P work=DIR to a larger disk, or"
                             + " lower recordBytes, %s",
                         load.backend(),
+                        log(load).cause(),
                         mebibytes(diskNeeded(load)),
                         run.config().work(),
                         freeBytes >> 20,
+                        log(load).remedy(),
                         load.keys())));
   }
 
@@ -118,10 +121,13 @@ public record LogGrowthCheck(PlannedRun run) {
         LOAD_KEYS);
   }
 
-  private static double diskNeeded(PlannedLoad load) {
-    double records =
-        load.phases().stream().mapToDouble(phase -> phase.ratePerSecond() * phase.seconds()).sum();
-    return records * load.cells().get(0).recordBytes() * load.replicas();
+  private double diskNeeded(PlannedLoad load) {
+    return log(load).peak(rate -> rate) * load.cells().get(0).recordBytes() * load.replicas();
+  }
+
+  private RetainedLog log(PlannedLoad load) {
+    return new RetainedLog(
+        load, Layouts.of(run.plan().shape()).partitions(), run.config().settingsOf(load.backend()));
   }
 
   private static long mebibytes(double bytes) {

@@ -1,0 +1,62 @@
+package io.rvi.bench.internal.engine;
+
+import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.bench.internal.engine.PlannedLoad.Phase;
+import io.rvi.bench.lab.Lab;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Settings;
+import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
+
+/** Estimates how much of a load one replica of a topic holds at once. */
+public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
+  /** Only whole segments are deleted. Those of a Raft node add up to this at the default heap. */
+  private static final double SEGMENT_BYTES = 16 << 20;
+
+  /**
+   * The most that the replica holds of some quantity, such as records or log entries.
+   *
+   * @param perSecond how much of it a rate of appends adds each second
+   */
+  public double peak(DoubleUnaryOperator perSecond) {
+    double all = 0;
+    double retained = 0;
+    for (Phase phase : load.phases()) {
+      double growth = perSecond.applyAsDouble(phase.ratePerSecond());
+      all += growth * phase.seconds();
+      retained = Math.max(retained, growth * retainedSeconds(phase.ratePerSecond()));
+    }
+    return Math.min(all, retained);
+  }
+
+  private double retainedSeconds(double ratePerSecond) {
+    RetentionPolicy policy = policy().orElse(new RetentionPolicy(0, 0));
+    double bytesPerSecond = ratePerSecond * load.cells().get(0).recordBytes();
+    double seconds = policy.ageMs() > 0 ? policy.ageMs() / 1e3 : Double.POSITIVE_INFINITY;
+    if (policy.bytes() > 0) {
+      // The size limit spares the records that a producer may still retry.
+      double retried = 2 * settings.get(CommonSettings.REQUEST_DEADLINE).toMillis() / 1e3;
+      double filling = (double) policy.bytes() * partitions / bytesPerSecond;
+      seconds = Math.min(seconds, Math.max(retried, filling));
+    }
+    return seconds + SEGMENT_BYTES / bytesPerSecond;
+  }
+
+  /** Why the log grows so large, as a clause. */
+  public String cause() {
+    return policy()
+        .map(one -> one.keepsAll() ? "it has no retention limit" : "its retention keeps too much")
+        .orElse("it never truncates its log");
+  }
+
+  /** The remedy that retention offers, to put before others; empty if the backend has none. */
+  public String remedy() {
+    return policy()
+        .map(one -> (one.bytes() == 0 ? "set " : "lower ") + RetentionPolicy.BYTES_KEY + ", ")
+        .orElse("");
+  }
+
+  private Optional<RetentionPolicy> policy() {
+    return RetentionPolicy.of(Lab.backend(load.backend()), settings.given());
+  }
+}
