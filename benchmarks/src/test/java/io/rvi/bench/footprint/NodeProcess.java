@@ -3,15 +3,19 @@ package io.rvi.bench.footprint;
 import io.rvi.api.NodeId;
 import io.rvi.bench.lab.Cluster;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The kernel's view of a node's process. Linux only. */
+/** A node's process, seen from outside. Linux only. */
 record NodeProcess(long pid) {
   private static final String RESIDENT = "VmRSS:";
+  private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
   /** The process of a running node. */
   static NodeProcess of(Cluster cluster, NodeId node) {
@@ -31,6 +35,24 @@ record NodeProcess(long pid) {
       }
     }
     throw new IOException("the kernel does not say how much memory process " + pid + " holds");
+  }
+
+  /** Has its JVM collect all garbage, and returns the size of the objects that remain. */
+  long liveHeapBytes() throws IOException, InterruptedException {
+    Process jcmd =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                Long.toString(pid),
+                "GC.class_histogram")
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    Matcher total = HISTOGRAM_TOTAL.matcher(output);
+    if (jcmd.waitFor() != 0 || !total.find()) {
+      throw new IOException("jcmd did not measure the heap of process " + pid + ": " + output);
+    }
+    return Long.parseLong(total.group(1));
   }
 
   /** How many sockets it has open. */

@@ -1,0 +1,93 @@
+package io.rvi.bench.footprint;
+
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.check.internal.Payloads;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Waits;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The time from starting a killed node to its first acknowledgement, under retention, after some
+ * records of 1 KiB and again after ten times as many.
+ *
+ * <p>Arguments: {@code DIRECTORY RECORDS RETENTION BACKEND[,key=value]...}, such as {@code
+ * restart.tmp 300000 64MiB isr raft}. The first count should exceed the retention and a segment.
+ */
+final class RetainedRestartBench {
+  private static final Payloads RECORDS = new Payloads(1_024, 1);
+  private static final int IN_FLIGHT = 2_048;
+  private static final int RESTARTS = 5;
+  private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+  /** The size limit spares records for twice the deadline, and is then applied on a timer. */
+  private static final Duration SETTLING = DEADLINE.multipliedBy(2).plusSeconds(3);
+
+  private RetainedRestartBench() {}
+
+  public static void main(String[] args) throws Exception {
+    if (args.length < 4) {
+      throw new IllegalArgumentException(
+          "expected DIRECTORY RECORDS RETENTION BACKEND[,key=value]...");
+    }
+    long records = Long.parseLong(args[1]);
+    Map<String, String> settings = Map.of("request.deadline", DEADLINE.toSeconds() + "s");
+    for (String name : List.of(args).subList(3, args.length)) {
+      try (Lab lab = Lab.open(Path.of(args[0]))) {
+        RetainingCluster under = RetainingCluster.start(lab, name, 1, args[2], settings);
+        double few = measure(under, 0, records);
+        double many = measure(under, records, 10 * records);
+        System.out.printf(
+            Locale.ROOT, "%s: ten times the records take %.2f times as long%n", name, many / few);
+      }
+    }
+  }
+
+  /** Fills the log up to a count, and returns the median restart time in seconds. */
+  private static double measure(RetainingCluster under, long written, long count) throws Exception {
+    fill(under.log(), count - written);
+    Waits.pace(System.nanoTime() + SETTLING.toNanos());
+    long start = under.log().startOffset().get();
+    long diskBytes = under.diskBytes();
+    NodeId node = under.cluster().nodes().get(0);
+    double[] seconds = new double[RESTARTS];
+    for (int i = 0; i < RESTARTS; i++) {
+      under.cluster().kill(node);
+      long startNs = System.nanoTime();
+      under.cluster().start(node);
+      under.log().append(RECORDS.stamped(i)).get();
+      seconds[i] = (System.nanoTime() - startNs) / 1e9;
+    }
+    Arrays.sort(seconds);
+    System.out.printf(
+        Locale.ROOT,
+        "%s: %,d records written, %,d deleted, %d MiB on disk: restarts in %.2f s (%.2f to %.2f)%n",
+        under.name(),
+        count,
+        start,
+        diskBytes >> 20,
+        seconds[RESTARTS / 2],
+        seconds[0],
+        seconds[RESTARTS - 1]);
+    return seconds[RESTARTS / 2];
+  }
+
+  private static void fill(ReplicatedLog log, long records) {
+    Deque<CompletableFuture<?>> inFlight = new ArrayDeque<>();
+    for (long index = 0; index < records; index++) {
+      if (inFlight.size() == IN_FLIGHT) {
+        inFlight.remove().join();
+      }
+      inFlight.add(log.append(RECORDS.stamped(index)));
+    }
+    inFlight.forEach(CompletableFuture::join);
+  }
+}

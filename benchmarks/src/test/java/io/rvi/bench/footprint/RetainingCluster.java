@@ -1,0 +1,82 @@
+package io.rvi.bench.footprint;
+
+import io.rvi.api.NodeId;
+import io.rvi.api.ReplicatedLog;
+import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.bench.internal.trial.Topics;
+import io.rvi.bench.lab.Cluster;
+import io.rvi.bench.lab.ClusterSpec;
+import io.rvi.bench.lab.JvmSpec;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.Topology;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Node processes with the default heap, a size limit on their logs, and one partition. */
+record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
+  private static final String TOPIC = "retained";
+
+  /**
+   * Starts a cluster, which ends with the lab.
+   *
+   * @param name {@code BACKEND[,key=value]...}; its settings win over {@code defaults}
+   */
+  static RetainingCluster start(
+      Lab lab, String name, int nodes, String retention, Map<String, String> defaults)
+      throws Exception {
+    String[] words = name.split(",", -1);
+    Map<String, String> settings = new HashMap<>(defaults);
+    settings.put("flush", "none");
+    settings.put(RetentionPolicy.BYTES_KEY, retention);
+    for (String word : List.of(words).subList(1, words.length)) {
+      String[] parts = word.split("=", 2);
+      if (parts.length < 2) {
+        throw new IllegalArgumentException(name + ": \"" + word + "\" is not key=value");
+      }
+      settings.put(parts[0], parts[1]);
+    }
+    List<String> flags = new ArrayList<>(JvmSpec.DEFAULT.flags());
+    // Otherwise most full collections leave up to 5 % of the old generation as filler objects.
+    flags.add("-XX:MarkSweepAlwaysCompactCount=1");
+    Cluster cluster =
+        lab.start(
+            ClusterSpec.of(words[0], nodes, Topology.PROCESSES)
+                .withSettings(settings)
+                .withJvm(new JvmSpec(JvmSpec.DEFAULT.heapMiB(), flags)));
+    var client = cluster.connect("producer", Map.of());
+    Topics.create(client, TOPIC, nodes);
+    ReplicatedLog log = client.open(TOPIC, 0);
+    log.append(new byte[1]).get(); // The client has now found the leader.
+    return new RetainingCluster(name, cluster, log);
+  }
+
+  /** The size of the largest data directory. */
+  long diskBytes() {
+    long most = 0;
+    for (NodeId node : cluster.nodes()) {
+      most = Math.max(most, size(cluster.dataDir(node).toFile()));
+    }
+    return most;
+  }
+
+  /** Unlike {@code Files.walk}, this tolerates files that are deleted meanwhile. */
+  private static long size(File file) {
+    File[] children = file.listFiles();
+    return children == null
+        ? file.length()
+        : Arrays.stream(children).mapToLong(RetainingCluster::size).sum();
+  }
+
+  /** The live heap of the fullest node. Each node pauses for a full collection. */
+  long liveHeapBytes() throws Exception {
+    long most = 0;
+    for (NodeId node : cluster.nodes()) {
+      most = Math.max(most, NodeProcess.of(cluster, node).liveHeapBytes());
+    }
+    return most;
+  }
+}
