@@ -43,7 +43,12 @@ abstract class ContractPart {
 
   /** Starts a cluster for the current test only. */
   final ContractCluster cluster(int nodes) throws StartException {
-    ContractCluster cluster = clusters().create(nodes, Map.of());
+    return cluster(nodes, Map.of());
+  }
+
+  /** Like {@link #cluster(int)}, with settings that override the factory's own. */
+  final ContractCluster cluster(int nodes, Map<String, String> overrides) throws StartException {
+    ContractCluster cluster = clusters().create(nodes, overrides);
     own.add(cluster);
     return cluster;
   }

@@ -95,6 +95,14 @@ public abstract class LogContract {
   }
 
   @Nested
+  final class Retention extends RetentionContract {
+    @Override
+    ContractClusters clusters() {
+      return LogContract.this.clusters();
+    }
+  }
+
+  @Nested
   final class Offline extends OfflineContract {
     @Override
     ContractClusters clusters() {

@@ -14,6 +14,7 @@ import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
+import io.rvi.spi.internal.RetentionLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,20 +104,10 @@ public final class IsrSettings {
           value -> value < 1 << 10 || value > 1 << 30 ? "must be 1KiB to 1GiB" : "");
 
   /** {@code log.retention.bytes}. */
-  public static final Setting<Long> RETENTION_BYTES =
-      Setting.of(
-          "log.retention.bytes",
-          limit(SettingType.LARGE_BYTES, "B"),
-          "0B",
-          "Log size to retain per replica when deleting old segments; -1 or 0B means no limit.");
+  public static final Setting<Long> RETENTION_BYTES = RetentionLimits.BYTES;
 
   /** {@code log.retention.ms}. */
-  public static final Setting<Duration> RETENTION_MS =
-      Setting.of(
-          "log.retention.ms",
-          limit(SettingType.DURATION, "ms"),
-          "0ms",
-          "Age after which old segments are deleted; -1 or 0ms means no limit.");
+  public static final Setting<Duration> RETENTION_MS = RetentionLimits.AGE;
 
   /** {@code truncation}. */
   public static final Setting<TruncationStrategy> TRUNCATION =
@@ -175,19 +166,6 @@ public final class IsrSettings {
   private static final int INDEX_INTERVAL_BYTES = 4 << 10;
 
   private IsrSettings() {}
-
-  /** Also reads Kafka's spellings, except a bare 0: that retains nothing there, not everything. */
-  private static <T> SettingType<T> limit(SettingType<T> type, String unit) {
-    return new SettingType<>(
-        "-1 (no limit), a positive number or " + type.expected(),
-        text -> {
-          if (text.matches("[-+0.]+")) {
-            throw new IllegalArgumentException(text);
-          }
-          return type.parse(text.equals("-1") ? "0" : text.replaceFirst("\\d$", "$0" + unit));
-        },
-        type.writer());
-  }
 
   private static Setting<Duration> derivable(String key, String meaning) {
     return new Setting<>(
@@ -280,23 +258,9 @@ public final class IsrSettings {
 
   /** Retains the batches that producers may still retry, because duplicate detection needs them. */
   private static Retention retention(Settings settings) {
-    long bytes = settings.get(RETENTION_BYTES);
-    long ageMs = millis(settings.get(RETENTION_MS));
-    if (bytes == 0 && ageMs == 0) {
-      return Retention.ALL;
-    }
-
-    long repeatedMs = 2 * settings.get(CommonSettings.REQUEST_DEADLINE).toMillis();
-    if (ageMs > 0 && ageMs < repeatedMs) {
-      throw new SettingException(
-          RETENTION_MS.key(),
-          ageMs
-              + "ms is less than twice request.deadline, "
-              + repeatedMs
-              + "ms: producers could still retry deleted batches");
-    }
-    return new Retention(
-        bytes == 0 ? Long.MAX_VALUE : bytes, ageMs == 0 ? Long.MAX_VALUE : ageMs, repeatedMs);
+    return RetentionLimits.of(settings)
+        .map(limits -> new Retention(limits.bytesMax(), limits.ageMsMax(), limits.ageMsMin()))
+        .orElse(Retention.ALL);
   }
 
   /**

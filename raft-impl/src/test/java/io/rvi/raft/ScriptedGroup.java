@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,6 +32,9 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -227,6 +231,45 @@ final class ScriptedGroup implements AutoCloseable {
         : RaftServerProtocolServiceGrpc.newBlockingStub(channel(voter))
             .withDeadlineAfter(30, TimeUnit.SECONDS)
             .requestVote(request);
+  }
+
+  /** Sends a snapshot as node 3. Yields the result, or empty if the request fails. */
+  Optional<InstallSnapshotResult> install(int node, InstallSnapshotRequestProto request) {
+    InstallSnapshotRequestProto built =
+        request.toBuilder().setServerRequest(header(3, node)).build();
+    CompletableFuture<Optional<InstallSnapshotResult>> result = new CompletableFuture<>();
+    if (transport == Transport.TCP) {
+      connect(node)
+          .call(
+              Frame.Kind.SNAPSHOT,
+              built,
+              null,
+              (reply, failure) ->
+                  result.complete(
+                      reply instanceof InstallSnapshotReplyProto answer
+                          ? Optional.of(answer.getResult())
+                          : Optional.empty()));
+    } else {
+      StreamObserver<InstallSnapshotReplyProto> replies =
+          new StreamObserver<>() {
+            @Override
+            public void onNext(InstallSnapshotReplyProto reply) {
+              result.complete(Optional.of(reply.getResult()));
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+              onCompleted();
+            }
+
+            @Override
+            public void onCompleted() {
+              result.complete(Optional.empty());
+            }
+          };
+      RaftServerProtocolServiceGrpc.newStub(channel(node)).installSnapshot(replies).onNext(built);
+    }
+    return result.orTimeout(30, TimeUnit.SECONDS).join();
   }
 
   /** What a vote request throws if it gets no reply. */

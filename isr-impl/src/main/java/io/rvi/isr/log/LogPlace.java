@@ -15,6 +15,8 @@ import java.util.concurrent.Executor;
  */
 public record LogPlace(
     Disk disk, Path directory, LogSettings settings, Executor owner, Executor pool) {
+  private static final String FULL_DISK =
+      "; if the disk fills up, log.retention.bytes limits the size of each log";
 
   /** Wraps an I/O error of an operation on this log, unless it already is a {@link LogFailure}. */
   LogFailure failure(String what, IOException cause) {
@@ -22,7 +24,7 @@ public record LogPlace(
         ? already
         : new LogFailure(
             LogFailure.Kind.DISK,
-            "cannot " + what + " the log in " + directory + ": " + cause,
+            "cannot " + what + " the log in " + directory + ": " + cause + FULL_DISK,
             cause);
   }
 }

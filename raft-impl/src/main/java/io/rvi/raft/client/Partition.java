@@ -72,6 +72,18 @@ final class Partition implements ReplicatedLog {
         reply -> batch(fromOffset, reply));
   }
 
+  /** The refusal of a read gives the start offset, and a node of any release sends one. */
+  @Override
+  public CompletableFuture<Long> startOffset() {
+    return ask(
+        "start offset of " + name(),
+        new Query.Read(-1, 1),
+        Consistency.COMMITTED,
+        ReadReply::parse,
+        ReadReply::highWatermark,
+        ReadReply::startOffset);
+  }
+
   @Override
   public CompletableFuture<Long> highWatermark(Consistency consistency) {
     return ask(
@@ -141,7 +153,7 @@ final class Partition implements ReplicatedLog {
       case OUT_OF_RANGE ->
           throw new RequestFailedException(
               ErrorCode.OFFSET_OUT_OF_RANGE,
-              rangeText(fromOffset, "0 to " + reply.highWatermark()));
+              rangeText(fromOffset, reply.startOffset() + " to " + reply.highWatermark()));
       case FAILED ->
           throw new RequestFailedException(
               ErrorCode.STORAGE, name() + ": the leader can't read its log: " + reply.complaint());

@@ -8,6 +8,7 @@ import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
+import io.rvi.spi.internal.RetentionLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -247,6 +248,8 @@ public final class RaftSettings {
   /** Returns all settings, without duplicates. */
   public static List<Setting<?>> all() {
     List<Setting<?>> all = new ArrayList<>(CommonSettings.all());
+    all.add(RetentionLimits.BYTES);
+    all.add(RetentionLimits.AGE);
     all.addAll(DERIVED);
     all.addAll(PLAIN);
     return List.copyOf(all);

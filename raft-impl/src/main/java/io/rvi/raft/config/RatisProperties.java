@@ -11,6 +11,7 @@ import io.rvi.spi.Endpoint;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.Settings;
+import io.rvi.spi.internal.RetentionLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,10 @@ public final class RatisProperties {
     requireRoom(properties, RaftSettings.MESSAGE_BYTES_MAX, MIB);
     putTimeouts(properties, settings, nodes);
     putFlush(properties, settings);
+    if (RetentionLimits.of(settings).isPresent()) {
+      // By default, Ratis ignores a purge of fewer than 1,024 entries.
+      RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
+    }
     int window = CommonSettings.replicationWindow(settings, RaftSettings.APPENDS_IN_FLIGHT);
     put(properties, RaftSettings.APPENDS_IN_FLIGHT, window);
     RaftServerConfigKeys.Log.setCorruptionPolicy(

@@ -8,14 +8,14 @@ import java.util.Arrays;
  * <p>The index stores runs of consecutive log entries that hold the same number of records, so a
  * steady stream of appends needs one run. In the worst case, where every batch differs in size from
  * the previous one or other entries separate them, it takes 24 bytes per entry. It is rebuilt from
- * the log at startup.
+ * the log at startup, and covers only the records that the log retains.
  *
- * <p>Safe for one writer and several readers.
+ * <p>Thread-safe.
  */
 final class OffsetIndex {
   private static final int RUNS_AT_FIRST = 16;
 
-  /** The offset of each run's first record, ascending from 0. */
+  /** The offset of each run's first record, in ascending order. */
   private long[] offsets = new long[RUNS_AT_FIRST];
 
   /** The log index of each run's first entry, in ascending order. */
@@ -26,6 +26,9 @@ final class OffsetIndex {
 
   /** Invariant: {@code 0 <= runs <= offsets.length}. */
   private int runs;
+
+  /** The offset of the first retained record. Invariant: {@code start <= end}. */
+  private long start;
 
   /** The offset after the last record. It starts at 0 and never decreases. */
   private long end;
@@ -61,6 +64,29 @@ final class OffsetIndex {
     return first;
   }
 
+  /**
+   * Forgets the records before an offset at which an entry begins. If the offset is beyond the end,
+   * the index continues there.
+   */
+  synchronized void startAt(long offset) {
+    if (offset <= start) {
+      return;
+    }
+    int gone = offset >= end ? runs : runOf(offset);
+    runs -= gone;
+    int room = gone + Math.max(RUNS_AT_FIRST, runs + runs / 2);
+    offsets = Arrays.copyOfRange(offsets, gone, room);
+    indexes = Arrays.copyOfRange(indexes, gone, room);
+    counts = Arrays.copyOfRange(counts, gone, room);
+    start = offset;
+    end = Math.max(end, offset);
+  }
+
+  /** The offset of the first retained record. */
+  synchronized long start() {
+    return start;
+  }
+
   /** The offset after the last record. */
   synchronized long end() {
     return end;
@@ -69,14 +95,13 @@ final class OffsetIndex {
   /**
    * Finds the entry that holds a record.
    *
-   * @param offset at least 0 and less than {@link #end}
+   * @param offset at least {@link #start} and less than {@link #end}
    */
   synchronized Location locate(long offset) {
-    if (offset < 0 || offset >= end) {
-      throw new IllegalArgumentException("offset " + offset + " is not in 0 to " + end);
+    if (offset < start || offset >= end) {
+      throw new IllegalArgumentException("offset " + offset + " is not in " + start + " to " + end);
     }
-    int found = Arrays.binarySearch(offsets, 0, runs, offset);
-    int run = found >= 0 ? found : -found - 2;
+    int run = runOf(offset);
     long entry = (offset - offsets[run]) / counts[run];
     return new Location(indexes[run] + entry, offsets[run] + entry * counts[run], counts[run]);
   }
@@ -84,6 +109,11 @@ final class OffsetIndex {
   /** The number of runs, for tests and reports. */
   synchronized int runs() {
     return runs;
+  }
+
+  private int runOf(long offset) {
+    int found = Arrays.binarySearch(offsets, 0, runs, offset);
+    return found >= 0 ? found : -found - 2;
   }
 
   private boolean continuesLastRun(long index, int count) {

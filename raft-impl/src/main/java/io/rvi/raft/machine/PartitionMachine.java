@@ -1,5 +1,8 @@
 package io.rvi.raft.machine;
 
+import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.tuning.UnsyncedWrites;
 import io.rvi.raft.tuning.VoteFile;
 import io.rvi.raft.wire.AppendRequest;
@@ -7,6 +10,8 @@ import io.rvi.raft.wire.Query;
 import io.rvi.raft.wire.ReadReply;
 import io.rvi.raft.wire.ReplicaStatus;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,17 +21,20 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A partition's state machine, which assigns offsets to the records of applied batches.
  *
- * <p>The Raft log is its only store, so Ratis replays the log from the first entry at startup.
- * Ratis applies entries on one thread and runs queries on others.
+ * <p>The Raft log is its only store, so at startup Ratis replays all entries after the {@link
+ * Snapshot}, if there is one. Ratis applies entries on one thread and runs queries on others.
  *
  * <p>A query reports errors in its answer instead of failing. Ratis returns only a {@code
  * StateMachineException} as a normal reply. On gRPC, any other failure closes the whole stream,
@@ -38,7 +46,9 @@ public final class PartitionMachine extends BaseStateMachine {
   private final RecordReader reader = new RecordReader(records.index());
   private final UnappliedRecords unapplied = new UnappliedRecords();
   private final FailedTransfers failedTransfers = new FailedTransfers();
+  private final SnapshotStore snapshots = new SnapshotStore();
   private volatile @Nullable UnsyncedWrites unsynced;
+  private volatile LifeCycle.State state = LifeCycle.State.RUNNING;
 
   /**
    * Creates an empty partition.
@@ -55,6 +65,69 @@ public final class PartitionMachine extends BaseStateMachine {
     super.initialize(server, group, storage);
     VoteFile.install(storage, failure -> host.logFailed(group, failure));
     unsynced = UnsyncedWrites.applyTo(server.getProperties()) ? new UnsyncedWrites() : null;
+    snapshots.init(storage);
+    snapshots.latest().ifPresent(this::restore);
+  }
+
+  @Override
+  public StateMachineStorage getStateMachineStorage() {
+    return snapshots;
+  }
+
+  /**
+   * Replaces the oldest segments with a snapshot, and has Ratis delete them. Blocks on the disk.
+   *
+   * @param expired closed and applied segments, the first of which follows the present snapshot
+   */
+  public void purge(List<SegmentFile> expired, RaftLog log) throws IOException {
+    SnapshotBuilder builder = new SnapshotBuilder(snapshots.latest());
+    try {
+      for (SegmentFile segment : expired) {
+        builder.add(segment);
+      }
+    } catch (IOException e) {
+      if (snapshots.index() < expired.get(0).firstIndex()) { // Or a leader's snapshot has won.
+        var unused = host.readFailed(getGroupId(), e.toString());
+      }
+      return;
+    }
+    Snapshot snapshot = builder.build();
+    snapshots.advance(snapshot);
+    records.index().startAt(snapshot.startOffset());
+    var unused = log.purge(snapshot.index()); // The next start deletes any file that remains.
+  }
+
+  /** Ratis calls this once it has accepted a leader's snapshot, and before it discards the log. */
+  @Override
+  public void pause() {
+    try {
+      snapshots.acceptReceived();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    state = LifeCycle.State.PAUSED;
+  }
+
+  /** Follows {@link #pause}, on the thread that applies entries. */
+  @Override
+  public void reinitialize() {
+    restore(snapshots.latest().orElseThrow());
+    state = LifeCycle.State.RUNNING;
+  }
+
+  @Override
+  public LifeCycle.State getLifeCycleState() {
+    return state;
+  }
+
+  private void restore(Snapshot snapshot) {
+    records.restore(snapshot);
+    setLastAppliedTermIndex(snapshot.last());
+  }
+
+  @Override
+  public void close() {
+    snapshots.close();
   }
 
   @Override

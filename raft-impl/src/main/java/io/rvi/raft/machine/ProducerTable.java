@@ -1,8 +1,12 @@
 package io.rvi.raft.machine;
 
+import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.storage.internal.Snapshot.Batch;
 import io.rvi.raft.wire.AppendRequest;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -74,7 +78,7 @@ final class ProducerTable {
       throw new IllegalStateException("a batch of a producer that was not checked first");
     }
     producer.next = batch.firstSequence() + batch.count();
-    producer.unsettled.addLast(new long[] {batch.firstSequence(), producer.next, baseOffset});
+    producer.unsettled.addLast(new Batch(batch.firstSequence(), producer.next, baseOffset));
     if (producer.unsettled.size() > BATCHES_MAX) {
       producer.unsettled.removeFirst();
     }
@@ -84,6 +88,26 @@ final class ProducerTable {
   long offsetOf(AppendRequest batch) {
     Producer producer = producers.get(batch.producer());
     return producer == null ? -1 : producer.find(batch.firstSequence());
+  }
+
+  /** The table's content, least recently active producer first. */
+  List<Snapshot.Producer> rows() {
+    List<Snapshot.Producer> rows = new ArrayList<>();
+    producers.forEach(
+        (id, producer) ->
+            rows.add(new Snapshot.Producer(id, producer.next, List.copyOf(producer.unsettled))));
+    return rows;
+  }
+
+  /** Replaces the content with the output of {@link #rows}, whose order decides later evictions. */
+  void restore(List<Snapshot.Producer> rows) {
+    producers.clear();
+    for (Snapshot.Producer row : rows) {
+      Producer producer = new Producer();
+      producer.next = row.next();
+      producer.unsettled.addAll(row.unsettled());
+      producers.put(row.id(), producer);
+    }
   }
 
   /** The number of producers in the table, for tests. */
@@ -96,19 +120,19 @@ final class ProducerTable {
     /** The next expected sequence number. It starts at 0 and never decreases. */
     long next;
 
-    /** Each batch's first sequence, end sequence (exclusive) and base offset, oldest first. */
-    final ArrayDeque<long[]> unsettled = new ArrayDeque<>();
+    /** Oldest first. */
+    final ArrayDeque<Batch> unsettled = new ArrayDeque<>();
 
     void settle(long floor) {
-      while (!unsettled.isEmpty() && unsettled.getFirst()[1] <= floor) {
+      while (!unsettled.isEmpty() && unsettled.getFirst().endSequence() <= floor) {
         unsettled.removeFirst();
       }
     }
 
     long find(long firstSequence) {
-      for (long[] batch : unsettled) {
-        if (batch[0] == firstSequence) {
-          return batch[2];
+      for (Batch batch : unsettled) {
+        if (batch.firstSequence() == firstSequence) {
+          return batch.baseOffset();
         }
       }
       return -1;

@@ -1,7 +1,9 @@
 package io.rvi.raft.machine;
 
+import io.rvi.raft.storage.internal.Snapshot;
 import io.rvi.raft.wire.AppendReply;
 import io.rvi.raft.wire.AppendRequest;
+import java.util.List;
 
 /**
  * The replicated state of a partition: which batches in the log count as stored, and at which
@@ -39,6 +41,16 @@ public final class RecordOrder {
   /** The offset after the last record applied. */
   public long end() {
     return index.end();
+  }
+
+  /** Skips ahead to the state in a snapshot. Call it on the thread that applies batches. */
+  public void restore(Snapshot snapshot) {
+    index.startAt(snapshot.startOffset());
+    producers.restore(snapshot.producers());
+  }
+
+  List<Snapshot.Producer> producers() {
+    return producers.rows();
   }
 
   /** The map from offsets to log indexes. */

@@ -27,8 +27,8 @@ final class RecordReader {
   /** Serves a read. An unreadable log results in a {@code FAILED} reply, not an exception. */
   ReadReply read(RaftLog log, Query.Read query) {
     long highWatermark = index.end();
-    if (query.fromOffset() < 0 || query.fromOffset() > highWatermark) {
-      return new ReadReply(ReadReply.Verdict.OUT_OF_RANGE, highWatermark, List.of(), "");
+    if (query.fromOffset() < index.start() || query.fromOffset() > highWatermark) {
+      return outOfRange();
     }
     RecordBuffer gathered = new RecordBuffer(Math.min(query.maxBytes(), ANSWER_BYTES_MAX));
     long offset = query.fromOffset();
@@ -39,9 +39,18 @@ final class RecordReader {
         offset = location.firstOffset() + location.count();
       }
     } catch (IOException | IllegalArgumentException e) {
-      return new ReadReply(ReadReply.Verdict.FAILED, highWatermark, List.of(), e.toString());
+      // The start rises before a purge, so a read that has lost that race is never taken for
+      // damage.
+      return offset < index.start()
+          ? outOfRange()
+          : new ReadReply(ReadReply.Verdict.FAILED, highWatermark, List.of(), e.toString());
     }
     return new ReadReply(ReadReply.Verdict.OK, highWatermark, gathered.payloads, "");
+  }
+
+  private ReadReply outOfRange() {
+    long start = index.start();
+    return new ReadReply(ReadReply.Verdict.OUT_OF_RANGE, index.end(), List.of(), "", start);
   }
 
   private static AppendRequest batchAt(RaftLog log, OffsetIndex.Location location)

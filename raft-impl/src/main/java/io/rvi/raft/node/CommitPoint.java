@@ -2,6 +2,9 @@ package io.rvi.raft.node;
 
 import io.rvi.raft.storage.RefillMarker;
 import io.rvi.raft.storage.StoredLog;
+import io.rvi.raft.storage.internal.LogHistory;
+import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.wire.Standing;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -14,7 +17,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,17 +53,25 @@ final class CommitPoint {
 
   /** Reads the commit point of the closed replica whose directory is {@code home}. */
   static CommitPoint read(Path home) throws IOException {
-    Path file = fileIn(home);
     // A partly refilled log is about to be discarded.
-    if (!Files.exists(file) || new RefillMarker(home).exists()) {
-      return new CommitPoint(file, Standing.NO_ENTRY);
+    if (new RefillMarker(home).exists()) {
+      return new CommitPoint(fileIn(home), Standing.NO_ENTRY);
+    }
+    TermIndex deleted = SnapshotStore.read(home).map(Snapshot::last).orElse(Standing.NO_ENTRY);
+    return new CommitPoint(fileIn(home), later(deleted, verifiedEntry(home)));
+  }
+
+  private static TermIndex verifiedEntry(Path home) throws IOException {
+    Path file = fileIn(home);
+    if (!Files.exists(file)) {
+      return Standing.NO_ENTRY;
     }
     byte[] bytes = Files.readAllBytes(file);
     ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(bytes, ENTRY_BYTES));
     TermIndex noted = TermIndex.valueOf(in.getLong(), in.getLong());
     if (!Arrays.equals(bytes, encode(noted))) {
       LOG.warn("{} is incomplete or damaged; the next leader will say what is committed", file);
-      return new CommitPoint(file, Standing.NO_ENTRY);
+      return Standing.NO_ENTRY;
     }
     // An earlier entry of the same term is in the same leader's log, so it is committed too.
     TermIndex held =
@@ -73,7 +83,11 @@ final class CommitPoint {
     if (!held.equals(noted)) {
       LOG.warn("the log in {} has lost committed entries up to index {}", home, noted.getIndex());
     }
-    return new CommitPoint(file, held);
+    return held;
+  }
+
+  private static TermIndex later(TermIndex a, TermIndex b) {
+    return a.getIndex() >= b.getIndex() ? a : b;
   }
 
   /** Tracks the commits of a replica that has just been opened. */
@@ -86,8 +100,7 @@ final class CommitPoint {
   void withdrawFrom(long index) {
     RaftServer.Division current = replica;
     if (get().getIndex() >= index) {
-      TermIndex before =
-          current == null || index == 0 ? null : current.getRaftLog().getTermIndex(index - 1);
+      TermIndex before = current == null ? null : LogHistory.entryAt(current, index - 1);
       known.set(Objects.requireNonNullElse(before, Standing.NO_ENTRY));
       store(); // A file that names a truncated entry would prove nothing at all.
     }
@@ -99,14 +112,12 @@ final class CommitPoint {
     TermIndex latest = current == null ? null : lastCommitted(current);
     return latest == null
         ? Objects.requireNonNull(known.get())
-        : known.accumulateAndGet(latest, (a, b) -> a.getIndex() >= b.getIndex() ? a : b);
+        : known.accumulateAndGet(latest, CommitPoint::later);
   }
 
   private static @Nullable TermIndex lastCommitted(RaftServer.Division replica) {
     try {
-      RaftLog log = replica.getRaftLog();
-      long index = log.getLastCommittedIndex();
-      return index < 0 ? null : log.getTermIndex(index);
+      return LogHistory.entryAt(replica, replica.getRaftLog().getLastCommittedIndex());
     } catch (IllegalStateException | IllegalArgumentException closed) {
       return replica.getStateMachine().getLastAppliedTermIndex();
     }

@@ -1,5 +1,6 @@
 package io.rvi.raft.node;
 
+import io.rvi.raft.storage.internal.LogHistory;
 import java.io.IOException;
 import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -48,8 +49,7 @@ record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
   }
 
   private boolean differs(long index, long term) {
-    TermIndex own =
-        index < 0 || index > lastIndex ? null : replica.getRaftLog().getTermIndex(index);
+    TermIndex own = index > lastIndex ? null : LogHistory.entryAt(replica, index);
     return own != null && own.getTerm() != term;
   }
 }

@@ -1,6 +1,7 @@
 package io.rvi.raft.node;
 
 import io.rvi.api.NodeId;
+import io.rvi.raft.storage.internal.LogHistory;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.wire.Names;
 import io.rvi.raft.wire.Standing;
@@ -212,20 +213,15 @@ final class ElectionGuard {
     try {
       RaftLog log = replica.getRaftLog();
       long term = replica.getInfo().getCurrentTerm();
-      TermIndex last = Objects.requireNonNullElse(log.getLastEntryTermIndex(), Standing.NO_ENTRY);
+      TermIndex last = Objects.requireNonNullElse(LogHistory.last(replica), Standing.NO_ENTRY);
       long flushed = log.getFlushIndex();
       if (last.getIndex() > flushed) {
-        last = entry(log, flushed);
+        last = Objects.requireNonNullElse(LogHistory.entryAt(replica, flushed), Standing.NO_ENTRY);
       }
       return new Standing(role(replica), term, last.getTerm(), last.getIndex());
     } catch (IllegalStateException closed) {
       return Standing.ABSENT;
     }
-  }
-
-  private static TermIndex entry(RaftLog log, long index) {
-    return Objects.requireNonNullElse(
-        index < 0 ? null : log.getTermIndex(index), Standing.NO_ENTRY);
   }
 
   private static Role role(RaftServer.Division replica) {

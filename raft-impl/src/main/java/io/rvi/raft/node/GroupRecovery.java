@@ -3,6 +3,8 @@ package io.rvi.raft.node;
 import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.storage.internal.RetainedLog;
+import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.tuning.VoteFile;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -39,6 +41,7 @@ final class GroupRecovery {
       }
       damage = LogDamage.findUnnoticed(home);
       if (damage.isEmpty()) {
+        finishSnapshot(home);
         LogDamage.Cut cut = LogDamage.cutTornTail(home);
         damage = cut.damage();
         forceNewestSegment(home);
@@ -57,9 +60,32 @@ final class GroupRecovery {
     }
   }
 
+  /**
+   * Deletes the segments that the snapshot replaces, and gives Ratis the snapshot's voters. Ratis
+   * knows them only from a file that it writes late and without an fsync. It finds all later voters
+   * in the log, and needs the earlier ones if it truncates those.
+   */
+  private static void finishSnapshot(Path home) throws IOException {
+    RetainedLog log = RetainedLog.read(home);
+    if (log.snapshot().isEmpty()) {
+      return;
+    }
+    // A killed process may have renamed the snapshot without syncing its directory.
+    DurableFiles.force(home.resolve("current"));
+    for (SegmentFile obsolete : log.obsolete()) {
+      Files.delete(obsolete.path());
+    }
+    DurableFiles.replace(
+        home.resolve("current").resolve("raft-meta.conf"),
+        log.snapshot().get().configuration().toByteArray());
+  }
+
   static StartException openFailure(GroupEntry entry, Path home, Exception cause) {
     if (cause instanceof MetadataFile.DamagedException damaged) {
       return damaged.refusal();
+    }
+    if (cause instanceof SnapshotStore.DamagedException) {
+      return openFailure(entry, home, String.valueOf(cause.getMessage()), cause);
     }
     if (isDiskFull(home)) {
       return new StartException(
@@ -70,7 +96,8 @@ final class GroupRecovery {
               + home
               + " can't be opened: "
               + RootCause.of(cause)
-              + "; its disk is full, so free some space and start the node again",
+              + "; its disk is full, so free some space and start the node again; "
+              + Remedies.LIMIT_THE_LOGS,
           cause);
     }
     return openFailure(entry, home, reason(home, cause), cause);

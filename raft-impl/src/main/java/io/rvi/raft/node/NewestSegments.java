@@ -4,6 +4,7 @@ import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.LogDamage;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.SegmentScanner;
+import io.rvi.raft.storage.internal.RetainedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.apache.ratis.server.RaftServer;
  * <p>The marker is raised at most once a second, so it can lag behind the log. It names only a
  * segment with committed entries. Without fsync, a power loss can take even those, and Ratis then
  * deletes the segment. The marker is lowered before that, so that <b>it never names a segment that
- * Ratis has deleted</b>.
+ * Ratis has deleted</b>, unless the snapshot replaces that segment.
  */
 final class NewestSegments {
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -82,7 +83,7 @@ final class NewestSegments {
    */
   Optional<LogDamage> missing(RaftGroupId id, Path home) throws IOException {
     long noted = read(id);
-    return newest(home, Long.MAX_VALUE) >= noted
+    return newest(home, Long.MAX_VALUE) >= noted || RetainedLog.read(home).firstIndex() > noted
         ? Optional.empty()
         : Optional.of(
             new LogDamage(

@@ -3,6 +3,7 @@ package io.rvi.raft.node;
 import io.rvi.raft.machine.PartitionMachine;
 import io.rvi.raft.machine.ReplicaHost;
 import io.rvi.raft.node.internal.LogHeap;
+import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.OpenedGate;
 import io.rvi.raft.transport.ReplicaChecks;
@@ -90,7 +91,8 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
             + groups
             + ": "
             + RootCause.of(cause)
-            + "; fix the cause, and restart the node");
+            + "; fix the cause, and restart the node; if the disk fills up, "
+            + Remedies.LIMIT_THE_LOGS);
   }
 
   @Override
@@ -116,19 +118,25 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
           committed,
           RaftPeerId.valueOf(request.getServerRequest().getRequestorId()),
           conflict.getAsLong());
-      // The remedy covers all replicas, because others may be closed before a leader reaches them.
       throw stop(
           group,
           "committed records would be lost: the leader's log lacks entries that this node knows to"
               + " be committed; stop this node and copy its data directory to keep those records,"
-              + " and then delete the files "
-              + CommitPoint.fileIn(groups.resolve("*"))
+              + " and then "
+              + giveUpRemedy(replica, conflict.getAsLong())
               + " and start the node to give them up");
     }
     Optional<String> refusal = parts.get().heap().refusalAsFollower();
     if (refusal.isPresent() && addsRecords(replica, request)) {
       throw new IOException(refusal.get());
     }
+  }
+
+  /** It covers all replicas, because others may be closed before a leader reaches them. */
+  private String giveUpRemedy(RaftServer.Division replica, long conflict) {
+    return conflict <= SnapshotStore.of(replica).index()
+        ? "check that every partition of this node accepts writes without it, empty the directory"
+        : "delete the files " + CommitPoint.fileIn(groups.resolve("*"));
   }
 
   private IOException stop(RaftGroupId group, String cause) {

@@ -5,6 +5,7 @@ import io.rvi.api.RequestFailedException;
 import io.rvi.raft.machine.RecordOrder;
 import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.SegmentScanner;
+import io.rvi.raft.storage.internal.RetainedLog;
 import io.rvi.raft.wire.AppendReply;
 import io.rvi.raft.wire.AppendRequest;
 import io.rvi.spi.OfflineLog;
@@ -27,11 +28,16 @@ public final class OfflinePartition implements OfflineLog {
   private final Iterator<SegmentFile> files;
   private final RecordOrder order = new RecordOrder();
   private final ArrayDeque<Entry> read = new ArrayDeque<>();
+  private final long startOffset;
+  private long nextIndex;
   private @Nullable SegmentFile file;
   private @Nullable SegmentScanner scanner;
 
-  private OfflinePartition(Iterator<SegmentFile> files) {
-    this.files = files;
+  private OfflinePartition(RetainedLog log) {
+    this.files = log.segments().iterator();
+    log.snapshot().ifPresent(order::restore);
+    this.startOffset = order.end();
+    this.nextIndex = log.firstIndex();
   }
 
   /**
@@ -56,14 +62,19 @@ public final class OfflinePartition implements OfflineLog {
           "directory " + dataDir + " holds no replica of " + wanted.name());
     }
     Path group = NodeDirectory.groupsOf(dataDir).resolve(wanted.id(cluster).getUuid().toString());
-    return new OfflinePartition(SegmentFile.of(group).iterator());
+    return new OfflinePartition(RetainedLog.read(group));
+  }
+
+  @Override
+  public long startOffset() {
+    return startOffset;
   }
 
   @Override
   public long highWatermark() {
-    // Ratis's log metadata is disabled, so the commit index is not stored on disk. A running
-    // replica learns the commit index from the leader.
-    return 0;
+    // Ratis's log metadata is disabled, so the commit index is not stored in the log. Only the
+    // deleted records are known to be committed.
+    return startOffset;
   }
 
   @Override
@@ -88,6 +99,7 @@ public final class OfflinePartition implements OfflineLog {
       SegmentScanner now = scanner;
       Optional<LogEntryProto> entry = now == null ? Optional.empty() : now.next();
       if (entry.isPresent()) {
+        nextIndex++;
         return entry;
       }
       if (now != null && endsInDamage(now)) {
@@ -103,6 +115,11 @@ public final class OfflinePartition implements OfflineLog {
         return Optional.empty();
       }
       file = files.next();
+      if (file.firstIndex() != nextIndex) {
+        // Any later record would get a wrong offset.
+        throw new IOException(
+            "log file " + name(file) + " is damaged or follows a gap: expected index " + nextIndex);
+      }
       scanner = SegmentScanner.open(file);
     }
   }

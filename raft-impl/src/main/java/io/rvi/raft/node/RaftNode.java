@@ -80,6 +80,7 @@ public final class RaftNode implements LogNode {
   private final Repairs repairs;
   private final ElectionGuard elections;
   private final UnreadableLogs unreadable;
+  private final LogRetention retention;
   private final SoleVoters soleVoters;
   private final Reconnector reconnector;
   private final NodeHost host;
@@ -110,6 +111,7 @@ public final class RaftNode implements LogNode {
     this.repairs = new Repairs(spec);
     this.elections = new ElectionGuard(spec, localReplicas, commits, repairs);
     this.unreadable = new UnreadableLogs(spec, directory.groups(), localReplicas, handOver);
+    this.retention = new LogRetention(spec, localReplicas, unreadable, repairs);
     this.soleVoters = new SoleVoters(spec, directory.groups(), localReplicas, unreadable);
     this.catalogReconciler =
         new CatalogReconciler(
@@ -244,6 +246,7 @@ public final class RaftNode implements LogNode {
     replicaReconciler.start();
     voterReconciler.start();
     preferredLeaders.start();
+    retention.start();
   }
 
   private Parameters parameters() {
@@ -342,6 +345,7 @@ public final class RaftNode implements LogNode {
 
   private void end() {
     changes.shutdownNow();
+    retention.close();
     preferredLeaders.close();
     voterReconciler.close();
     replicaReconciler.close();

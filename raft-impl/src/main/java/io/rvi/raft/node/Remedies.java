@@ -8,5 +8,7 @@ final class Remedies {
           + " and accepts writes without it, and only then empty the node's data directory to"
           + " replicate it again";
 
+  static final String LIMIT_THE_LOGS = "log.retention.bytes limits the size of each log";
+
   private Remedies() {}
 }

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks a node's <i>repairs</i>: the voter changes that it has not finished. Overdue repairs
- * appear in the node's status. Thread-safe.
+ * Tracks a node's <i>repairs</i>: the voter changes, elections and deletions that it has not
+ * finished. Overdue repairs appear in the node's status. Thread-safe.
  */
 final class Repairs {
   private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);

@@ -1,5 +1,6 @@
 package io.rvi.raft.storage;
 
+import io.rvi.raft.storage.internal.RetainedLog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public record LogDamage(Path file, long index, String what) {
    * @throws IOException if the file cannot be read or truncated; the message names it
    */
   public static Cut cutTornTail(Path group) throws IOException {
-    List<SegmentFile> files = SegmentFile.of(group);
+    List<SegmentFile> files = RetainedLog.read(group).segments();
     if (files.isEmpty() || files.get(files.size() - 1).lastIndex().isPresent()) {
       return Cut.NONE;
     }
@@ -72,12 +73,12 @@ public record LogDamage(Path file, long index, String what) {
    * @throws IOException if a file cannot be read; the message names it
    */
   public static Optional<LogDamage> findUnnoticed(Path group) throws IOException {
-    List<SegmentFile> files = SegmentFile.of(group);
-    Optional<LogDamage> gap = gap(files);
+    RetainedLog log = RetainedLog.read(group);
+    Optional<LogDamage> gap = gap(log);
     if (gap.isPresent()) {
       return gap;
     }
-    for (SegmentFile file : files) {
+    for (SegmentFile file : log.segments()) {
       Optional<Long> last = file.lastIndex();
       if (last.isPresent() && !SegmentLengths.areComplete(file, last.get())) {
         return in(file, SegmentScanner.open(file));
@@ -94,21 +95,21 @@ public record LogDamage(Path file, long index, String what) {
    * @throws IOException if a file cannot be read; the message names it
    */
   public static Optional<LogDamage> find(Path group) throws IOException {
-    return find(SegmentFile.of(group), file -> true);
+    return find(RetainedLog.read(group), file -> true);
   }
 
   /** Like {@link #find(Path)} for a log in use: skips the content of the file being written. */
   public static Optional<LogDamage> findInClosed(Path group) throws IOException {
-    return find(SegmentFile.of(group), file -> file.lastIndex().isPresent());
+    return find(RetainedLog.read(group), file -> file.lastIndex().isPresent());
   }
 
-  private static Optional<LogDamage> find(List<SegmentFile> files, Predicate<SegmentFile> read)
+  private static Optional<LogDamage> find(RetainedLog log, Predicate<SegmentFile> read)
       throws IOException {
-    Optional<LogDamage> gap = gap(files);
+    Optional<LogDamage> gap = gap(log);
     if (gap.isPresent()) {
       return gap;
     }
-    for (SegmentFile file : files.stream().filter(read).toList()) {
+    for (SegmentFile file : log.segments().stream().filter(read).toList()) {
       Optional<LogDamage> damage = in(file, SegmentScanner.open(file));
       if (damage.isPresent()) {
         return damage;
@@ -118,12 +119,12 @@ public record LogDamage(Path file, long index, String what) {
   }
 
   /**
-   * Finds a gap or overlap from the file names alone. The log is never purged, so it must start at
-   * index 0, and only its last file may be open.
+   * Finds a gap or overlap from the file names alone. The log must start right after its snapshot,
+   * or at index 0 without one, and only its last file may be open.
    */
-  private static Optional<LogDamage> gap(List<SegmentFile> files) {
-    long next = 0;
-    for (SegmentFile file : files) {
+  private static Optional<LogDamage> gap(RetainedLog log) {
+    long next = log.firstIndex();
+    for (SegmentFile file : log.segments()) {
       if (file.firstIndex() > next) {
         String what = "no file holds the entries " + next + " to " + (file.firstIndex() - 1);
         return Optional.of(new LogDamage(file.path(), next, what + ", which belong before it"));

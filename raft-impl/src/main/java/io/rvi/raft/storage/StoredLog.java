@@ -1,5 +1,7 @@
 package io.rvi.raft.storage;
 
+import io.rvi.raft.storage.internal.RetainedLog;
+import io.rvi.raft.storage.internal.Snapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
@@ -17,19 +20,32 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  * @param home the group's directory
  */
 public record StoredLog(Path home) {
-  /** The last entry; empty if there is none. */
+  /** The last entry; empty if there is none. A deleted entry has only its term and index. */
   public Optional<LogEntryProto> lastEntry() throws IOException {
     return lastEntryUpTo(Long.MAX_VALUE);
   }
 
   /** The last entry whose index is at most the given one; empty if there is none. */
   public Optional<LogEntryProto> lastEntryUpTo(long index) throws IOException {
-    return last(entry -> entry.getIndex() <= index);
+    RetainedLog log = RetainedLog.read(home);
+    return last(log, entry -> entry.getIndex() <= index)
+        .or(
+            () ->
+                log.snapshot()
+                    .map(snapshot -> snapshot.entryAt(Math.min(index, snapshot.index())))
+                    .map(StoredLog::withoutContent));
+  }
+
+  private static LogEntryProto withoutContent(TermIndex entry) {
+    return LogEntryProto.newBuilder().setTerm(entry.getTerm()).setIndex(entry.getIndex()).build();
   }
 
   /** The newest configuration in the log. May read all segments of the last term. */
   public Optional<RaftConfigurationProto> lastConfiguration() throws IOException {
-    return last(LogEntryProto::hasConfigurationEntry).map(LogEntryProto::getConfigurationEntry);
+    RetainedLog log = RetainedLog.read(home);
+    return last(log, LogEntryProto::hasConfigurationEntry)
+        .or(() -> log.snapshot().map(Snapshot::configuration))
+        .map(LogEntryProto::getConfigurationEntry);
   }
 
   /**
@@ -52,9 +68,9 @@ public record StoredLog(Path home) {
     }
   }
 
-  private Optional<LogEntryProto> last(Predicate<LogEntryProto> wanted) throws IOException {
-    List<SegmentFile> files =
-        Files.isDirectory(home.resolve("current")) ? SegmentFile.of(home) : List.of();
+  private static Optional<LogEntryProto> last(RetainedLog log, Predicate<LogEntryProto> wanted)
+      throws IOException {
+    List<SegmentFile> files = log.segments();
     Optional<LogEntryProto> last = Optional.empty();
     for (int i = files.size() - 1; i >= 0 && last.isEmpty(); i--) {
       SegmentScanner scanner = SegmentScanner.open(files.get(i));

@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -28,6 +29,7 @@ record FencedProxy(RaftServer server, FencedServer fenced) implements Invocation
       return switch (method.getName()) {
         case "appendEntriesAsync" -> fenced.append((AppendEntriesRequestProto) arguments[0]);
         case "submitClientRequestAsync" -> fenced.submit((RaftClientRequest) arguments[0]);
+        case "installSnapshot" -> fenced.install((InstallSnapshotRequestProto) arguments[0]);
         case "requestVote" -> fenced.vote((RequestVoteRequestProto) arguments[0]);
         case "startLeaderElection" ->
             fenced.campaign((StartLeaderElectionRequestProto) arguments[0]);

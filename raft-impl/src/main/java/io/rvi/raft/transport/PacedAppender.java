@@ -17,6 +17,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * counts each such reply as another error, and backs off again before it sends them. This appender
  * resets the error count when the follower replies.
  *
- * <p>Entries that are still in flight are not resent; see {@link UnansweredEntries}.
+ * <p>Entries that are still in flight are not resent; see {@link UnansweredEntries}. A {@link
+ * SnapshotSender} sends the snapshot.
  */
 final class PacedAppender extends GrpcLogAppender {
   /** Each group beyond this many on the follower adds 1 ms between polls of a full stream. */
@@ -69,6 +71,7 @@ final class PacedAppender extends GrpcLogAppender {
   /** Whether the follower has reported less than its match index since its last success. */
   private final AtomicBoolean reportedLess = new AtomicBoolean();
 
+  private final SnapshotSender snapshots;
   private final PeerSilence silence;
   private final AwaitForSignal signal = new LatchedSignal(this);
   private final UnansweredEntries unanswered = new UnansweredEntries();
@@ -93,6 +96,7 @@ final class PacedAppender extends GrpcLogAppender {
     this.lifecycle = new AppenderLifecycle(this, checks, replicas);
     this.isEager = PacedGrpc.isEager(server.getRaftServer().getProperties());
     this.timeoutMinMs = PacedGrpc.timeoutMinMs(server);
+    this.snapshots = new SnapshotSender(this);
     this.silence = silence;
     this.shared = shared;
     this.lastSent = follower.getLastRpcSendTime();
@@ -128,12 +132,44 @@ final class PacedAppender extends GrpcLogAppender {
     if (unsent > next) {
       getFollower().updateNextIndex(unsent);
     }
-    AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+    AppendEntriesRequestProto request = unlessPurged(callId, heartbeat);
     if (request != null && request.getEntriesCount() > 0) {
       long first = request.getEntries(0).getIndex();
       unanswered.sent(callId, first, first + request.getEntriesCount() - 1, System.nanoTime());
     }
     return request;
+  }
+
+  /** Null if the entries that the follower needs have been purged, and no heartbeat is due. */
+  private @Nullable AppendEntriesRequestProto unlessPurged(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    long next = getFollower().getNextIndex();
+    if (snapshots.replaces(next)) {
+      return heartbeat || getHeartbeatWaitTimeMs() <= 0
+          ? super.newAppendEntriesRequest(callId, true)
+          : null;
+    }
+    try {
+      return super.newAppendEntriesRequest(callId, heartbeat);
+    } catch (RaftLogIOException e) {
+      if (!snapshots.replaces(next)) {
+        throw e;
+      }
+      PeerChannels.dropUnsentEntries(this); // The purge has overtaken the read.
+      return null;
+    }
+  }
+
+  /** Ratis asks before each send. The answer is null, so that Ratis sends no snapshot itself. */
+  @Override
+  public @Nullable SnapshotInfo shouldInstallSnapshot() {
+    snapshots.sendIfDue();
+    return null;
+  }
+
+  @Override
+  public boolean hasAppendEntries() {
+    return super.hasAppendEntries() && !snapshots.replaces(getFollower().getNextIndex());
   }
 
   private void prepareStream() {
@@ -151,6 +187,8 @@ final class PacedAppender extends GrpcLogAppender {
   public void start() {
     lifecycle.start(
         () -> {
+          // Ratis waits for this before it promotes a joining follower, which may need no snapshot.
+          getFollower().setAttemptedToInstallSnapshot();
           super.start();
           if (shared != null) {
             shared.add(this);

@@ -3,7 +3,9 @@ package io.rvi.raft.tuning;
 import java.io.IOException;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc.RaftServerProtocolServiceStub;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.util.DataQueue;
 import org.apache.ratis.util.PeerProxyMap;
 
 /** Access to the gRPC channels and streams that Ratis keeps to each peer. */
@@ -18,6 +20,18 @@ public final class PeerChannels {
     } catch (ReflectiveOperationException e) {
       throw new IOException("can't reconnect to " + peer, e);
     }
+  }
+
+  /** The stub of the channel that carries entries to a peer. */
+  public static RaftServerProtocolServiceStub stub(GrpcServicesImpl transport, RaftPeerId peer)
+      throws IOException {
+    PeerProxyMap<?> peers = transport.getProxies();
+    return (RaftServerProtocolServiceStub) RatisInternals.get().peerStub.get(peers.getProxy(peer));
+  }
+
+  /** Discards a half-built message, which would fail the next one. Needs the appender's lock. */
+  public static void dropUnsentEntries(GrpcLogAppender appender) {
+    ((DataQueue<?>) RatisInternals.get().unsentEntries.get(appender)).clear();
   }
 
   /** Whether an appender's next message opens a new stream. Call it under the appender's lock. */

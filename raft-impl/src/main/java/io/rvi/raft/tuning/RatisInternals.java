@@ -14,10 +14,12 @@ import org.apache.ratis.grpc.client.GrpcClientProtocolClient;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
+import org.apache.ratis.util.DataQueue;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ public final class RatisInternals {
   final PrivateField<?> peerStub;
   final Method resetBackoff;
   final PrivateField<?> appendStreams;
+  final PrivateField<?> unsentEntries;
   final PrivateField<?> clientStub;
   final PrivateField<TimeDuration> timeoutMin;
   final PrivateField<TimeDuration> timeoutMax;
@@ -67,6 +70,7 @@ public final class RatisInternals {
     resetBackoff.setAccessible(true);
     appendStreams =
         new PrivateField<>(GrpcLogAppender.class, "appendLogRequestObserver", Object.class);
+    unsentEntries = new PrivateField<>(LogAppenderBase.class, "buffer", DataQueue.class);
     clientStub =
         new PrivateField<>(GrpcClientProtocolClient.class, "asyncStub", AbstractStub.class);
     Class<?> timers =

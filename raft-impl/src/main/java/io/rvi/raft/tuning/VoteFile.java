@@ -2,6 +2,7 @@ package io.rvi.raft.tuning;
 
 import io.rvi.raft.storage.DurableFiles;
 import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.storage.internal.SnapshotStore;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,9 @@ public final class VoteFile implements RaftStorageMetadataFile {
   /** Writes the first vote file of a new group, which Ratis would write with its own writer. */
   public static void createIfNew(Path home) throws IOException {
     Path file = in(home);
-    if (Files.notExists(file) && SegmentFile.of(home).isEmpty()) {
+    if (Files.notExists(file)
+        && SegmentFile.of(home).isEmpty()
+        && Files.notExists(SnapshotStore.fileIn(home))) {
       Files.createDirectories(home.resolve("current"));
       write(file, RaftStorageMetadata.getDefault());
       DurableFiles.force(home);

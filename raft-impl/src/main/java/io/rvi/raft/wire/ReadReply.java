@@ -15,16 +15,24 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  * @param payloads the records from the requested offset on; empty unless the verdict is {@link
  *     Verdict#OK}
  * @param complaint the error message for {@link Verdict#FAILED}, otherwise empty
+ * @param startOffset the first retained offset for {@link Verdict#OUT_OF_RANGE}, otherwise 0
  */
 public record ReadReply(
-    Verdict verdict, long highWatermark, List<byte[]> payloads, String complaint) {
+    Verdict verdict,
+    long highWatermark,
+    List<byte[]> payloads,
+    String complaint,
+    long startOffset) {
+  /** Follows a version 1 reply and precedes a start offset above 0. Earlier clients ignore both. */
+  private static final byte VERSION_2 = 2;
+
   private static final int HEADER_BYTES = 1 + 8 + 4;
 
   /** Whether a read succeeded. */
   public enum Verdict {
     /** The read succeeded. */
     OK(1),
-    /** The offset lies outside the readable range, 0 to the high watermark. */
+    /** The offset lies outside the readable range, from the start offset to the high watermark. */
     OUT_OF_RANGE(2),
     /** The replica could not read its log. */
     FAILED(3);
@@ -53,13 +61,18 @@ public record ReadReply(
     payloads = List.copyOf(payloads);
   }
 
+  /** Creates a reply without a start offset. */
+  public ReadReply(Verdict verdict, long highWatermark, List<byte[]> payloads, String complaint) {
+    this(verdict, highWatermark, payloads, complaint, 0);
+  }
+
   /** Serializes the verdict, high watermark and count, then each payload's length and bytes. */
   public ByteString encode() {
     List<byte[]> parts =
         verdict == Verdict.FAILED
             ? List.of(ByteString.copyFromUtf8(complaint).toByteArray())
             : payloads;
-    int size = HEADER_BYTES;
+    int size = HEADER_BYTES + (startOffset > 0 ? 1 + 8 : 0);
     for (byte[] part : parts) {
       size += 4 + part.length;
     }
@@ -67,6 +80,9 @@ public record ReadReply(
     out.put(verdict.code()).putLong(highWatermark).putInt(parts.size());
     for (byte[] part : parts) {
       out.putInt(part.length).put(part);
+    }
+    if (startOffset > 0) {
+      out.put(VERSION_2).putLong(startOffset);
     }
     return UnsafeByteOperations.unsafeWrap(out.array());
   }
@@ -83,10 +99,11 @@ public record ReadReply(
       in.get(part);
       parts.add(part);
     }
+    long startOffset = in.hasRemaining() && in.get() == VERSION_2 ? in.getLong() : 0;
     return verdict == Verdict.FAILED
         ? new ReadReply(
             verdict, highWatermark, List.of(), ByteString.copyFrom(parts.get(0)).toStringUtf8())
-        : new ReadReply(verdict, highWatermark, parts, "");
+        : new ReadReply(verdict, highWatermark, parts, "", startOffset);
   }
 
   /** Returns the payloads as records with consecutive offsets, starting at {@code fromOffset}. */

@@ -59,5 +59,15 @@ final class OffsetIndexTest {
     for (int offset = 0; offset < oracle.size(); offset++) {
       assertThat(index.locate(offset)).as("seed %d", seed).isEqualTo(oracle.get(offset));
     }
+
+    // and when its start rises
+    for (int offset = 0; offset < oracle.size(); offset++) {
+      index.startAt(oracle.get(offset).firstOffset());
+      assertThat(index.locate(offset)).as("seed %d", seed).isEqualTo(oracle.get(offset));
+    }
+    assertThat(index.runs()).isEqualTo(1);
+    assertThatIllegalArgumentException().isThrownBy(() -> index.locate(index.start() - 1));
+    index.startAt(1_000_000);
+    assertThat(index.append(logIndex + 1, 1)).isEqualTo(1_000_000);
   }
 }

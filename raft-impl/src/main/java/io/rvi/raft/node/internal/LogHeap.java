@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops a node's logs from filling the heap, where every entry stays indexed.
+ * Stops a node's logs from filling the heap, where every retained entry stays indexed.
  *
  * <p>It counts entries instead of asking the garbage collector, whose figures include garbage. The
  * limit is therefore the same in every run and after a restart. Thread-safe.
@@ -45,7 +45,8 @@ public final class LogHeap {
         String.format(
             Locale.ROOT,
             "%s refuses appends, because its heap of %d MiB has room for only %,d log entries;"
-                + " restart it with a larger heap (-Xmx, or nodeHeap in a run)",
+                + " restart it with a larger heap (-Xmx, or nodeHeap in a run), or with a"
+                + " log.retention.bytes or log.retention.ms that keeps fewer",
             node,
             heapBytes >> 20,
             entriesMax);
@@ -54,7 +55,10 @@ public final class LogHeap {
   /** Counts the entries of the node's open replicas; a node that stops passes none. */
   public synchronized void update(List<RaftServer.Division> open) {
     long entries =
-        open.stream().mapToLong(replica -> replica.getRaftLog().getFlushIndex() + 1).sum();
+        open.stream()
+            .map(RaftServer.Division::getRaftLog)
+            .mapToLong(log -> log.getFlushIndex() - log.getSnapshotIndex())
+            .sum();
     boolean isFull = ENTRIES_IN_JVM.addAndGet(entries - ownEntries) >= entriesMax;
     if (isFull && !wasFull) {
       LOG.warn(reason);

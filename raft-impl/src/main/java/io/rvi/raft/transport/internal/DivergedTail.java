@@ -46,11 +46,20 @@ final class DivergedTail {
   /** Null in steady state, so that replies take no lock. Written under the lock. */
   private volatile @Nullable Search search;
 
-  /** Returns the reply, with a lower next index if it is a refusal and a conflict is known. */
+  /**
+   * Returns the reply, with a lower next index if it is a refusal and a conflict is known, or with
+   * a higher one if the leader has gone back to entries that this replica has deleted.
+   */
   AppendEntriesReplyProto withResumeIndex(
       RaftLog log, AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
     if (reply.getResult() == AppendResult.SUCCESS && search != null) {
       accepted(request.getLeaderTerm(), reply.getMatchIndex());
+    }
+    if (reply.getResult() == AppendResult.INCONSISTENCY
+        && request.hasPreviousLog()
+        && request.getPreviousLog().getIndex() < log.getSnapshotIndex()) {
+      // Ratis takes a deleted entry for a missing one, and would send the leader back for ever.
+      return reply.toBuilder().setNextIndex(log.getLastCommittedIndex() + 1).build();
     }
     Search current = reply.getResult() == AppendResult.INCONSISTENCY ? refused(log, request) : null;
     if (current == null) {

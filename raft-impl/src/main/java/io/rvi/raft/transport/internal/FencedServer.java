@@ -1,5 +1,6 @@
 package io.rvi.raft.transport.internal;
 
+import io.rvi.raft.storage.internal.LogHistory;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.tuning.VoteFile;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto.TypeCase;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -37,9 +40,9 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Ratis server as a transport sees it. Appends, votes and election requests pass through the
- * node's {@link ReplicaChecks} and the replica's {@link AppendFence}. Every method may block,
- * except where it says otherwise. Thread-safe.
+ * The Ratis server as a transport sees it. Appends, snapshots, votes and election requests pass
+ * through the node's {@link ReplicaChecks} and the replica's {@link AppendFence}. Every method may
+ * block, except where it says otherwise. Thread-safe.
  */
 public final class FencedServer {
   private final RaftServer server;
@@ -115,6 +118,15 @@ public final class FencedServer {
     }
   }
 
+  /** Delivers a leader's snapshot. */
+  public InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
+    RaftServer.Division replica = replica(request.getServerRequest());
+    SnapshotInstall install = new SnapshotInstall(replica, request, timeoutNanos);
+    Guards own = guards(replica);
+    own.refill().beginIfJoining(replica);
+    return own.fence().exclusively(() -> install.run(checks, own.fence()));
+  }
+
   /** After a restart in its earlier term, a deposed leader could undo what it acknowledged. */
   private static AppendEntriesReplyProto ifTermIsStored(
       RaftServer.Division replica, AppendEntriesReplyProto reply) {
@@ -171,7 +183,7 @@ public final class FencedServer {
    */
   private void enableVoting(RaftServer.Division replica, RequestVoteRequestProto request)
       throws IOException {
-    TermIndex last = replica.getRaftLog().getLastEntryTermIndex();
+    TermIndex last = LogHistory.last(replica);
     TermIndex candidate = TermIndex.valueOf(request.getCandidateLastEntry());
     if (last == null || last.compareTo(candidate) > 0 || guards(replica).refill().isActive()) {
       return;

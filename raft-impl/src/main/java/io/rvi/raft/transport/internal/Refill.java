@@ -1,6 +1,7 @@
 package io.rvi.raft.transport.internal;
 
 import io.rvi.raft.storage.RefillMarker;
+import io.rvi.raft.storage.internal.LogHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -31,9 +32,7 @@ final class Refill {
   CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer.Division replica, AppendFence fence, AppendEntriesRequestProto request)
       throws IOException {
-    if (replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
-      beginIfEmpty(replica);
-    }
+    beginIfJoining(replica);
     if (!active) {
       return fence.append(replica, request);
     }
@@ -43,10 +42,17 @@ final class Refill {
         .thenApply(reply -> acknowledge(replica, reply, required));
   }
 
+  /** Must precede the delivery of any entry or snapshot. */
+  void beginIfJoining(RaftServer.Division replica) throws IOException {
+    if (replica.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+      beginIfEmpty(replica);
+    }
+  }
+
   private synchronized void beginIfEmpty(RaftServer.Division replica) throws IOException {
     if (!active
         && replica.getRaftConf().getPeer(replica.getId()) == null
-        && replica.getRaftLog().getLastEntryTermIndex() == null) {
+        && LogHistory.last(replica) == null) {
       marker(replica).create();
       active = true;
     }

@@ -1,5 +1,6 @@
 package io.rvi.raft.transport.internal;
 
+import io.rvi.raft.storage.internal.LogHistory;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -45,7 +46,7 @@ final class UnknownCandidates {
     if (known.getPeer(candidate) != null || known.getPeer(replica.getId()) == null) {
       return false;
     }
-    TermIndex last = replica.getRaftLog().getLastEntryTermIndex();
+    TermIndex last = LogHistory.last(replica);
     return (last == null || last.compareTo(TermIndex.valueOf(request.getCandidateLastEntry())) < 0)
         && (request.getPreVote()
             || request.getCandidateTerm() > replica.getInfo().getCurrentTerm());

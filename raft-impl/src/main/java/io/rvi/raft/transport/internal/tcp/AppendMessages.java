@@ -1,10 +1,13 @@
 package io.rvi.raft.transport.internal.tcp;
 
+import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.transport.internal.SnapshotMessages;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -72,6 +75,12 @@ final class AppendMessages {
             .addAllEntries(entries)
             .addAllCommitInfos(commits);
     return (previous == null ? request : request.setPreviousLog(previous.toProto())).build();
+  }
+
+  /** Builds the message with a snapshot. That is committed, so it is valid even in a past term. */
+  InstallSnapshotRequestProto build(Snapshot snapshot) {
+    return SnapshotMessages.request(
+        leader, term, RaftPeerId.valueOf(header.getReplyId()), snapshot);
   }
 
   /**

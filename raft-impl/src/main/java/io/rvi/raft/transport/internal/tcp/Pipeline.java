@@ -99,6 +99,15 @@ final class Pipeline {
     return new Sent(generation, firstIndex, entries, verifies);
   }
 
+  /**
+   * Stops streaming, and counts a snapshot as a batch, so that no probe precedes its reply. That
+   * reply is passed to {@link #refused} if it moves the next index, and else to {@link #failed}.
+   */
+  Sent sendSnapshot(long firstIndex, long nowNanos) {
+    restart(nowNanos);
+    return send(firstIndex, 1);
+  }
+
   void accepted(Sent sent, long nowNanos) {
     if (end(sent)) {
       streaming |= nowNanos - retryAtNanos >= 0;

@@ -103,7 +103,7 @@ final class RequestHandler {
       case CLIENT -> submit((RaftClientRequestProto) body);
       case VOTE -> completedFuture(fenced.vote((RequestVoteRequestProto) body));
       case TAKE_OVER -> completedFuture(fenced.campaign((StartLeaderElectionRequestProto) body));
-      case SNAPSHOT -> completedFuture(server.installSnapshot((InstallSnapshotRequestProto) body));
+      case SNAPSHOT -> completedFuture(fenced.install((InstallSnapshotRequestProto) body));
       case SET_VOTERS ->
           server
               .setConfigurationAsync(

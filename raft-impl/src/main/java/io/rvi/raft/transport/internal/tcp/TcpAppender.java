@@ -2,9 +2,12 @@ package io.rvi.raft.transport.internal.tcp;
 
 import io.rvi.raft.link.internal.tcp.Frame;
 import io.rvi.raft.link.internal.tcp.NetworkThread;
+import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.transport.internal.AppenderLifecycle;
+import io.rvi.raft.transport.internal.SnapshotMessages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +21,8 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServer;
@@ -40,7 +45,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It has no thread. Its state belongs to the node's network thread, which usually has just
  * appended the client's entry and so sends it without a handoff. Only the newest entry is sure to
- * be in memory, so a pool reads any backlog.
+ * be in memory, so a pool reads any backlog. A follower whose backlog has been deleted gets the
+ * snapshot.
  *
  * <p>Ratis follows each commit with a message that announces it. Here the announced index advances
  * once per tick, so that followers apply entries in batches. The next entries carry it, or a
@@ -54,6 +60,7 @@ final class TcpAppender extends LogAppenderBase {
   private final LeadershipChecks leadership;
   private final AppenderLifecycle lifecycle;
   private final AppendMessages messages;
+  private final SnapshotStore snapshots;
   private final HeartbeatTimes times;
   private final long messageBytesMax;
   private final AtomicLong callId = new AtomicLong();
@@ -83,6 +90,7 @@ final class TcpAppender extends LogAppenderBase {
     this.leadership = leadership;
     this.lifecycle = new AppenderLifecycle(this, leadership, replicas);
     this.messages = new AppendMessages(server, follower.getId());
+    this.snapshots = SnapshotStore.of(server);
     this.times = HeartbeatTimes.of(properties);
     this.messageBytesMax = RaftServerConfigKeys.Log.Appender.bufferByteLimit(properties).getSize();
     RetryPolicy retries =
@@ -105,8 +113,8 @@ final class TcpAppender extends LogAppenderBase {
   public void start() {
     lifecycle.start(
         () -> {
-          // Without a snapshot to send, this marks a joining follower as needing none.
-          var unused = shouldInstallSnapshot();
+          // Ratis waits for this before it promotes a joining follower, which may need no snapshot.
+          getFollower().setAttemptedToInstallSnapshot();
           started = true;
           peer.add(this);
           wake();
@@ -216,6 +224,8 @@ final class TcpAppender extends LogAppenderBase {
       long end = getRaftLog().getNextIndex();
       if (next == end - 1) {
         send(read(next, end));
+      } else if (next <= snapshots.index()) {
+        sendSnapshot(next, snapshots.latest().orElseThrow());
       } else if (next < end) {
         long generation = pipeline.generation();
         network.blocking().execute(() -> readBacklog(generation, next, end));
@@ -238,7 +248,8 @@ final class TcpAppender extends LogAppenderBase {
             }
           };
     } catch (RaftLogIOException | RuntimeException | OutOfMemoryError e) {
-      result = () -> failed(e);
+      // If the entries were purged meanwhile, the next attempt sends the snapshot.
+      result = next <= snapshots.index() ? () -> {} : () -> failed(e);
     }
     Runnable outcome = result;
     var unused =
@@ -268,6 +279,32 @@ final class TcpAppender extends LogAppenderBase {
     return entries;
   }
 
+  private void sendSnapshot(long next, Snapshot snapshot) {
+    if (!isRunning()) {
+      return;
+    }
+    InstallSnapshotRequestProto request = messages.build(snapshot);
+    Pipeline.Sent sent = pipeline.sendSnapshot(next, System.nanoTime());
+    peer.entries()
+        .call(
+            Frame.Kind.SNAPSHOT,
+            request,
+            null,
+            (reply, failure) -> {
+              if (reply instanceof InstallSnapshotReplyProto answer
+                  && SnapshotMessages.isAccepted(answer)) {
+                if (pipeline.refused(sent, snapshot.index() + 1, System.nanoTime())) {
+                  resumeAt(snapshot.index() + 1);
+                }
+                wake();
+              } else {
+                // The next probe also reveals a later term.
+                LOG.debug("{}: the snapshot was not installed: {}", this, String.valueOf(failure));
+                var unused = pipeline.failed(sent, System.nanoTime());
+              }
+            });
+  }
+
   private void failed(Throwable cause) {
     pipeline.backOff(System.nanoTime());
     if (isRunning()) { // Otherwise the term has ended, or the log has closed.
@@ -295,6 +332,10 @@ final class TcpAppender extends LogAppenderBase {
       return;
     }
     if (!isRunning()) {
+      return;
+    }
+    if (!request.hasPreviousLog() && next > 0 && !entries.isEmpty()) {
+      wake(); // The entries were purged after they had been read.
       return;
     }
     Pipeline.Sent sent = pipeline.send(next, entries.size());

@@ -1,0 +1,157 @@
+package io.rvi.raft.node;
+
+import io.rvi.raft.machine.PartitionMachine;
+import io.rvi.raft.storage.SegmentFile;
+import io.rvi.raft.storage.internal.SnapshotStore;
+import io.rvi.spi.NodeSpec;
+import io.rvi.spi.internal.RetentionLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+
+/**
+ * Deletes the oldest segments of a node's partitions once they are past retention. Each replica
+ * decides for itself, and no follower holds a leader back. Without limits, it starts no thread.
+ */
+final class LogRetention {
+  private static final long PERIOD_MS = 500;
+
+  /** Per partition and round, so that one long log delays neither the others nor a stop. */
+  private static final int SEGMENTS_MAX = 16;
+
+  private static final long CLOSE_MAX_S = 1;
+
+  private final Optional<RetentionLimits> limits;
+  private final LocalReplicas localReplicas;
+  private final UnreadableLogs unreadable;
+  private final Repairs repairs;
+  private final ScheduledThreadPoolExecutor thread;
+
+  /** The deletions that failed in the last round. Used only on the thread. */
+  private Set<String> blocked = Set.of();
+
+  /**
+   * A segment as retention sees it.
+   *
+   * @param bytes its size, without any preallocated space
+   * @param ageMs the time since its file was last written
+   */
+  record Segment(SegmentFile file, long bytes, long ageMs) {}
+
+  LogRetention(
+      NodeSpec spec, LocalReplicas localReplicas, UnreadableLogs unreadable, Repairs repairs) {
+    this.limits = RetentionLimits.of(spec.settings());
+    this.localReplicas = localReplicas;
+    this.unreadable = unreadable;
+    this.repairs = repairs;
+    this.thread = Timers.create(spec.id(), "retention");
+  }
+
+  void start() {
+    if (limits.isPresent()) {
+      var unused =
+          thread.scheduleWithFixedDelay(this::poll, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Does not interrupt the thread, because Ratis closes a replica whose purge is interrupted. */
+  void close() {
+    thread.shutdown();
+    try {
+      var unused = thread.awaitTermination(CLOSE_MAX_S, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Returns the oldest segments that are applied, and therefore committed, and past retention.
+   *
+   * @param segments in index order. The last one is always kept.
+   * @param firstIndex the index after the snapshot. A listing can miss a file that is being
+   *     renamed, so the result ends at the first gap.
+   */
+  static List<SegmentFile> expired(
+      RetentionLimits limits, List<Segment> segments, long firstIndex, long appliedIndex) {
+    long bytesLeft = segments.stream().mapToLong(Segment::bytes).sum();
+    long next = firstIndex;
+    List<SegmentFile> expired = new ArrayList<>();
+    for (int i = 0; i < Math.min(SEGMENTS_MAX, segments.size() - 1); i++) {
+      Segment oldest = segments.get(i);
+      long last = oldest.file().lastIndex().orElse(Long.MAX_VALUE);
+      bytesLeft -= oldest.bytes();
+      if (oldest.file().firstIndex() != next
+          || last > appliedIndex
+          || !limits.isExpired(oldest.ageMs(), bytesLeft)) {
+        break;
+      }
+      expired.add(oldest.file());
+      next = last + 1;
+    }
+    return expired;
+  }
+
+  private void poll() {
+    Set<String> stillBlocked = new HashSet<>();
+    for (RaftServer.Division replica : localReplicas.open()) {
+      RaftGroupId group = replica.getMemberId().getGroupId();
+      if (!thread.isShutdown()
+          && replica.getStateMachine() instanceof PartitionMachine machine
+          && !unreadable.contains(group)) {
+        try {
+          purge(replica, machine);
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+          // Uncaught, it would cancel all later rounds.
+          String repair = "deleting old records of " + localReplicas.name(group);
+          repairs.blocked(repair, e + "; check the disk and its free space", System.nanoTime());
+          stillBlocked.add(repair);
+        }
+      }
+    }
+    blocked.stream().filter(repair -> !stillBlocked.contains(repair)).forEach(repairs::clear);
+    blocked = stillBlocked;
+  }
+
+  private void purge(RaftServer.Division replica, PartitionMachine machine) throws IOException {
+    long first = SnapshotStore.of(replica).index() + 1;
+    // Read before the listing, because only applied entries are safe from truncation.
+    long applied = replica.getInfo().getLastAppliedIndex();
+    List<SegmentFile> expired =
+        expired(limits.orElseThrow(), segments(replica, first), first, applied);
+    if (!expired.isEmpty()) {
+      machine.purge(expired, replica.getRaftLog());
+    }
+  }
+
+  private List<Segment> segments(RaftServer.Division replica, long firstIndex) throws IOException {
+    long preallocated =
+        RaftServerConfigKeys.Log.preallocatedSize(replica.getRaftServer().getProperties())
+            .getSize();
+    List<Segment> segments = new ArrayList<>();
+    for (SegmentFile file : SegmentFile.of(localReplicas.home(replica.getGroup().getGroupId()))) {
+      if (file.firstIndex() < firstIndex) {
+        continue;
+      }
+      try {
+        BasicFileAttributes stat = Files.readAttributes(file.path(), BasicFileAttributes.class);
+        long bytes = file.lastIndex().isPresent() ? stat.size() : stat.size() - preallocated;
+        long ageMs = System.currentTimeMillis() - stat.lastModifiedTime().toMillis();
+        segments.add(new Segment(file, Math.max(0, bytes), ageMs));
+      } catch (NoSuchFileException renamed) {
+        break; // Counting too little only delays a deletion.
+      }
+    }
+    return segments;
+  }
+}

@@ -1,0 +1,137 @@
+package io.rvi.raft.transport.internal;
+
+import io.rvi.raft.storage.internal.LogHistory;
+import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.storage.internal.SnapshotStore;
+import io.rvi.raft.transport.ReplicaChecks;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.IOUtils;
+import org.apache.ratis.util.TimeDuration;
+
+/**
+ * The delivery of one snapshot to a follower.
+ *
+ * <p>Ratis 3.3.0 installs a snapshot correctly only if the log ends before it and is fully written.
+ * It drops queued writes, keeps later entries that its log writer has then forgotten, and adopts
+ * the leader's newest voters. So Ratis sees the snapshot only if the replica needs it, after any
+ * conflicting entries are truncated, and with the voters as of its last entry.
+ */
+final class SnapshotInstall {
+  private final RaftServer.Division replica;
+  private final InstallSnapshotRequestProto request;
+  private final Snapshot snapshot;
+  private final TimeDuration timeout;
+
+  SnapshotInstall(
+      RaftServer.Division replica, InstallSnapshotRequestProto request, long timeoutNanos)
+      throws IOException {
+    this.replica = replica;
+    this.request = request;
+    this.snapshot = SnapshotMessages.snapshot(request);
+    this.timeout = TimeDuration.valueOf(timeoutNanos, TimeUnit.NANOSECONDS);
+  }
+
+  /** The caller must hold the fence, so that no append or vote is in flight. */
+  InstallSnapshotReplyProto run(ReplicaChecks checks, AppendFence fence) throws IOException {
+    Optional<TermIndex> conflict = firstConflict();
+    AppendEntriesRequestProto heartbeat = heartbeatAfter(conflict.orElse(snapshot.last()));
+    checks.admit(replica, heartbeat);
+    AppendEntriesReplyProto answer = await(fence.append(replica, heartbeat), "a heartbeat");
+    if (answer.getResult() == AppendResult.NOT_LEADER) {
+      return reply(InstallSnapshotResult.NOT_LEADER);
+    }
+
+    RaftLog log = replica.getRaftLog();
+    if (conflict.isPresent()) {
+      if (conflict.get().getIndex() <= log.getLastCommittedIndex()) {
+        throw new IOException("the leader's snapshot contradicts a committed entry");
+      }
+      var unused = await(log.truncate(conflict.get().getIndex()), "a truncation");
+    }
+    if (log.getNextIndex() > snapshot.index()) {
+      return reply(InstallSnapshotResult.ALREADY_INSTALLED);
+    }
+    if (log.getFlushIndex() != log.getNextIndex() - 1
+        || replica.getInfo().getLastAppliedIndex() < log.getLastCommittedIndex()) {
+      throw new IOException("earlier entries are still being written or applied");
+    }
+    return install();
+  }
+
+  private InstallSnapshotReplyProto install() throws IOException {
+    SnapshotStore.of(replica).receive(snapshot);
+    try {
+      // The state machine stores the snapshot when Ratis pauses it, so Ratis gets no file.
+      return replica
+          .getRaftServer()
+          .installSnapshot(
+              request.toBuilder()
+                  .setLastRaftConfigurationLogEntryProto(snapshot.configuration())
+                  .setSnapshotChunk(
+                      SnapshotChunkProto.newBuilder()
+                          .setTermIndex(snapshot.last().toProto())
+                          .setDone(true))
+                  .build());
+    } catch (IOException | RuntimeException e) {
+      if (replica.getInfo().isAlive()) {
+        // The snapshot may be stored while the log is not yet discarded. A restart finishes that.
+        replica.getStateMachine().event().notifyLogFailed(e, null);
+      }
+      throw IOUtils.asIOException(e);
+    }
+  }
+
+  /** The leader's entry at the first index where the two histories are known to differ. */
+  private Optional<TermIndex> firstConflict() {
+    long end = Math.min(snapshot.index() + 1, replica.getRaftLog().getNextIndex());
+    // Two logs that differ at some index differ at all later ones.
+    long low = 0;
+    long high = end;
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      TermIndex own = LogHistory.entryAt(replica, middle);
+      TermIndex leaders = snapshot.entryAt(middle);
+      if (own != null && leaders != null && !own.equals(leaders)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low < end ? Optional.ofNullable(snapshot.entryAt(low)) : Optional.empty();
+  }
+
+  /** It has the leader's term checked and stored, but commits nothing and starts no timer. */
+  private AppendEntriesRequestProto heartbeatAfter(TermIndex previous) {
+    return AppendEntriesRequestProto.newBuilder()
+        .setServerRequest(request.getServerRequest())
+        .setLeaderTerm(request.getLeaderTerm())
+        .setPreviousLog(previous.toProto())
+        .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+        .setInitializing(true)
+        .build();
+  }
+
+  private InstallSnapshotReplyProto reply(InstallSnapshotResult result) {
+    return InstallSnapshotReplyProto.newBuilder()
+        .setTerm(replica.getInfo().getCurrentTerm())
+        .setResult(result)
+        .build();
+  }
+
+  private <T> T await(CompletableFuture<T> step, String name) throws IOException {
+    return IOUtils.getFromFuture(step, () -> name, timeout);
+  }
+}

@@ -1,0 +1,66 @@
+package io.rvi.raft.transport.internal;
+
+import io.rvi.raft.storage.internal.Snapshot;
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * How either transport carries a snapshot: in one of Ratis's messages, as a single chunk.
+ *
+ * <p>The chunk has a number that Ratis rejects as a first chunk. A node of a release without
+ * retention would otherwise accept it and discard its log, although it cannot load a snapshot.
+ */
+public final class SnapshotMessages {
+  private static final int CHUNK_NUMBER = 1;
+
+  private SnapshotMessages() {}
+
+  /** The request of the leader of {@code term}. */
+  public static InstallSnapshotRequestProto request(
+      RaftServer.Division leader, long term, RaftPeerId follower, Snapshot snapshot) {
+    return InstallSnapshotRequestProto.newBuilder()
+        .setServerRequest(
+            RaftRpcRequestProto.newBuilder()
+                .setRequestorId(leader.getId().toByteString())
+                .setReplyId(follower.toByteString())
+                .setRaftGroupId(
+                    ProtoUtils.toRaftGroupIdProtoBuilder(leader.getMemberId().getGroupId())))
+        .setLeaderTerm(term)
+        .setSnapshotChunk(
+            SnapshotChunkProto.newBuilder()
+                .setRequestIndex(CHUNK_NUMBER)
+                .setTermIndex(snapshot.last().toProto())
+                .addFileChunks(
+                    FileChunkProto.newBuilder().setData(ByteString.copyFrom(snapshot.encode()))))
+        .build();
+  }
+
+  /**
+   * Whether the follower's log now continues after the snapshot. That is no acknowledgement: a
+   * joining replica would count as caught up before it has a single record.
+   */
+  public static boolean isAccepted(InstallSnapshotReplyProto reply) {
+    return reply.getResult() == InstallSnapshotResult.SUCCESS
+        || reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED;
+  }
+
+  static Snapshot snapshot(InstallSnapshotRequestProto request) throws IOException {
+    if (request.getSnapshotChunk().getFileChunksCount() != 1) {
+      throw new IOException("the leader's snapshot is not a single chunk");
+    }
+    try {
+      return Snapshot.parse(request.getSnapshotChunk().getFileChunks(0).getData().toByteArray());
+    } catch (IOException e) {
+      throw new IOException("the leader's snapshot is invalid: " + e.getMessage(), e);
+    }
+  }
+}

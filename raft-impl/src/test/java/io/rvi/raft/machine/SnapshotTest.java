@@ -1,0 +1,153 @@
+package io.rvi.raft.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.rvi.raft.storage.internal.Snapshot;
+import io.rvi.raft.wire.AppendReply;
+import io.rvi.raft.wire.AppendRequest;
+import io.rvi.raft.wire.ReadReply;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A snapshot stands for exactly the entries that it replaces, and has a fixed format. */
+final class SnapshotTest {
+  private static final Snapshot SAMPLE =
+      new Snapshot(
+          TermIndex.valueOf(2, 9),
+          7,
+          configuration(2, 5),
+          List.of(TermIndex.valueOf(1, 0), TermIndex.valueOf(2, 5)),
+          List.of(new Snapshot.Producer(new UUID(3, 4), 7, List.of(new Snapshot.Batch(6, 7, 6)))));
+
+  /** Version 1 of {@link #SAMPLE}. Every later release must read it. */
+  private static final String STORED =
+      "01000000000000000200000000000000090000000000000007000000060802100522000000000200"
+          + "00000000000001000000000000000000000000000000020000000000000005000000010000000000"
+          + "00000300000000000000040000000000000007000000010000000000000006000000000000000700"
+          + "0000000000000629518586";
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void shouldGiveTheSameRepliesAsAReplicaThatHasAppliedTheWholeLog(long seed) throws IOException {
+    Random random = new Random(seed);
+    RecordOrder whole = new RecordOrder();
+    Optional<Snapshot> snapshot = Optional.empty();
+    List<AppendRequest> sent = new ArrayList<>();
+    long[] next = new long[5];
+    long index = 0;
+    for (long term = 1; term <= 20; term++) {
+      SnapshotBuilder builder = new SnapshotBuilder(snapshot);
+      RecordOrder restarted = new RecordOrder();
+      snapshot.ifPresent(restarted::restore);
+      builder.add(configuration(term, index++));
+      for (int i = random.nextInt(20); i >= 0; i--) {
+        int producer = random.nextInt(next.length);
+        int count = 1 + random.nextInt(3);
+        boolean retries = !sent.isEmpty() && random.nextInt(3) == 0;
+        AppendRequest batch =
+            retries
+                ? sent.get(Math.max(0, sent.size() - 1 - random.nextInt(20)))
+                : batch(producer, next[producer], count);
+        next[producer] += retries ? 0 : count;
+        sent.add(batch);
+        builder.add(entry(term, index, batch));
+        AppendReply expected = whole.apply(batch, term, index);
+        assertThat(restarted.apply(batch, term, index++)).as("seed %d", seed).isEqualTo(expected);
+      }
+      snapshot = Optional.of(Snapshot.parse(builder.build().encode()));
+      assertThat(snapshot.get().last()).isEqualTo(TermIndex.valueOf(term, index - 1));
+      assertThat(snapshot.get().startOffset()).isEqualTo(whole.end());
+      assertThat(snapshot.get().producers()).isEqualTo(whole.producers());
+      assertThat(snapshot.get().configuration().getTerm()).isEqualTo(term);
+    }
+  }
+
+  @Test
+  void shouldRememberOnlyTheNewestTerms() {
+    SnapshotBuilder builder = new SnapshotBuilder(Optional.empty());
+    for (int index = 0; index <= SnapshotBuilder.TERMS_MAX; index++) {
+      builder.add(configuration(index + 1, index));
+    }
+
+    Snapshot snapshot = builder.build();
+
+    assertThat(snapshot.entryAt(0)).isNull();
+    assertThat(snapshot.entryAt(1)).isEqualTo(TermIndex.valueOf(2, 1));
+    assertThat(snapshot.entryAt(snapshot.index())).isEqualTo(snapshot.last());
+    assertThat(snapshot.entryAt(snapshot.index() + 1)).isNull();
+  }
+
+  @Test
+  void shouldReadAndWriteVersion1() throws IOException {
+    assertThat(HexFormat.of().formatHex(SAMPLE.encode())).isEqualTo(STORED);
+    assertThat(Snapshot.parse(HexFormat.of().parseHex(STORED))).isEqualTo(SAMPLE);
+  }
+
+  @Test
+  void shouldRefuseEveryFlippedBitAndEveryPrefix() {
+    byte[] intact = SAMPLE.encode();
+    for (int bit = 0; bit < 8 * intact.length; bit++) {
+      byte[] flipped = intact.clone();
+      flipped[bit / 8] ^= (byte) (1 << bit % 8);
+      byte[] prefix = Arrays.copyOf(intact, bit / 8);
+
+      assertThatIOException().isThrownBy(() -> Snapshot.parse(flipped));
+      assertThatIOException().isThrownBy(() -> Snapshot.parse(prefix));
+    }
+  }
+
+  @Test
+  void shouldAppendTheStartOffsetToARefusalThatEarlierClientsStillRead() {
+    ByteString earlier = new ReadReply(ReadReply.Verdict.OUT_OF_RANGE, 9, List.of(), "").encode();
+    ByteString later = new ReadReply(ReadReply.Verdict.OUT_OF_RANGE, 9, List.of(), "", 7).encode();
+
+    assertThat(later.startsWith(earlier)).isTrue();
+    assertThat(ReadReply.parse(earlier).startOffset()).isZero();
+    assertThat(ReadReply.parse(later).startOffset()).isEqualTo(7);
+  }
+
+  private static AppendRequest batch(int producer, long first, int count) {
+    return AppendRequest.parse(
+        AppendRequest.encode(
+            new UUID(0, producer),
+            first,
+            Math.max(0, first - 4),
+            Collections.nCopies(count, new byte[0])));
+  }
+
+  private static LogEntryProto entry(long term, long index, AppendRequest batch) {
+    LogEntryProto.Builder entry = LogEntryProto.newBuilder().setTerm(term).setIndex(index);
+    entry
+        .getStateMachineLogEntryBuilder()
+        .setLogData(
+            AppendRequest.encode(
+                batch.producer(),
+                batch.firstSequence(),
+                batch.floor(),
+                Collections.nCopies(batch.count(), new byte[0])));
+    return entry.build();
+  }
+
+  private static LogEntryProto configuration(long term, long index) {
+    return LogEntryProto.newBuilder()
+        .setTerm(term)
+        .setIndex(index)
+        .setConfigurationEntry(RaftConfigurationProto.getDefaultInstance())
+        .build();
+  }
+}
