@@ -33,7 +33,7 @@ final class DoctorCommand implements Callable<Integer> {
     List<PreflightChecks.Result> results;
     Fleet fleet = RunHosts.connect(config, context);
     try (fleet) {
-      results = new PreflightChecks(config, context).results();
+      results = new PreflightChecks(config, context, fleet).results();
     }
     if (json) {
       ArrayNode nodes = Json.object().putArray("checks");

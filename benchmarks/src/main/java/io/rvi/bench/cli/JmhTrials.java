@@ -12,6 +12,7 @@ import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.jmh.JmhCell;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,17 +43,18 @@ final class JmhTrials {
   private static String measure(TrialContext context, Shape shape, Cell cell) {
     // JMH's lock keeps two of its runs apart on a host; ours share neither ports nor directories.
     System.setProperty("jmh.ignoreLock", "true");
+    Testbed testbed = context.lab().testbed();
     Plan.Extra place = new Plan.Extra(NAME, cell, 0);
     Path log = context.file(place, "jmh.log");
     Path json = context.file(place, "jmh.json");
     try {
       try {
         String score =
-            new JmhCell(context.work(), FORKS, shape.warmUpLimits().max())
+            new JmhCell(context.work(), FORKS, shape.warmUpLimits().max(), testbed)
                 .run(cell, Layouts.of(shape), json, log);
-        return discardIfHostLost(json) ? "" : "append, closed loop, " + score;
+        return discardIfHostLost(testbed.fleet(), json) ? "" : "append, closed loop, " + score;
       } catch (RunnerException e) {
-        if (discardIfHostLost(json)) {
+        if (discardIfHostLost(testbed.fleet(), json)) {
           return "";
         }
         throw new CliException(
@@ -65,8 +67,8 @@ final class JmhTrials {
   }
 
   /** A fork has its own leases, and may have noticed a silent host before this process did. */
-  private static boolean discardIfHostLost(Path json) throws IOException {
-    boolean isLost = Fleet.current().probeLost().isPresent();
+  private static boolean discardIfHostLost(Fleet fleet, Path json) throws IOException {
+    boolean isLost = fleet.probeLost().isPresent();
     if (isLost) {
       Files.deleteIfExists(json);
     }

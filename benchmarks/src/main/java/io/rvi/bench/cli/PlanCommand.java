@@ -14,6 +14,7 @@ import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.trial.MemoryBudget;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.bench.report.RunJson;
 import java.util.List;
@@ -50,7 +51,7 @@ final class PlanCommand implements Callable<Integer> {
     run.notes().forEach(note -> terminal.say("note: " + note));
     if (!run.config().topology().isRemote()) {
       new MemoryCheck(run)
-          .pairing(MemoryBudget.here())
+          .pairing(MemoryBudget.of(Fleet.NONE))
           .ifPresent(poor -> terminal.say("note: " + poor.text()));
     }
     new LogGrowthCheck(run).results().forEach(poor -> terminal.say("note: " + poor.text()));

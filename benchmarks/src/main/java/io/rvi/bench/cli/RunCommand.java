@@ -65,9 +65,11 @@ final class RunCommand implements Callable<Integer> {
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
     Fleet fleet = RunHosts.connect(config, context);
     try (fleet) {
-      new PreflightChecks(config, context).requireFit(context.terminal());
+      new PreflightChecks(config, context, fleet).requireFit(context.terminal());
       RunSession session = new RunSession(context, config, options.file());
-      return interrupted == null ? session.run(json) : session.resume(interrupted, json);
+      return interrupted == null
+          ? session.run(fleet, json)
+          : session.resume(fleet, interrupted, json);
     }
   }
 }

@@ -30,6 +30,7 @@ import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -84,31 +85,31 @@ final class RunSession {
    * @param json whether to print the decision table as JSON
    * @return the exit code
    */
-  int run(boolean json) throws IOException, StartException, InterruptedException {
+  int run(Fleet fleet, boolean json) throws IOException, StartException, InterruptedException {
     planned.notes().forEach(note -> context.terminal().say("note: " + note));
     workPlace.open();
     try {
-      SimulatedDisk.use(config.value(FsyncDelay.KEY));
-      Calibration calibration = calibrate();
+      Testbed testbed = testbed(fleet);
+      Calibration calibration = calibrate(testbed);
       return run(
+          testbed,
           planned.plan().withDifferences(parity.differences()).withCalibration(calibration),
           calibration,
           json);
     } finally {
-      SimulatedDisk.reset();
       workPlace.close();
     }
   }
 
   /** Like {@link #run}, for the trials that an interrupted run did not finish. */
-  int resume(Journal journal, boolean json)
+  int resume(Fleet fleet, Journal journal, boolean json)
       throws IOException, StartException, InterruptedException, NoSuchBundleException {
     workPlace.open();
     try {
-      SimulatedDisk.use(config.value(FsyncDelay.KEY));
+      Testbed testbed = testbed(fleet);
       Plan plan =
           journal.requireSame(
-              planned, planned.plan().withDifferences(parity.differences()), home());
+              planned, planned.plan().withDifferences(parity.differences()), fleet, home());
       JsonNode surveyed =
           Json.parse(Bundle.open(journal.bundle()).read(Conditions.ENV_PATH)).get("hosts");
       hosts = surveyed == null ? null : RunJson.read(surveyed.toString(), FleetRecord.class);
@@ -122,21 +123,24 @@ final class RunSession {
                   + " steps are kept; bundle "
                   + writer.directory());
       try {
-        return measure(plan, writer, journal, json);
+        return measure(testbed, plan, writer, journal, json);
       } catch (IOException | StartException | RuntimeException | Error e) {
         abandonAfter(e, writer);
         throw e;
       }
     } finally {
-      SimulatedDisk.reset();
       workPlace.close();
     }
   }
 
-  private Calibration calibrate() throws StartException, InterruptedException {
+  private Testbed testbed(Fleet fleet) throws IOException {
+    return new Testbed(fleet, SimulatedDisk.of(config.value(FsyncDelay.KEY)));
+  }
+
+  private Calibration calibrate(Testbed testbed) throws StartException, InterruptedException {
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("measuring the machine");
-      MachineCheck check = new MachineCheck(config);
+      MachineCheck check = new MachineCheck(config, testbed);
       Calibration own = check.calibrate();
       hosts = check.survey();
       return hosts == null ? own : hosts.calibration(own);
@@ -157,7 +161,7 @@ final class RunSession {
     return Optional.ofNullable(bundle);
   }
 
-  private int run(Plan plan, Calibration calibration, boolean json)
+  private int run(Testbed testbed, Plan plan, Calibration calibration, boolean json)
       throws IOException, StartException, InterruptedException {
     BundleWriter writer =
         BundleWriter.create(
@@ -175,8 +179,8 @@ final class RunSession {
     }
     try {
       RunInputs.write(writer, planned, file, parity, calibration, hosts, VersionProvider.version());
-      try (Journal journal = startJournal(writer)) {
-        return measure(plan, writer, journal, json);
+      try (Journal journal = startJournal(writer, testbed.fleet())) {
+        return measure(testbed, plan, writer, journal, json);
       }
     } catch (IOException | StartException | RuntimeException | Error e) {
       abandonAfter(e, writer);
@@ -184,8 +188,9 @@ final class RunSession {
     }
   }
 
-  private Journal startJournal(BundleWriter writer) throws IOException, StartException {
-    RunIdentity identity = RunIdentity.of(planned, home());
+  private Journal startJournal(BundleWriter writer, Fleet fleet)
+      throws IOException, StartException {
+    RunIdentity identity = RunIdentity.of(planned, fleet, home());
     try {
       return Journal.create(writer, identity);
     } catch (IOException e) {
@@ -212,11 +217,12 @@ final class RunSession {
     }
   }
 
-  private int measure(Plan plan, BundleWriter writer, Journal journal, boolean json)
+  private int measure(
+      Testbed testbed, Plan plan, BundleWriter writer, Journal journal, boolean json)
       throws IOException, StartException, InterruptedException {
     Findings findings;
     boolean finished;
-    try (Lab lab = Lab.open(config.work());
+    try (Lab lab = Lab.open(config.work(), testbed);
         RunProgress progress = new RunProgress(context.terminal())) {
       lab.onStart(new ServerConfigurations(writer, planned)::add);
       TrialRunner runner =
@@ -239,7 +245,8 @@ final class RunSession {
       try {
         shareClasses(lab, progress);
         findings =
-            new TrialLoop(runner, progress, plan, journal, !ending.isInstallationCheck())
+            new TrialLoop(
+                    runner, testbed.fleet(), progress, plan, journal, !ending.isInstallationCheck())
                 .run(trials);
       } catch (CliException e) {
         // Resuming would run the benchmark again and hide its lost records. Any other failure is
@@ -257,7 +264,7 @@ final class RunSession {
     try (RunProgress progress = new RunProgress(context.terminal())) {
       progress.doing("writing the report");
       return finished
-          ? conclude(plan, findings, writer, journal, progress, json)
+          ? conclude(testbed.fleet(), plan, findings, writer, journal, progress, json)
           : ExitCode.INTERRUPTED;
     }
   }
@@ -280,6 +287,7 @@ final class RunSession {
   }
 
   private int conclude(
+      Fleet fleet,
       Plan plan,
       Findings findings,
       BundleWriter writer,
@@ -287,7 +295,7 @@ final class RunSession {
       RunProgress progress,
       boolean json)
       throws IOException {
-    RemoteHost lost = findings.complete() ? null : Fleet.current().lost().orElse(null);
+    RemoteHost lost = findings.complete() ? null : fleet.lost().orElse(null);
     RunData run = new RunData(plan, findings, writer.directory());
 
     String digest = BundleCloser.seal(writer, run);

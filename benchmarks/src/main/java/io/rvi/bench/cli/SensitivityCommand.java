@@ -73,7 +73,7 @@ final class SensitivityCommand implements Callable<Integer> {
     for (RunConfig config : configs) {
       Fleet fleet = connect(config);
       try (fleet) {
-        new PreflightChecks(config, context).requireFit(context.terminal());
+        new PreflightChecks(config, context, fleet).requireFit(context.terminal());
       }
     }
     List<Ratio> ratios = new ArrayList<>();
@@ -83,7 +83,7 @@ final class SensitivityCommand implements Callable<Integer> {
       int exitCode;
       Fleet fleet = connect(configs.get(i));
       try (fleet) {
-        exitCode = session.run(false);
+        exitCode = session.run(fleet, false);
       }
       if (exitCode == ExitCode.INTERRUPTED) {
         return exitCode;

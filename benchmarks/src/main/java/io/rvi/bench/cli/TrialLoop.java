@@ -21,6 +21,7 @@ import java.util.List;
  */
 record TrialLoop(
     TrialRunner runner,
+    Fleet fleet,
     RunProgress progress,
     Plan plan,
     Journal journal,
@@ -41,7 +42,7 @@ record TrialLoop(
       progress.began(trial, i + 1, trials.size());
       String summary = runner.run(plan.seed(), trial, progress::phase);
       // A silent host looks like a crashed node, so nothing of this trial counts.
-      if (Fleet.current().lost().isPresent()) {
+      if (fleet.lost().isPresent()) {
         progress.say("a host was lost, so the whole step is discarded and the run ends");
         write(() -> journal.discardUnfinished(note -> progress.say("note: " + note)));
         return before;

@@ -50,7 +50,7 @@ public class AgainstFloor {
   /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
   public FloorTrial.Result trial(ClusterParams params, Length length) throws Exception {
-    try (Lab lab = Lab.open(params.base())) {
+    try (Lab lab = Lab.open(params.base(), params.testbed())) {
       FloorTrial.Result result =
           new BaselineTrials(
                   lab,

@@ -4,7 +4,9 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.agent.HostSpec;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.spi.SettingType;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
 
 /** The cluster parameters that all benchmarks in this package share. */
 @State(Scope.Benchmark)
@@ -66,18 +69,37 @@ public class ClusterParams {
   @Param("")
   public String hostsFile = "";
 
-  /** Connects to the remote hosts, if the topology uses any. The connections end with the fork. */
+  private Testbed testbed = Testbed.LOCAL;
+
+  /** Connects to the remote hosts, if the topology uses any, and prepares the simulated disk. */
   @Setup(Level.Trial)
   public void connect() throws IOException {
-    connect(hostsFile.isEmpty() ? ForkFiles.hostsFile() : hostsFile, topology);
+    testbed = connect(hostsFile.isEmpty() ? ForkFiles.hostsFile() : hostsFile, topology);
   }
 
-  static void connect(String hostsFile, String topology) throws IOException {
-    if (!hostsFile.isEmpty()) {
-      boolean isUsed = SettingType.oneOf(Topology.class).parse(topology).isRemote();
-      List<HostSpec> hosts = isUsed ? HostSpec.read(Path.of(hostsFile)) : List.of();
-      requireConnected(hosts, Fleet.open(hosts).problems().keySet());
+  static Testbed connect(String hostsFile, String topology) throws IOException {
+    SimulatedDisk disk = SimulatedDisk.of(ForkFiles.fsyncDelay());
+    boolean isUsed =
+        !hostsFile.isEmpty() && SettingType.oneOf(Topology.class).parse(topology).isRemote();
+    List<HostSpec> hosts = isUsed ? HostSpec.read(Path.of(hostsFile)) : List.of();
+    Fleet fleet = Fleet.open(hosts);
+    try {
+      requireConnected(hosts, fleet.problems().keySet());
+    } catch (IOException e) {
+      fleet.close();
+      throw e;
     }
+    return new Testbed(fleet, disk);
+  }
+
+  /** Disconnects. JMH calls this after the tear-down of the states that use these parameters. */
+  @TearDown(Level.Trial)
+  public void disconnect() {
+    testbed.fleet().close();
+  }
+
+  Testbed testbed() {
+    return testbed;
   }
 
   /**

@@ -146,7 +146,7 @@ public class Failover {
     public void start(ClusterParams params) throws Exception {
       Cell cell = params.cell(false);
       cellName = cell.name();
-      lab = Lab.open(params.base());
+      lab = Lab.open(params.base(), params.testbed());
       try {
         // Do not create the file: the history writer rejects an existing one.
         history = params.base().resolve("outage-" + UUID.randomUUID() + ".history");

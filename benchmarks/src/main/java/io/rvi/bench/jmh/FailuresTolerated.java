@@ -63,7 +63,8 @@ public class FailuresTolerated {
   @Benchmark
   public CrashFinding trial(ClusterParams params, Faults faults) throws Exception {
     CellFinding finding =
-        new TrialRun(params.base(), faults.rawDir).of(params.cell(true), faults.shape());
+        new TrialRun(params.testbed(), params.base(), faults.rawDir)
+            .of(params.cell(true), faults.shape());
     TrialFigures.report(TrialScores.of(finding));
     return Objects.requireNonNull(finding.crash());
   }

@@ -5,12 +5,11 @@ import io.rvi.bench.internal.experiments.jmh.Losses;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
-import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.spi.StartException;
 import java.io.IOException;
 import java.io.Serializable;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -84,13 +83,17 @@ public final class ForkFiles implements InternalProfiler {
     places = new Places(paths[0], paths[1], paths[2], paths[3], paths[4]);
   }
 
+  static String fsyncDelay() {
+    return current.fsyncDelay();
+  }
+
   static String hostsFile() {
     return current.hosts();
   }
 
   /** Opens a lab whose servers use the command's class archive, if it has one. */
-  static Lab openLab(Path base) throws StartException {
-    Lab lab = Lab.open(base);
+  static Lab openLab(Path base, Testbed testbed) throws StartException {
+    Lab lab = Lab.open(base, testbed);
     if (!current.classes().isEmpty()) {
       lab.shareClasses(Path.of(current.classes()));
     }
@@ -148,11 +151,6 @@ public final class ForkFiles implements InternalProfiler {
   /** JMH calls this before the first iteration's setup methods, including those of the trial. */
   @Override
   public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
-    try {
-      SimulatedDisk.use(places.fsyncDelay());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
     Map<String, String> params =
         benchmark.getParamsKeys().stream()
             .collect(Collectors.toMap(key -> key, benchmark::getParam));

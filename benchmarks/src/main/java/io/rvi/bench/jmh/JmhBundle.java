@@ -14,7 +14,7 @@ import io.rvi.bench.internal.experiments.jmh.Losses;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.load.Calibration;
 import io.rvi.bench.load.Calibrator;
@@ -59,14 +59,20 @@ final class JmhBundle {
   private final BundleWriter writer;
 
   /** Measures the machines in use, and writes the plan, the settings and the environment. */
-  JmhBundle(PlannedRun planned, ParitySheet parity, @Nullable ConfigFile file, String version)
+  JmhBundle(
+      PlannedRun planned,
+      Testbed testbed,
+      ParitySheet parity,
+      @Nullable ConfigFile file,
+      String version)
       throws IOException, StartException, InterruptedException {
     this.planned = planned;
     RunConfig config = planned.config();
     int bytes = config.load().recordBytes();
     Calibration own =
-        new Calibrator(Files.createDirectories(config.work()), bytes, CALIBRATION).measure();
-    List<RemoteHost> remote = Fleet.current().hosts();
+        new Calibrator(Files.createDirectories(config.work()), bytes, CALIBRATION, testbed.disk())
+            .measure();
+    List<RemoteHost> remote = testbed.fleet().hosts();
     hosts = remote.isEmpty() ? null : FleetRecord.measure(remote, bytes, CALIBRATION);
     writer =
         BundleWriter.create(

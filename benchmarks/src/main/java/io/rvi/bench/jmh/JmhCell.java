@@ -2,9 +2,8 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.agent.HostSpec;
-import io.rvi.bench.lab.internal.disk.SimulatedDisk;
-import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
@@ -41,6 +40,7 @@ public final class JmhCell {
   private final Path work;
   private final int forks;
   private final Duration warmUpMax;
+  private final Testbed testbed;
 
   /**
    * Creates a runner with the default warm-up limit.
@@ -55,6 +55,12 @@ public final class JmhCell {
 
   /** Creates a runner that warms up each cluster for at most {@code warmUpMax}. */
   public JmhCell(Path work, int forks, Duration warmUpMax) {
+    this(work, forks, warmUpMax, Testbed.LOCAL);
+  }
+
+  /** Creates a runner for the harness's own commands, whose forks use the same hosts and disk. */
+  public JmhCell(Path work, int forks, Duration warmUpMax, Testbed testbed) {
+    this.testbed = testbed;
     this.warmUpMax = warmUpMax;
     this.work = work;
     this.forks = forks;
@@ -99,9 +105,9 @@ public final class JmhCell {
             .resultFormat(ResultFormatType.JSON)
             .result(json.toString())
             .output(log.toString());
-    ForkFiles.Places places = ForkFiles.Places.NONE.withFsyncDelay(SimulatedDisk.current());
+    ForkFiles.Places places = ForkFiles.Places.NONE.withFsyncDelay(testbed.disk().delay());
     if (cell.topology().isRemote()) {
-      List<HostSpec> hosts = Fleet.current().hosts().stream().map(RemoteHost::spec).toList();
+      List<HostSpec> hosts = testbed.fleet().hosts().stream().map(RemoteHost::spec).toList();
       places = places.withHosts(HostSpec.write(hosts).toString());
     }
     options.addProfiler(ForkFiles.class, places.text());

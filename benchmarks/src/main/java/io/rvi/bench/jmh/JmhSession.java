@@ -18,6 +18,7 @@ import io.rvi.bench.internal.input.ShellWords;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.trial.LostRecordsException;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -106,7 +107,6 @@ final class JmhSession {
    *
    * @param jvm null if the forks use this JVM
    */
-  @SuppressWarnings("try") // The bundle measures the hosts of the current fleet.
   int runWithBundle(@Nullable ConfigFile file, @Nullable ForkJvm jvm, String version)
       throws IOException, RunnerException, StartException, InterruptedException {
     JmhPaths.checkSpace(options.output());
@@ -121,11 +121,11 @@ final class JmhSession {
               + Mark.DEGRADED_PAIR.label());
     }
     JmhBundle opened;
-    try (Fleet unused = Preflight.connect(options)) {
-      SimulatedDisk.use(options.fsyncDelay());
-      opened = new JmhBundle(settings.planned(parity.differences(), work()), parity, file, version);
-    } finally {
-      SimulatedDisk.reset();
+    try (Fleet fleet = Preflight.connect(options)) {
+      Testbed testbed = new Testbed(fleet, SimulatedDisk.of(options.fsyncDelay()));
+      opened =
+          new JmhBundle(
+              settings.planned(parity.differences(), work()), testbed, parity, file, version);
     }
     if (jvm != null) {
       opened.measureWith(jvm);
@@ -214,9 +214,6 @@ final class JmhSession {
           "a benchmark failed",
           new BenchmarkException(
               new IllegalStateException("an iteration failed; see JMH's log", e)));
-    } finally {
-      // With -f 0, the benchmarks have set the delay in this JVM.
-      SimulatedDisk.reset();
     }
   }
 

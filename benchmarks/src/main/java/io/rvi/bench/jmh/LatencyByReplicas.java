@@ -10,6 +10,7 @@ import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
@@ -81,7 +83,7 @@ public class LatencyByReplicas {
             loads.seconds,
             ThreadLocalRandom.current().nextInt());
     Findings findings =
-        new TrialRun(Path.of(loads.dataDir).toAbsolutePath(), loads.rawDir).of(plan);
+        new TrialRun(loads.testbed, Path.of(loads.dataDir).toAbsolutePath(), loads.rawDir).of(plan);
     findings
         .cells()
         .forEach(found -> OpenLoopLatency.requireFigures(Objects.requireNonNull(found.load())));
@@ -173,10 +175,18 @@ public class LatencyByReplicas {
     @Param("rvi-raw")
     public String rawDir = "";
 
-    /** Connects to the SSH hosts, if the topology uses any. */
+    private Testbed testbed = Testbed.LOCAL;
+
+    /** Connects to the SSH hosts, if the topology uses any, and prepares the simulated disk. */
     @Setup(Level.Trial)
     public void connect() throws IOException {
-      ClusterParams.connect(ForkFiles.hostsFile(), topology);
+      testbed = ClusterParams.connect(ForkFiles.hostsFile(), topology);
+    }
+
+    /** Disconnects from the SSH hosts. */
+    @TearDown(Level.Trial)
+    public void disconnect() {
+      testbed.fleet().close();
     }
 
     List<Cell> cells() {

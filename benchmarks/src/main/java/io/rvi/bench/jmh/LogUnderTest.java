@@ -73,7 +73,7 @@ public class LogUnderTest {
           "warmUpMaxSeconds must be 0 or more, not " + warmUpMaxSeconds);
     }
     cell = params.cell(false);
-    lab = Lab.open(params.base());
+    lab = Lab.open(params.base(), params.testbed());
     try {
       cluster = lab.start(Topics.withOwnBalancing(CellCluster.spec(cell), Duration.ZERO));
       deadline = CellSettings.deadline(cell);

@@ -14,7 +14,6 @@ import io.rvi.bench.load.Percentile;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.SettingType;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -96,8 +95,9 @@ public class OpenLoopLatency {
   public LoadFinding trial(ClusterParams params, Load shape) throws Exception {
     Cell cell = params.cell(false);
     try (Lab unused = Lab.open(params.base())) {
-      Optional<LoadResult> floorBefore = shape.floor(cell, params.base());
-      CellFinding finding = new TrialRun(params.base(), shape.rawDir).of(cell, shape.shape());
+      Optional<LoadResult> floorBefore = shape.floor(cell, params);
+      CellFinding finding =
+          new TrialRun(params.testbed(), params.base(), shape.rawDir).of(cell, shape.shape());
       LoadFinding load = Objects.requireNonNull(finding.load());
       JmhAudit.reportDropouts(Objects.requireNonNull(load.audit()).dropouts());
       requireFigures(load);
@@ -105,7 +105,7 @@ public class OpenLoopLatency {
       TrialFigures.report(TrialScores.of(finding));
       if (floorBefore.isPresent()) {
         shape
-            .floor(cell, params.base())
+            .floor(cell, params)
             .ifPresent(after -> report(new PacedFloor(floorBefore.get(), after), load));
       }
       return load;
@@ -200,7 +200,7 @@ public class OpenLoopLatency {
      * Measures the baseline at the target rate. Returns empty if the baseline is disabled, does not
      * apply to this workload, or fails with an I/O error.
      */
-    Optional<LoadResult> floor(Cell cell, Path base) throws InterruptedException {
+    Optional<LoadResult> floor(Cell cell, ClusterParams params) throws InterruptedException {
       if (floorSeconds == 0
           || !operation.equals("append")
           || !arrivals.equals("constant")
@@ -209,7 +209,8 @@ public class OpenLoopLatency {
       }
       try {
         Duration measured = Duration.ofSeconds(floorSeconds);
-        return Optional.of(new Baselines(base).paced(cell, ratePerSecond, measured));
+        return Optional.of(
+            new Baselines(params.testbed(), params.base()).paced(cell, ratePerSecond, measured));
       } catch (IOException e) {
         LOG.warn("no floor stands beside {}: {}", cell.name(), e.getMessage());
         return Optional.empty();

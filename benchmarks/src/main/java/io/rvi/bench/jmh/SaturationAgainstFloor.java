@@ -54,7 +54,7 @@ public class SaturationAgainstFloor {
   /** Measures the baseline, then the cluster, then the baseline again. */
   @Benchmark
   public SaturationTrial.Result trial(ClusterParams params, Load load) throws Exception {
-    try (Lab lab = Lab.open(params.base())) {
+    try (Lab lab = Lab.open(params.base(), params.testbed())) {
       SaturationTrial.Result result =
           new BaselineTrials(
                   lab,

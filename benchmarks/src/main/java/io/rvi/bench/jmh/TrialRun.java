@@ -17,6 +17,7 @@ import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.trial.LoadAudit;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.StartException;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.function.UnaryOperator;
 
 /** Runs one cell of an experiment on a fresh cluster, using the same code as {@code rvi run}. */
 final class TrialRun {
+  private final Testbed testbed;
   private final Path base;
   private final String rawDir;
 
@@ -36,7 +38,8 @@ final class TrialRun {
    * @param base the parent of the clusters' data directories
    * @param rawDir the directory for the raw measurement files, with one subdirectory per trial
    */
-  TrialRun(Path base, String rawDir) {
+  TrialRun(Testbed testbed, Path base, String rawDir) {
+    this.testbed = testbed;
     this.base = base;
     this.rawDir = rawDir;
   }
@@ -68,7 +71,7 @@ final class TrialRun {
       throws IOException, StartException, InterruptedException {
     Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
     Path directory = Files.createTempDirectory(raw, plan.name() + "-");
-    try (Lab lab = ForkFiles.openLab(base)) {
+    try (Lab lab = ForkFiles.openLab(base, testbed)) {
       TrialRunner runner =
           new TrialRunner(
               lab,

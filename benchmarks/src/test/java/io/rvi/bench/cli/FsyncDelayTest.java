@@ -3,7 +3,6 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.cli.internal.ExitCode;
-import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
@@ -75,7 +74,6 @@ final class FsyncDelayTest {
     assertThat(new FigureBasis(bundle).citation(median)).contains(WORDS);
     assertThat(bundle.conditions()).contains(WORDS);
     assertThat(new Rederivation(bundle).verify()).isEmpty();
-    assertThat(SimulatedDisk.jvmFlags()).isEmpty();
     assertThat(new Shell().run(ExitCode.FINE, "review", "-o", temp.resolve("results").toString()))
         .containsIgnoringWhitespaces("a simulated disk's times decide nothing");
   }

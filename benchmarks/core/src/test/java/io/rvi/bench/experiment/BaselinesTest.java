@@ -6,6 +6,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.internal.stored.plan.Floors;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.Testbed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +36,8 @@ final class BaselinesTest {
             .with(new Workload(Workload.Kind.APPEND, Workload.Rhythm.POISSON));
 
     FloorFinding found =
-        new Baselines(base).measure(new Step.FloorStep(Floors.under(ISR), 0), shape, 1);
+        new Baselines(Testbed.LOCAL, base)
+            .measure(new Step.FloorStep(Floors.under(ISR), 0), shape, 1);
 
     assertThat(found.failure()).isNull();
     assertThat(found.floor()).isEqualTo("floor-n3-a2-none-100-delayed");
@@ -65,6 +67,7 @@ final class BaselinesTest {
 
   private static List<FloorFinding> slow(Path directory) throws InterruptedException {
     SlowPlan plan = new SlowPlan(List.of(ISR), LEVELS, Duration.ofSeconds(1), 1, 100);
-    return new Baselines(directory).measure(new Step.SlowStep(ISR, 0, LEVELS), plan, 1);
+    return new Baselines(Testbed.LOCAL, directory)
+        .measure(new Step.SlowStep(ISR, 0, LEVELS), plan, 1);
   }
 }

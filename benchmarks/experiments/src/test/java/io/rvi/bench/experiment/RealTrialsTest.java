@@ -20,6 +20,7 @@ import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.LoopVolume;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.Waits;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.bench.model.Tolerance;
 import java.nio.file.Files;
@@ -182,7 +183,7 @@ class RealTrialsTest {
     try (Lab lab = Lab.open(directory.resolve("lab"))) {
       Step.SlowStep step = new Step.SlowStep(cell, 0, levels);
       SlowRun run = new SlowRun(context(lab, raw), step, plan, WarmUpLimits.fixed(Duration.ZERO));
-      finding = SlowRun.run(List.of(run), MemoryBudget.here(), new Random(1)).get(0);
+      finding = SlowRun.run(List.of(run), MemoryBudget.of(Fleet.NONE), new Random(1)).get(0);
     }
 
     assertThat(finding.failure()).isNull();

@@ -2,6 +2,7 @@ package io.rvi.bench.lab;
 
 import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.RunDirectory;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.internal.server.ClassArchive;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * shutdown hook closes the lab if the JVM is terminated, for example by Ctrl-C.
  */
 public final class Lab implements AutoCloseable {
+  private final Testbed testbed;
   private final LocalHost local = new LocalHost();
   private final Thread hook = new Thread(this::closeQuietly, "lab-shutdown");
   private final List<Cluster> clusters = new ArrayList<>();
@@ -43,7 +45,9 @@ public final class Lab implements AutoCloseable {
   private boolean closed;
   private int started;
 
-  private Lab() {}
+  private Lab(Testbed testbed) {
+    this.testbed = testbed;
+  }
 
   /**
    * Opens a lab, after removing what killed runs left in the same base directory.
@@ -53,8 +57,13 @@ public final class Lab implements AutoCloseable {
    * @throws StartException when it cannot be written
    */
   public static Lab open(Path base) throws StartException {
+    return open(base, Testbed.LOCAL);
+  }
+
+  /** Opens a lab for the harness's own commands, which may use other hosts or a simulated disk. */
+  public static Lab open(Path base, Testbed testbed) throws StartException {
     StaleResources.clear(base);
-    Lab lab = new Lab();
+    Lab lab = new Lab(testbed);
     try {
       // The hook comes before anything that needs cleanup, because a signal can arrive at any time.
       Runtime.getRuntime().addShutdownHook(lab.hook);
@@ -112,6 +121,11 @@ public final class Lab implements AutoCloseable {
   /** Returns the class data archive that servers share, if there is one. */
   public synchronized Optional<Path> classArchive() {
     return Optional.ofNullable(classArchive);
+  }
+
+  /** Returns where its servers run. {@link Testbed} is internal and may change in any release. */
+  public Testbed testbed() {
+    return testbed;
   }
 
   /** Sets the listener that is called with each cluster once it has started. */
@@ -186,7 +200,7 @@ public final class Lab implements AutoCloseable {
       }
       started++;
       Path directory = Objects.requireNonNull(run).path().resolve("c" + started);
-      Placement placement = Placement.of(spec, local.place(directory));
+      Placement placement = Placement.of(spec, local.place(directory), testbed);
       cluster =
           new Cluster(
               spec, backend, settings, directory, classArchive, placement, host, this::forget);

@@ -22,7 +22,9 @@ interface Launcher extends AutoCloseable {
       ClusterNetwork wires) {
     return switch (spec.topology()) {
       case EMBEDDED -> new EmbeddedLauncher();
-      case PROCESSES -> new ProcessLauncher(directory, spec.jvm(), classArchive, wires::entering);
+      case PROCESSES ->
+          new ProcessLauncher(
+              directory, spec.jvm(), classArchive, placement.testbed().disk(), wires::entering);
       case HOSTS, KUBERNETES -> new RemoteLauncher(placement, spec.jvm());
     };
   }

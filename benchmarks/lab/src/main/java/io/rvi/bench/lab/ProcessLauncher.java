@@ -59,6 +59,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
 
   private final Path directory;
   private final JvmSpec jvm;
+  private final SimulatedDisk disk;
   private final @Nullable Path classArchive;
   private final Function<String, List<String>> entering;
   private final Set<ProcessServer> living = new HashSet<>();
@@ -75,16 +76,19 @@ final class ProcessLauncher implements Launcher, HostLauncher {
       Path directory,
       JvmSpec jvm,
       @Nullable Path classArchive,
+      SimulatedDisk disk,
       Function<String, List<String>> entering) {
     this.entering = entering;
     this.directory = directory;
     this.jvm = jvm;
     this.classArchive = classArchive;
+    this.disk = disk;
   }
 
   /** A launcher for hosts that may get no later cleanup. Even paused servers die with this JVM. */
   static ProcessLauncher guarded(Path directory, JvmSpec jvm) {
-    ProcessLauncher launcher = new ProcessLauncher(directory, jvm, null, name -> List.of());
+    ProcessLauncher launcher =
+        new ProcessLauncher(directory, jvm, null, SimulatedDisk.NONE, name -> List.of());
     launcher.guardsAll = true;
     return launcher;
   }
@@ -256,7 +260,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
 
   private List<String> options(String name, JvmSpec flags) {
     List<String> line = new ArrayList<>(flags(flags));
-    line.addAll(SimulatedDisk.jvmFlags());
+    line.addAll(disk.jvmFlags());
     // The perf data file would remain in the host's temporary directory after a kill. It is also
     // memory-mapped, so writes to it can stall the JVM when the disk is busy.
     line.add("-XX:-UsePerfData");

@@ -2,7 +2,6 @@ package io.rvi.bench.lab;
 
 import io.rvi.bench.lab.internal.Cleanup;
 import io.rvi.bench.lab.internal.Placement;
-import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.server.HostLauncher;
 import io.rvi.bench.lab.internal.server.HostLaunchers;
@@ -24,12 +23,13 @@ import java.util.Optional;
 
 /** Starts each server through the agent of its host. */
 final class RemoteLauncher implements Launcher {
-  private final List<RemoteHost> hosts = Fleet.current().hosts();
+  private final List<RemoteHost> hosts;
   private final Placement placement;
   private final List<HostLauncher> launchers = new ArrayList<>();
 
   RemoteLauncher(Placement placement, JvmSpec jvm) {
     this.placement = placement;
+    this.hosts = placement.testbed().fleet().hosts();
     for (int i = 0; i < hosts.size(); i++) {
       Path directory = placement.places().get(i).directory();
       launchers.add(hosts.get(i).root(HostLaunchers.class).open(directory, jvm));

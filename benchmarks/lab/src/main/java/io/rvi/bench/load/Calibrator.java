@@ -28,6 +28,7 @@ public final class Calibrator {
   private final Path directory;
   private final int recordBytes;
   private final Duration each;
+  private final SimulatedDisk disk;
 
   /**
    * Creates a calibrator.
@@ -37,6 +38,12 @@ public final class Calibrator {
    * @param each the duration of each of the three measurements; a single slow fsync may exceed it
    */
   public Calibrator(Path directory, int recordBytes, Duration each) {
+    this(directory, recordBytes, each, SimulatedDisk.NONE);
+  }
+
+  /** Like the other constructor, but fsyncs are measured as servers on this disk see them. */
+  public Calibrator(Path directory, int recordBytes, Duration each, SimulatedDisk disk) {
+    this.disk = disk;
     this.directory = directory;
     this.recordBytes = recordBytes;
     this.each = each;
@@ -65,8 +72,8 @@ public final class Calibrator {
     Path file = Files.createTempFile(directory, "calibration", ".tmp");
     Histogram histogram = Histograms.empty();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      if (!SimulatedDisk.jvmFlags().isEmpty()) {
-        SimulatedDisk.measure(file, recordBytes).forEach(histogram::recordValue);
+      if (!disk.jvmFlags().isEmpty()) {
+        disk.measure(file, recordBytes).forEach(histogram::recordValue);
         return histogram;
       }
       ByteBuffer record = ByteBuffer.allocate(recordBytes);

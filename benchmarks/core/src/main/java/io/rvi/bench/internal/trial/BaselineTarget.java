@@ -6,7 +6,6 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.stored.plan.Floors;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /** A baseline among the clusters of a repetition. */
 public final class BaselineTarget implements LoadTarget {
   private final SlicedBaseline baseline;
-  private final Path work;
+  private final TrialContext trial;
   private final int fork;
   private int set;
 
-  /** {@code work} is an existing directory beside the clusters' data. */
-  public BaselineTarget(SlicedBaseline baseline, Path work, int fork) {
+  /** Runs a baseline on the testbed of a trial, in one of its repetitions. */
+  public BaselineTarget(SlicedBaseline baseline, TrialContext trial, int fork) {
     this.baseline = baseline;
-    this.work = work;
+    this.trial = trial;
     this.fork = fork;
   }
 
@@ -74,7 +73,7 @@ public final class BaselineTarget implements LoadTarget {
   @Override
   public void start(int number) throws IOException, InterruptedException {
     set = number;
-    baseline.start(work);
+    baseline.start(trial.lab().testbed(), trial.work());
   }
 
   @Override

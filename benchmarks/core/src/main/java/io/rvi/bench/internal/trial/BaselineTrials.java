@@ -46,7 +46,7 @@ public record BaselineTrials(
   /** Latency with one append in flight. */
   public FloorTrial.Result latency(Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
-    Baselines baselines = new Baselines(base);
+    Baselines baselines = new Baselines(lab.testbed(), base);
     Histogram before = baselines.closed(cell, limits.max(), measured);
     Histogram own = appends(measured);
     return new FloorTrial.Result(before, own, baselines.closed(cell, limits.max(), measured));
@@ -116,9 +116,9 @@ public record BaselineTrials(
     FloorSpec spec =
         new FloorSpec(
             cell.replicas(), cell.replicas() - 1, Flush.NONE, batchRecords * cell.recordBytes());
-    double before = new Baselines(base).saturated(spec, requests, measured);
+    double before = new Baselines(lab.testbed(), base).saturated(spec, requests, measured);
     double own = appendsPerSecond(inFlight, measured);
-    double after = new Baselines(base).saturated(spec, requests, measured);
+    double after = new Baselines(lab.testbed(), base).saturated(spec, requests, measured);
     return new SaturationTrial.Result(
         batchRecords, before * batchRecords, own, after * batchRecords);
   }

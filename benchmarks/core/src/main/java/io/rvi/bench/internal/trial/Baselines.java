@@ -11,6 +11,7 @@ import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.stored.plan.Floors;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.LabException;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.link.Delay;
@@ -58,10 +59,12 @@ public final class Baselines {
 
   private static final double LEVEL_MIN_S = 5;
 
+  private final Testbed testbed;
   private final Path base;
 
   /** {@code base} is an existing directory on the file system that holds the cells' data. */
-  public Baselines(Path base) {
+  public Baselines(Testbed testbed, Path base) {
+    this.testbed = testbed;
     this.base = base;
   }
 
@@ -141,7 +144,12 @@ public final class Baselines {
 
   /** Payloads a second with a full pipeline. */
   double saturated(FloorSpec spec, int inFlight, Duration measured) throws IOException {
-    return SaturatedFloor.perSecond(spec, inFlight, base, LONG_WARM_UP, measured);
+    return SaturatedFloor.perSecond(
+        spec,
+        inFlight,
+        testbed.fleet().placesOr(new LocalHost().place(base)),
+        LONG_WARM_UP,
+        measured);
   }
 
   /** The expected duration of a step's baseline. */
@@ -184,7 +192,8 @@ public final class Baselines {
         RunningFloor floor =
             new RunningFloor(
                 spec,
-                Fleet.placesOr(local.place(base)),
+                testbed,
+                local.place(base),
                 setup.isProxied() ? faults::proxy : RunningFloor.DIRECT)) {
       faults.delay(links, WARM_DELAY);
       floor.warmUp(setup.warmUp());

@@ -69,10 +69,10 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
     }
   }
 
-  /** The run's hosts, or else this machine. */
-  public static MemoryBudget here() {
+  /** The fleet's hosts, or this machine if it has none. */
+  public static MemoryBudget of(Fleet fleet) {
     List<Host.Kernel> hosts =
-        Fleet.current().hosts().stream().map(host -> host.place().host().kernel()).toList();
+        fleet.hosts().stream().map(host -> host.place().host().kernel()).toList();
     return new MemoryBudget(
         hosts.isEmpty() ? List.of(new LocalHost().kernel()) : hosts,
         Runtime.getRuntime().maxMemory());

@@ -4,7 +4,7 @@ import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.stored.plan.Floors;
 import io.rvi.bench.internal.stored.plan.Loads;
-import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.LoadResult;
@@ -91,7 +91,7 @@ public final class SlicedBaseline {
   /**
    * Starts and warms the processes; {@code base} is an existing directory beside the cells' data.
    */
-  public void start(Path base) throws IOException, InterruptedException {
+  public void start(Testbed testbed, Path base) throws IOException, InterruptedException {
     int links = isProxied() ? widest().replicas() - 1 : 0;
     LocalHost local = held.add(new LocalHost());
     BaselineFaults faults = held.add(new BaselineFaults(seed));
@@ -99,7 +99,8 @@ public final class SlicedBaseline {
         held.add(
             new RunningFloor(
                 widest(),
-                Fleet.placesOr(local.place(base)),
+                testbed,
+                local.place(base),
                 isProxied() ? faults::proxy : RunningFloor.DIRECT));
     faults.delay(links, Baselines.WARM_DELAY);
     for (FloorSpec spec : specs) {

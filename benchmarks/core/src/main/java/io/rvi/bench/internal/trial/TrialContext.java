@@ -58,4 +58,9 @@ public record TrialContext(
       throw new UncheckedIOException(e);
     }
   }
+
+  /** The memory of the machines that run its clusters. */
+  public MemoryBudget memory() {
+    return MemoryBudget.of(lab.testbed().fleet());
+  }
 }

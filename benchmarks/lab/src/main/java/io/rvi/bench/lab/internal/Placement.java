@@ -18,13 +18,13 @@ import java.util.List;
  *
  * @param places the cluster's directory on each host
  */
-public record Placement(List<Place> places, int nodes) {
+public record Placement(List<Place> places, int nodes, Testbed testbed) {
   /** The hosts of a cluster whose directory is {@code local} on this machine. */
-  public static Placement of(ClusterSpec spec, Place local) throws StartException {
+  public static Placement of(ClusterSpec spec, Place local, Testbed testbed) throws StartException {
     if (!spec.topology().isRemote()) {
-      return new Placement(List.of(local), spec.nodes());
+      return new Placement(List.of(local), spec.nodes(), testbed);
     }
-    List<RemoteHost> hosts = Fleet.current().hosts();
+    List<RemoteHost> hosts = testbed.fleet().hosts();
     if (hosts.size() < spec.nodes()) {
       throw refusal(spec.nodes() + " nodes need as many hosts, not " + hosts.size());
     }
@@ -35,7 +35,7 @@ public record Placement(List<Place> places, int nodes) {
     Path path = local.directory();
     String name = path.getName(path.getNameCount() - 2) + "-" + path.getFileName();
     return new Placement(
-        hosts.stream().map(host -> host.place().resolve(name)).toList(), spec.nodes());
+        hosts.stream().map(host -> host.place().resolve(name)).toList(), spec.nodes(), testbed);
   }
 
   private static StartException refusal(String why) {

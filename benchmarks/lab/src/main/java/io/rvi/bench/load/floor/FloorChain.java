@@ -36,6 +36,7 @@ final class FloorChain implements AutoCloseable {
 
   // The followers, then the leader.
   private final List<Child> processes = new ArrayList<>();
+  private final SimulatedDisk disk;
   private final Payloads payloads;
   private final ByteBuffer record;
   private final ByteBuffer answer = ByteBuffer.allocateDirect(Long.BYTES);
@@ -45,8 +46,13 @@ final class FloorChain implements AutoCloseable {
   private long answered;
 
   private FloorChain(
-      FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
+      FloorSpec spec,
+      List<Place> places,
+      SimulatedDisk disk,
+      String leaderRole,
+      RunningFloor.Route route)
       throws IOException {
+    this.disk = disk;
     // Use the same records as the backends, so that a compressing file system favors neither.
     this.payloads = new Payloads(spec.recordBytes(), PAYLOAD_SEED);
     this.record = ByteBuffer.allocateDirect(spec.recordBytes());
@@ -64,9 +70,10 @@ final class FloorChain implements AutoCloseable {
    * @param places the locations to which nodes are assigned round-robin, starting with the leader
    * @throws IOException naming the process that failed; nothing is left running
    */
-  static FloorChain start(FloorSpec spec, List<Place> places, RunningFloor.Route route)
+  static FloorChain start(
+      FloorSpec spec, List<Place> places, SimulatedDisk disk, RunningFloor.Route route)
       throws IOException {
-    return new FloorChain(spec, places, FloorMain.LEADER, route);
+    return new FloorChain(spec, places, disk, FloorMain.LEADER, route);
   }
 
   /** Like {@link #start}, but with {@link PipelinedLeader}, which blocks on a slow follower. */
@@ -75,7 +82,8 @@ final class FloorChain implements AutoCloseable {
       throw new IllegalArgumentException(
           "a pipelined floor waits for all followers and no fsync, unlike " + spec.name());
     }
-    return new FloorChain(spec, places, FloorMain.PIPELINED_LEADER, RunningFloor.DIRECT);
+    return new FloorChain(
+        spec, places, SimulatedDisk.NONE, FloorMain.PIPELINED_LEADER, RunningFloor.DIRECT);
   }
 
   private FloorSocket launch(
@@ -105,7 +113,7 @@ final class FloorChain implements AutoCloseable {
                 place.address()));
     arguments.addAll(more);
     List<String> flags = new ArrayList<>(JVM_FLAGS);
-    flags.addAll(SimulatedDisk.jvmFlags());
+    flags.addAll(disk.jvmFlags());
     flags.add("-XX:ErrorFile=" + place.directory().resolve("floor-%p.crash"));
     processes.add(place.host().startJvm(flags, FloorMain.class.getName(), arguments));
   }

@@ -3,6 +3,8 @@ package io.rvi.bench.load.floor;
 import io.rvi.bench.internal.host.Child;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.Testbed;
+import io.rvi.bench.lab.internal.disk.SimulatedDisk;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.OpenLoopPlan;
@@ -53,7 +55,18 @@ public final class RunningFloor implements AutoCloseable {
    * @param route called for each follower, and then for the leader
    */
   public RunningFloor(FloorSpec spec, List<Place> places, Route route) throws IOException {
-    chain = FloorChain.start(spec, places, route);
+    this(spec, places, SimulatedDisk.NONE, route);
+  }
+
+  /** Starts the processes on a testbed, or at {@code local} if it has no remote hosts. */
+  public RunningFloor(FloorSpec spec, Testbed testbed, Place local, Route route)
+      throws IOException {
+    this(spec, testbed.fleet().placesOr(local), testbed.disk(), route);
+  }
+
+  private RunningFloor(FloorSpec spec, List<Place> places, SimulatedDisk disk, Route route)
+      throws IOException {
+    chain = FloorChain.start(spec, places, disk, route);
     acksMax = spec.acks();
     receiver.setDaemon(true);
   }

@@ -1,10 +1,11 @@
 package io.rvi.bench.load.floor;
 
-import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.internal.host.Place;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
@@ -22,8 +23,14 @@ public final class SaturatedFloor {
   public static double perSecond(
       FloorSpec spec, int underWay, Path base, Duration warmUp, Duration measured)
       throws IOException {
-    try (FloorChain chain =
-        FloorChain.startPipelined(spec, Fleet.placesOr(new LocalHost().place(base)))) {
+    return perSecond(spec, underWay, List.of(new LocalHost().place(base)), warmUp, measured);
+  }
+
+  /** The same at given places, to which nodes are assigned round-robin from the leader on. */
+  public static double perSecond(
+      FloorSpec spec, int underWay, List<Place> places, Duration warmUp, Duration measured)
+      throws IOException {
+    try (FloorChain chain = FloorChain.startPipelined(spec, places)) {
       CompletableFuture<Void> watchdog =
           chain.killAfter(warmUp.plus(measured).plus(Floor.STALL_MAX));
       Semaphore window = new Semaphore(underWay);

@@ -5,7 +5,7 @@ import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.internal.engine.HarnessNoise;
 import io.rvi.bench.internal.engine.survey.FleetRecord;
 import io.rvi.bench.lab.Lab;
-import io.rvi.bench.lab.internal.fleet.Fleet;
+import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
 import io.rvi.bench.lab.internal.host.DataFiles;
 import io.rvi.bench.load.Calibration;
@@ -29,17 +29,19 @@ public final class MachineCheck {
   private static final int CELL_SHARE = 10;
 
   private final RunConfig config;
+  private final Testbed testbed;
 
-  public MachineCheck(RunConfig config) {
+  public MachineCheck(RunConfig config, Testbed testbed) {
+    this.testbed = testbed;
     this.config = config;
   }
 
   /** Runs the calibration in the work directory, which must exist. */
   public Calibration calibrate() throws IOException, StartException, InterruptedException {
     int bytes = config.load().recordBytes();
-    Calibration found = new Calibrator(config.work(), bytes, each()).measure();
+    Calibration found = new Calibrator(config.work(), bytes, each(), testbed.disk()).measure();
     Path scratch = Files.createTempDirectory("rvi-noise");
-    try (Lab lab = Lab.open(config.work())) {
+    try (Lab lab = Lab.open(config.work(), testbed)) {
       return found.withNoise(HarnessNoise.measure(lab, scratch, bytes).orElse(null));
     } finally {
       DataFiles.deleteTree(scratch);
@@ -48,7 +50,7 @@ public final class MachineCheck {
 
   /** Measures the remote hosts; null if the topology has none. */
   public @Nullable FleetRecord survey() throws IOException {
-    List<RemoteHost> hosts = Fleet.current().hosts();
+    List<RemoteHost> hosts = testbed.fleet().hosts();
     return hosts.isEmpty() ? null : FleetRecord.measure(hosts, config.load().recordBytes(), each());
   }
 

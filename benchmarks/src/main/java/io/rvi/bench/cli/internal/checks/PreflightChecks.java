@@ -56,8 +56,11 @@ public final class PreflightChecks {
 
   private final RunConfig config;
   private final Context context;
+  private final Fleet fleet;
 
-  public PreflightChecks(RunConfig config, Context context) {
+  /** {@code fleet} holds the hosts to check, and is empty unless the topology is remote. */
+  public PreflightChecks(RunConfig config, Context context, Fleet fleet) {
+    this.fleet = fleet;
     this.config = config;
     this.context = context;
   }
@@ -75,14 +78,14 @@ public final class PreflightChecks {
     MemoryCheck memory = new MemoryCheck(PlanDraft.plan(config));
     int cpus = Runtime.getRuntime().availableProcessors();
     if (isOnHosts) {
-      results.addAll(new HostChecks(config, Fleet.current(), memory).results());
+      results.addAll(new HostChecks(config, fleet, memory).results());
       results.add(processors(cpus, quota(), "the client"));
     } else {
       results.add(processors(cpus, quota(), servers() + " server processes and the client"));
       results.add(memory.local(new LocalHost().kernel().memoryBytes()));
     }
-    if (Fleet.current().problems().isEmpty()) {
-      memory.pairing(MemoryBudget.here()).ifPresent(results::add);
+    if (fleet.problems().isEmpty()) {
+      memory.pairing(MemoryBudget.of(fleet)).ifPresent(results::add);
     }
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
       results.add(QuietCheck.result(system));

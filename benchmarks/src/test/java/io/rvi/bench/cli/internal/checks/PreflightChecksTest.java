@@ -13,6 +13,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.host.Host;
 import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.lab.Lab;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.lab.internal.host.CpuTicks;
 import io.rvi.bench.lab.internal.kubernetes.Kubectl;
 import io.rvi.bench.lab.internal.kubernetes.Pod;
@@ -164,7 +165,7 @@ final class PreflightChecksTest {
   @Test
   void shouldWarnOfPairsInDoctorAndPlan() {
     // Two clusters of one such node exceed the usable share of any machine.
-    long heapMiB = (MemoryBudget.here().kernels().get(0).memoryBytes() >> 20) * 2 / 5;
+    long heapMiB = (MemoryBudget.of(Fleet.NONE).kernels().get(0).memoryBytes() >> 20) * 2 / 5;
     for (String command : List.of("doctor", "plan")) {
       assertThat(
               SmallRun.of(command, temp, "backend=isr,raft", "nodeHeap=" + heapMiB + "MiB")

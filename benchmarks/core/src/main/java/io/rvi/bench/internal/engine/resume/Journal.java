@@ -7,6 +7,7 @@ import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.stored.Interruptions;
 import io.rvi.bench.internal.stored.Interruptions.Interruption;
 import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleWriter;
@@ -197,9 +198,9 @@ public final class Journal implements AutoCloseable {
    * @param home what {@code ~} stands for
    * @throws StartException if the build, configuration or machine differs
    */
-  public Plan requireSame(PlannedRun run, Plan planned, String home)
+  public Plan requireSame(PlannedRun run, Plan planned, Fleet fleet, String home)
       throws IOException, StartException {
-    RunIdentity.of(run, home).requireSameAs(start.identity());
+    RunIdentity.of(run, fleet, home).requireSameAs(start.identity());
     kept.check(bundle);
     String stored = Files.readString(bundle.resolve(RunFiles.PLAN));
     Plan plan = planned.withPredictions(RunFiles.plan(stored).predictions());

@@ -75,11 +75,12 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   }
 
   /**
-   * The identity of this process's run. Its work directory exists and its hosts are connected.
+   * The identity of this process's run. Its work directory must exist.
    *
    * @param home what {@code ~} stands for
    */
-  public static RunIdentity of(PlannedRun run, String home) throws IOException, StartException {
+  public static RunIdentity of(PlannedRun run, Fleet fleet, String home)
+      throws IOException, StartException {
     List<Part> parts = new ArrayList<>();
     List<String> options = new ArrayList<>();
     parts.add(Part.hidden(Kind.BUILD, "the build of rvi", ClassPathDigest.get()));
@@ -102,7 +103,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     parts.add(
         Part.hidden(
             Kind.MACHINE, "the machine id", id.isEmpty() ? "" : Files.readString(id.get())));
-    for (RemoteHost host : Fleet.current().hosts()) {
+    for (RemoteHost host : fleet.hosts()) {
       // Two machines of one type differ in their distance from the others.
       HostSpec spec = host.spec();
       Pod pod = spec.pod();

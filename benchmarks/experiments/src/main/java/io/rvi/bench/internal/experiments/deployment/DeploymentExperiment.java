@@ -266,7 +266,7 @@ public final class DeploymentExperiment implements Experiment {
     List<DeploymentFinding> warm =
         DeploymentRun.run(
             places.stream().map(place -> new DeploymentRun(trial, place, shape, plan)).toList(),
-            MemoryBudget.here(),
+            trial.memory(),
             new Random(trial.seed()));
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {

@@ -224,7 +224,7 @@ public final class DistanceExperiment implements Experiment {
   private record Measurement(DistanceRun run) implements Task.Work {
     @Override
     public String run(TrialContext trial) throws InterruptedException {
-      return run.run(trial, MemoryBudget.here());
+      return run.run(trial, trial.memory());
     }
   }
 

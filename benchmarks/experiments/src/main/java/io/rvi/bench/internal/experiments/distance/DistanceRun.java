@@ -51,8 +51,7 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
         contenders.stream().map(one -> new DistanceCluster(context, one, shapes, flushes)).toList();
     List<LoadTarget> all = new ArrayList<>(clusters);
     int fork = contenders.get(0).place().fork();
-    baselines(context.seed())
-        .forEach(one -> all.add(new BaselineTarget(one, context.work(), fork)));
+    baselines(context.seed()).forEach(one -> all.add(new BaselineTarget(one, context, fork)));
     Map<LoadTarget, String> failures =
         PairedGroup.runInTurn(
             memory.split(all, LoadTarget::need, List.of(LoadTarget::getClass, LoadTarget::flush)),

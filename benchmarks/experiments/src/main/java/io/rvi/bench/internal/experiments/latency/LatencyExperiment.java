@@ -345,7 +345,8 @@ public final class LatencyExperiment implements Experiment {
 
   private static String baseline(TrialContext trial, Shape shape, Step.FloorStep step)
       throws InterruptedException {
-    FloorFinding finding = new Baselines(trial.work()).measure(step, shape, trial.seed());
+    FloorFinding finding =
+        new Baselines(trial.lab().testbed(), trial.work()).measure(step, shape, trial.seed());
     trial.found().floors.add(finding);
     return finding.failure() != null
         ? "FAILED: " + finding.failure()

@@ -6,7 +6,6 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.internal.marks.AuditMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
-import io.rvi.bench.internal.trial.MemoryBudget;
 import io.rvi.bench.internal.trial.TrialContext;
 import io.rvi.bench.stats.Mark;
 import java.util.LinkedHashSet;
@@ -21,7 +20,7 @@ final class LatencyProgress {
   /** Runs the repetition and describes what it found. */
   static String run(TrialContext trial, LatencyRun run) throws InterruptedException {
     int floorsBefore = trial.found().floors.size();
-    List<String> followUps = run.run(trial, MemoryBudget.here());
+    List<String> followUps = run.run(trial, trial.memory());
     Set<String> parts = new LinkedHashSet<>();
     for (Cell cell : run.step().cells()) {
       trial.found().cells.stream()

@@ -50,7 +50,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     List<LoadTarget> all = new ArrayList<>();
     clusters().forEach(cells -> all.add(new ClusterTarget(context, plan, cells, step.fork())));
     baselines(context.seed())
-        .forEach(baseline -> all.add(new BaselineTarget(baseline, context.work(), step.fork())));
+        .forEach(baseline -> all.add(new BaselineTarget(baseline, context, step.fork())));
     Random order = new Random(context.seed());
     FollowUpRunner followUps = new FollowUpRunner(context, plan, followUps());
     int number = 0;

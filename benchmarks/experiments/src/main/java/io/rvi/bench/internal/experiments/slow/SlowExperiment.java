@@ -237,7 +237,7 @@ public final class SlowExperiment implements Experiment {
                               slow,
                               shape.warmUpLimits()))
                   .toList();
-          List<SlowFinding> found = SlowRun.run(runs, MemoryBudget.here(), random);
+          List<SlowFinding> found = SlowRun.run(runs, trial.memory(), random);
           for (int i = 0; i < extras.size(); i++) {
             trial.store(extras.get(i), found.get(i));
           }
@@ -317,7 +317,7 @@ public final class SlowExperiment implements Experiment {
             steps.stream()
                 .map(step -> new SlowRun(trial, step, slow, plan.shape().warmUpLimits()))
                 .toList(),
-            MemoryBudget.here(),
+            trial.memory(),
             new Random(trial.seed()));
     trial.found().slow.addAll(found);
     for (List<Step.SlowStep> alike : Groups.by(steps, one -> Floors.under(one.cell()))) {
@@ -327,7 +327,11 @@ public final class SlowExperiment implements Experiment {
               alike,
               Comparator.comparingInt(
                   one -> one.cell().declaresProtocol() ? one.levels().size() : 0));
-      trial.found().floors.addAll(new Baselines(trial.work()).measure(step, slow, trial.seed()));
+      trial
+          .found()
+          .floors
+          .addAll(
+              new Baselines(trial.lab().testbed(), trial.work()).measure(step, slow, trial.seed()));
     }
     return progress(found);
   }

@@ -38,6 +38,7 @@ import io.rvi.bench.lab.Heaps;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.PauseLog;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.fleet.Fleet;
 import io.rvi.bench.load.warmup.WarmUpCurve;
 import io.rvi.bench.report.RunJson;
 import java.io.IOException;
@@ -180,7 +181,7 @@ final class LatencyRunTest {
           .run(
               new TrialContext(
                   lab, directory, UnaryOperator.identity(), this::raw, 1, found, phase -> {}),
-              new MemoryBudget(MemoryBudget.here().kernels(), 150 << 20));
+              new MemoryBudget(MemoryBudget.of(Fleet.NONE).kernels(), 150 << 20));
     }
     RunVerdict verdict = new RunVerdict();
 

@@ -6,51 +6,47 @@ import io.rvi.bench.lab.internal.host.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * The {@link FsyncDelay} of the servers that this process starts. Like the fleet of hosts, it is
- * global to the process, so that clusters, baselines and calibration all use the same delay.
- */
+/** An {@link FsyncDelay}, ready to be applied to the JVMs of servers. */
 public final class SimulatedDisk {
-  // Guarded by the class lock. Jars are kept until exit, because servers may be reading them.
-  private static final Map<String, Path> JARS = new HashMap<>();
-  private static String current = FsyncDelay.KEY.defaultText();
+  /** The real disk, without any delay. */
+  public static final SimulatedDisk NONE =
+      new SimulatedDisk(FsyncDelay.KEY.defaultText(), List.of());
 
-  private SimulatedDisk() {}
+  private final String delay;
+  private final List<String> jvmFlags;
 
-  /** Applies an {@code fsyncDelay} value to all servers that start later. */
-  public static synchronized void use(String delay) throws IOException {
-    if (FsyncDelay.delays(delay) && !JARS.containsKey(delay)) {
-      try {
-        Path jar = Files.createTempFile("rvi-fsync", ".jar");
-        jar.toFile().deleteOnExit();
-        AgentJar.write(jar, FsyncDelay.parse(delay));
-        JARS.put(delay, jar);
-      } catch (IOException e) {
-        throw new IOException("fsyncDelay: cannot write the Java agent: " + e.getMessage(), e);
-      }
+  private SimulatedDisk(String delay, List<String> jvmFlags) {
+    this.delay = delay;
+    this.jvmFlags = jvmFlags;
+  }
+
+  /** Writes the Java agent for an {@code fsyncDelay} value. */
+  public static SimulatedDisk of(String delay) throws IOException {
+    if (!FsyncDelay.delays(delay)) {
+      return NONE;
     }
-    current = delay;
+    try {
+      Path jar = Files.createTempFile("rvi-fsync", ".jar");
+      // The jar is kept until exit, because servers may be reading it.
+      jar.toFile().deleteOnExit();
+      AgentJar.write(jar, FsyncDelay.parse(delay));
+      return new SimulatedDisk(delay, List.of("-javaagent:" + jar + "=" + Linux.isAvailable()));
+    } catch (IOException e) {
+      throw new IOException("fsyncDelay: cannot write the Java agent: " + e.getMessage(), e);
+    }
   }
 
-  /** Removes the delay for servers that start later. */
-  public static synchronized void reset() {
-    current = FsyncDelay.KEY.defaultText();
-  }
-
-  /** Returns the current {@code fsyncDelay} value. */
-  public static synchronized String current() {
-    return current;
+  /** Returns the {@code fsyncDelay} value. */
+  public String delay() {
+    return delay;
   }
 
   /** Returns the JVM options that apply the delay, or none if there is no delay. */
-  public static synchronized List<String> jvmFlags() {
-    Path jar = JARS.get(current);
-    return jar == null ? List.of() : List.of("-javaagent:" + jar + "=" + Linux.isAvailable());
+  public List<String> jvmFlags() {
+    return jvmFlags;
   }
 
   /**
@@ -59,7 +55,7 @@ public final class SimulatedDisk {
    * @return the duration of each fsync in nanoseconds
    * @throws IOException if any fsync was not delayed
    */
-  public static List<Long> measure(Path file, int recordBytes) throws IOException {
+  public List<Long> measure(Path file, int recordBytes) throws IOException {
     List<String> arguments = List.of(file.toString(), Integer.toString(recordBytes));
     try (LocalHost host = new LocalHost();
         Child probe = host.startJvm(jvmFlags(), FsyncAgent.class.getName(), arguments)) {

@@ -16,15 +16,20 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The remote hosts that this process uses. Like the backend path, the fleet is global to the
- * process, because checks, calibration, baselines and labs must all share its connections.
- */
+/** The connections to the remote hosts of a run. */
 public final class Fleet implements AutoCloseable {
-  private static volatile Fleet current = new Fleet(List.of(), Map.of());
+  /** The fleet of a topology that is not remote. */
+  public static final Fleet NONE = new Fleet(List.of(), Map.of());
+
+  /**
+   * The hosts of all open fleets. It only serves to keep addresses out of bundles: any message, on
+   * any thread, may quote one.
+   */
+  private static final List<RemoteHost> PRIVATE_HOSTS = new CopyOnWriteArrayList<>();
 
   private final List<RemoteHost> connected;
   private final Map<HostSpec, String> problems;
@@ -34,9 +39,8 @@ public final class Fleet implements AutoCloseable {
     this.problems = problems;
   }
 
-  /** Replaces the current fleet, connecting in parallel. See {@link #problems} for failures. */
-  public static synchronized Fleet open(List<HostSpec> specs) {
-    current.close();
+  /** Connects to the hosts in parallel. See {@link #problems} for failures. */
+  public static Fleet open(List<HostSpec> specs) {
     List<CompletableFuture<RemoteHost>> attempts = new ArrayList<>();
     for (HostSpec spec : specs) {
       String name = name(attempts.size());
@@ -54,8 +58,8 @@ public final class Fleet implements AutoCloseable {
             specs.get(i), String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
       }
     }
-    current = new Fleet(List.copyOf(connected), problems);
-    return current;
+    PRIVATE_HOSTS.addAll(connected);
+    return new Fleet(List.copyOf(connected), problems);
   }
 
   /** Returns the anonymous name of the host at an index in the user's list. */
@@ -76,21 +80,16 @@ public final class Fleet implements AutoCloseable {
     }
   }
 
-  /** The hosts in use; there are none unless the topology is remote. */
-  public static Fleet current() {
-    return current;
-  }
-
   /** Returns where a baseline's nodes run: on the fleet's hosts if there are any, else locally. */
-  public static List<Place> placesOr(Place local) {
-    List<Place> places = current.hosts().stream().map(RemoteHost::place).toList();
+  public List<Place> placesOr(Place local) {
+    List<Place> places = hosts().stream().map(RemoteHost::place).toList();
     return places.isEmpty() ? List.of(local) : places;
   }
 
   /** Replaces the hosts' directories and data addresses with anonymous names. */
   public static String redact(String text) {
     Map<String, String> names = new HashMap<>();
-    for (RemoteHost host : current.connected) {
+    for (RemoteHost host : PRIVATE_HOSTS) {
       names.put(host.place().directory().toString(), "$WORK");
       names.put(host.workRoot().toString(), "$HOST_WORK/rvi-work");
       names.putIfAbsent(host.place().address(), host.name());
@@ -100,7 +99,7 @@ public final class Fleet implements AutoCloseable {
 
   /** Returns a host's name in result bundles, or empty for this machine. */
   public static Optional<String> nameOf(Host host) {
-    return current.connected.stream()
+    return PRIVATE_HOSTS.stream()
         .filter(remote -> remote.place().host().equals(host))
         .map(RemoteHost::name)
         .findFirst();
@@ -164,11 +163,7 @@ public final class Fleet implements AutoCloseable {
   /** Disconnects, and waits for the agents to clean up. */
   @Override
   public void close() {
-    synchronized (Fleet.class) {
-      if (equals(current)) {
-        current = new Fleet(List.of(), Map.of());
-      }
-    }
+    PRIVATE_HOSTS.removeAll(connected);
     connected.forEach(RemoteHost::close);
   }
 }

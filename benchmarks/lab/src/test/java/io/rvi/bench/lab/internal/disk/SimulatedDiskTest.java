@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,11 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A busy machine can only lengthen a delay, so lower bounds on times always hold. */
 final class SimulatedDiskTest {
   @TempDir private Path temp;
-
-  @AfterEach
-  void reset() {
-    SimulatedDisk.reset();
-  }
 
   @Test
   void shouldStallExactlyTheGivenShare() {
@@ -42,9 +36,9 @@ final class SimulatedDiskTest {
 
   @Test
   void shouldCalibrateTheDelayedDisk() throws Exception {
-    SimulatedDisk.use("50ms");
+    SimulatedDisk disk = SimulatedDisk.of("50ms");
 
-    Calibration found = new Calibrator(temp, 64, Duration.ofMillis(10)).measure();
+    Calibration found = new Calibrator(temp, 64, Duration.ofMillis(10), disk).measure();
 
     assertThat(found.fsync().quantileUs(0)).isGreaterThan(49_000);
     assertThat(temp).isEmptyDirectory();
@@ -54,7 +48,7 @@ final class SimulatedDiskTest {
   void shouldNoticeAJvmWhoseFsyncsAreNotDelayed() throws IOException {
     Path file = Files.createFile(temp.resolve("data"));
 
-    assertThatThrownBy(() -> SimulatedDisk.measure(file, 64))
+    assertThatThrownBy(() -> SimulatedDisk.NONE.measure(file, 64))
         .hasMessageContaining("fsyncDelay has no effect");
   }
 }
