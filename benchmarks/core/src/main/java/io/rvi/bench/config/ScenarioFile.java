@@ -20,12 +20,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,12 +40,14 @@ import java.util.stream.Stream;
  * @param scenario all other conditions
  * @param effective the value of every key, including defaults, sorted by key
  * @param assumed the keys that the file does not set, each with its assumed value
+ * @param assumedLimits the limits among leader, link and disk whose capacity the file does not give
  */
 public record ScenarioFile(
     List<Integer> replicas,
     Scenario scenario,
     Map<String, String> effective,
-    List<String> assumed) {
+    List<String> assumed,
+    List<String> assumedLimits) {
   private static final String MAJORITY = ExperimentChoice.MAJORITY;
   private static final int ASSUMED_HEADROOM = 10;
 
@@ -125,6 +130,26 @@ public record ScenarioFile(
     replicas = List.copyOf(replicas);
     effective = Collections.unmodifiableMap(new TreeMap<>(effective));
     assumed = List.copyOf(assumed);
+    assumedLimits = List.copyOf(assumedLimits);
+  }
+
+  /**
+   * Finds the assumed limits in the text of {@code assumed}, as earlier releases did.
+   *
+   * @deprecated use {@link #read(Path)}, which knows the keys themselves
+   */
+  @Deprecated
+  public ScenarioFile(
+      List<Integer> replicas,
+      Scenario scenario,
+      Map<String, String> effective,
+      List<String> assumed) {
+    this(
+        replicas,
+        scenario,
+        effective,
+        assumed,
+        limits(key -> assumed.stream().anyMatch(one -> one.startsWith(key))));
   }
 
   /** Reads and checks a YAML file, or throws a {@link ConfigException} with the key and remedy. */
@@ -176,10 +201,10 @@ public record ScenarioFile(
     }
   }
 
-  /** The limits among leader, link and disk whose capacity the file does not give. */
-  public List<String> assumedLimits() {
+  /** The limits whose keys pass a test. */
+  private static List<String> limits(Predicate<String> isAssumed) {
     return Map.of("leader", SERVICE, "link", LINK_RATE, "disk", median("fsync")).entrySet().stream()
-        .filter(limit -> assumed.stream().anyMatch(one -> one.startsWith(limit.getValue().key())))
+        .filter(limit -> isAssumed.test(limit.getValue().key()))
         .map(Map.Entry::getKey)
         .sorted()
         .toList();
@@ -272,19 +297,21 @@ public record ScenarioFile(
             failures(given));
     Map<String, String> effective = new TreeMap<>(texts);
     List<String> assumed = new ArrayList<>();
+    Set<String> defaults = new HashSet<>();
     for (Setting<?> key : KEYS) {
       boolean isReplaced =
           texts.keySet().stream().anyMatch(text -> replaces(text, key.key())) || given.isSet(key);
       if (!isReplaced) {
         String text = raised.getOrDefault(key, key.defaultText());
         assumed.add(key.key() + " " + text);
+        defaults.add(key.key());
         effective.put(key.key(), text);
       }
     }
     for (String name : List.of("linkRtt", "fsync")) {
       Quantiles.of(name, texts).map(Quantiles::assumed).ifPresent(assumed::addAll);
     }
-    return new ScenarioFile(replicas, scenario, effective, assumed);
+    return new ScenarioFile(replicas, scenario, effective, assumed, limits(defaults::contains));
   }
 
   /** Whether a quantile takes the place of a median or its spread. */

@@ -34,6 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -235,20 +237,14 @@ public final class RunConfigReader {
     for (LogBackend backend : selected(config.grid())) {
       String name = backend.name();
       try {
-        for (Grid.Point point : config.grid().points()) {
-          if (new BackendSupport(backend).lacks(point.flush()).isPresent()) {
-            continue;
-          }
-
-          Settings settings = config.settingsOf(name).with(CommonSettings.FLUSH, point.flush());
-          KeyChecks.checkCluster(backend, settings, point.replicas(), config.load().recordBytes());
-        }
+        checkClusters(config, backend, config.settingsOf(name));
       } catch (SettingException e) {
         String own = name + "." + e.key();
         boolean shared = layers.origin(e.key()).isUsers() && !layers.origin(own).isUsers();
         boolean ofRun = e.key().equals(RunKeys.RECORD_BYTES.key());
         String key = shared || ofRun ? e.key() : own;
-        problems.add(typedCause(layers, name, key, e.complaint()) + layers.at(key) + e.complaint());
+        String cause = layers.origin(key).isUsers() ? "" : cause(layers, config, backend, e.key());
+        problems.add(cause + layers.at(key) + e.complaint());
       }
     }
     problems.throwIfAny();
@@ -269,14 +265,44 @@ public final class RunConfigReader {
     }
   }
 
-  /** A default has no line to show, so a complaint about one starts at the key that it names. */
-  private static String typedCause(
-      ConfigLayers layers, String backend, String key, String complaint) {
-    return layers.keysOf(backend).stream()
-        .filter(other -> !layers.origin(key).isUsers() && layers.origin(other).isUsers())
-        .filter(other -> complaint.contains(other.substring(backend.length() + 1)))
-        .findFirst()
-        .map(other -> layers.at(other) + "conflicts with ")
-        .orElse("");
+  private static void checkClusters(RunConfig config, LogBackend backend, Settings settings) {
+    for (Grid.Point point : config.grid().points()) {
+      if (new BackendSupport(backend).lacks(point.flush()).isEmpty()) {
+        KeyChecks.checkCluster(
+            backend,
+            settings.with(CommonSettings.FLUSH, point.flush()),
+            point.replicas(),
+            config.load().recordBytes());
+      }
+    }
+  }
+
+  /**
+   * A default has no line to show, so a complaint about one starts at the user's key without which
+   * that default is accepted.
+   */
+  private static String cause(
+      ConfigLayers layers, RunConfig config, LogBackend backend, String refused) {
+    Map<String, String> given = config.settingsOf(backend.name()).given();
+    for (String other : new TreeSet<>(given.keySet())) {
+      String own = backend.name() + "." + other;
+      String typed = layers.origin(own).isUsers() ? own : other;
+      Map<String, String> rest = new TreeMap<>(given);
+      rest.remove(other);
+      if (layers.origin(typed).isUsers() && !refuses(config, backend, rest, refused)) {
+        return layers.at(typed) + "conflicts with ";
+      }
+    }
+    return "";
+  }
+
+  private static boolean refuses(
+      RunConfig config, LogBackend backend, Map<String, String> given, String key) {
+    try {
+      checkClusters(config, backend, Settings.resolve(backend.settings(), given));
+      return false;
+    } catch (SettingException e) {
+      return e.key().equals(key);
+    }
   }
 }

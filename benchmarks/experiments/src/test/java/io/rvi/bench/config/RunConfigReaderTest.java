@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rvi.api.Flush;
 import io.rvi.bench.config.Grid.Point;
 import io.rvi.bench.config.internal.OneJvm;
+import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
@@ -94,6 +95,17 @@ final class RunConfigReaderTest {
 
     assertThat(config.value(OneJvm.KEY)).isFalse();
     assertThat(config.load().ratePerSecond()).isEqualTo(150);
+  }
+
+  @Test
+  void shouldBlameTheUsersKeyWhenADefaultIsRefused() {
+    List<String> typed = List.of("backend=raft", "linger=1ms", "raft.server.rpc.timeout.min=5s");
+
+    assertThatThrownBy(
+            () ->
+                new RunConfigReader(Lab.backends()).read(new ConfigSources(null, Map.of(), typed)))
+        .hasMessageMatching("(?s).*timeout\\.min .*conflicts with .*timeout\\.max.*")
+        .hasMessageNotContaining("linger");
   }
 
   @Test
