@@ -197,7 +197,7 @@ final class ArchitectureTest {
           && !type.isEquivalentTo(Metrics.class)
           && !type.getPackageName()
               .matches(
-                  ".*(internal.(experiments|tools.attach.report|stored.legacy).*|jmh_generated)")) {
+                  ".*(internal.(experiments|claims|tools.attach.report|stored.legacy).*|jmh_generated)")) {
         String source = Files.readString(Sources.file(type));
         names
             .matcher(source)
@@ -277,6 +277,7 @@ final class ArchitectureTest {
                 resideInAnyPackage(ANALYSIS)
                     .or(resideInAnyPackage("..bench.report", "..bench.result"))
                     .or(resideInAnyPackage("..tools.(review|predict|compare|export).."))
+                    .or(resideInAnyPackage("..internal.claims.."))
                     .or(assignableTo(ExperimentAnalysis.class)))
             .stream()
             .collect(Collectors.toCollection(ArrayDeque::new));

@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.internal.experiments.latency.UndisturbedPercentile;
+import io.rvi.bench.internal.claims.UndisturbedPercentile;
 import io.rvi.bench.internal.experiments.rate.RateTables;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.lab.Topology;

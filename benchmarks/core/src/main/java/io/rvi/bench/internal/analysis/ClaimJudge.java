@@ -1,81 +1,22 @@
 package io.rvi.bench.internal.analysis;
 
-import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Claims.Claim;
-import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.RunData;
-import io.rvi.bench.internal.judgements.UnjudgedClaims;
-import io.rvi.bench.internal.stored.plan.Rules;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.ServiceLoader;
 
-/**
- * Judges claims per backend, so that one implementation's trials never count for another.
- *
- * <p>The plain ids belong to the first backend of each protocol, rvi's own before other products.
- * Each further backend takes that one's place in turn, and the claims that its data affects get ids
- * like {@code C01@kafka}.
- */
-public final class ClaimJudge {
-  private ClaimJudge() {}
+/** Judges the frozen claims. They span several experiments, so that module provides the judge. */
+public interface ClaimJudge {
+  /** The verdicts on a run, sorted by id. */
+  List<Claim> judge(RunData run);
 
-  /** All claims, sorted by id. */
-  public static Claims of(RunData run) {
-    List<Claim> claims = new ArrayList<>(UnjudgedClaims.of(run.plan()));
-    claims.addAll(Rules.of(run.plan()).judgesClaimsPerBackend() ? perBackend(run) : pooled(run));
-    claims.sort(Comparator.comparing(Claim::id));
-    return new Claims(claims);
-  }
-
-  private static List<Claim> perBackend(RunData run) {
-    List<Cell> cells = CellFilter.cells(run.plan()).filter(Cell::declaresProtocol).toList();
-    Map<Replication, String> first = new HashMap<>();
-    cells.stream()
-        .sorted(Comparator.comparing(cell -> cell.has(Cell.Trait.EXTERNAL)))
-        .forEach(cell -> first.putIfAbsent(Replication.of(cell), cell.backend()));
-    List<Claim> claims = new ArrayList<>(judge(run, first));
-    Set<String> judged = new HashSet<>(first.values());
-    for (Cell cell : cells) {
-      if (judged.add(cell.backend())) {
-        Map<Replication, String> pair = new HashMap<>(first);
-        pair.remove(Replication.of(cell));
-        List<Claim> without = judge(run, pair);
-        pair.put(Replication.of(cell), cell.backend());
-        judge(run, pair).stream()
-            .filter(claim -> claim.status() != Claims.Status.NOT_RUN && !without.contains(claim))
-            .forEach(claim -> claims.add(renamed(claim, claim.id() + "@" + cell.backend())));
-      }
-    }
-    return claims;
-  }
-
-  private static List<Claim> judge(RunData run, Map<Replication, String> backends) {
-    Plan plan = CellFilter.plan(run.plan(), cell -> backends.containsValue(cell.backend()));
-    return pooled(run.part(plan, CellFilter.findings(run.findings(), plan)));
-  }
-
-  private static List<Claim> pooled(RunData run) {
-    return Analyses.collect(experiment -> experiment.claims(run));
-  }
-
-  private static Claim renamed(Claim c, String id) {
-    return new Claim(
-        id,
-        c.claim(),
-        c.status(),
-        c.expected(),
-        c.seen(),
-        c.trials(),
-        c.data(),
-        c.direction(),
-        c.size());
+  /** The verdicts of the registered judge. */
+  static Claims of(RunData run) {
+    return new Claims(
+        ServiceLoader.load(ClaimJudge.class, ClaimJudge.class.getClassLoader())
+            .findFirst()
+            .map(judge -> judge.judge(run))
+            .orElse(List.of()));
   }
 }

@@ -1,6 +1,5 @@
 package io.rvi.bench.internal.analysis;
 
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Step;
@@ -39,14 +38,6 @@ public interface ExperimentAnalysis {
 
   /** Its steps in order, if it has its own field in {@link Plan}. */
   default List<Step> steps(Plan plan, StepOrder order) {
-    return List.of();
-  }
-
-  /**
-   * Judges its claims, which are frozen: a new experiment has none. The run holds at most one
-   * backend per protocol, and no undeclared one.
-   */
-  default List<Claim> claims(RunData run) {
     return List.of();
   }
 

@@ -1,6 +1,6 @@
 /**
- * Judges a run's validity and claims, and whether its stored values follow from its raw files.
- * Start with {@code RunVerdict}.
+ * Judges a run's validity, and whether its stored values follow from its raw files. Start with
+ * {@code RunVerdict}.
  */
 @NullMarked
 package io.rvi.bench.internal.judgements;

@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.durability;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.DurabilityFinding;
 import io.rvi.bench.experiment.DurabilityPlan;
@@ -53,11 +52,6 @@ public final class DurabilityAnalysis implements ExperimentAnalysis {
       steps.addAll(order.shuffled(round));
     }
     return steps;
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    return new DurabilityClaims(run.plan(), run.findings()).judge();
   }
 
   @Override

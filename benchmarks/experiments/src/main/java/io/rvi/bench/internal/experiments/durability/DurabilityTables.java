@@ -47,7 +47,7 @@ public final class DurabilityTables {
   }
 
   /** The cell of a row of this plan's table. */
-  static Cell cell(Plan plan, Row row) {
+  public static Cell cell(Plan plan, Row row) {
     return Objects.requireNonNull(plan.durability()).cells().stream()
         .filter(cell -> cell.name().equals(row.cell()))
         .findFirst()

@@ -3,7 +3,6 @@ package io.rvi.bench.internal.experiments.latency;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.internal.marks.ConditionMarks;
 import io.rvi.bench.experiment.internal.marks.Warning;
@@ -19,16 +18,13 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RunVerdict;
-import io.rvi.bench.internal.judgements.Verdicts;
 import io.rvi.bench.internal.stored.meaning.Severity;
-import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.stats.Mark;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Judges the loads of the grid and the claims on latency and throughput. */
+/** Judges the loads of the grid. */
 public final class LatencyAnalysis implements ExperimentAnalysis {
   /** The name in key {@code experiment}. */
   public static final String NAME = "latency";
@@ -56,18 +52,6 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   @Override
   public boolean usesWorkloadKeys() {
     return true;
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    List<Claim> claims = new ArrayList<>(new LinkClaims(run.plan(), run.findings()).judge());
-    claims.add(new ThroughputClaim(run.plan(), run.findings()).judge());
-    claims.add(new ShareClaim(run.plan(), run.findings()).judge());
-    if (!Layouts.isSingle(run.plan().shape())) {
-      claims.replaceAll(
-          claim -> Verdicts.notRun(claim.id(), claim.claim(), "it " + Layouts.SINGLE_ONLY));
-    }
-    return claims;
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.outage;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
@@ -111,13 +110,6 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   @Override
   public boolean isEarly(Plan plan, Step step) {
     return step instanceof Step.OutageStep;
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    List<Claim> claims = new ArrayList<>(new OutageClaims(run).judge());
-    claims.addAll(new OldLeaderClaims(run.plan(), run.findings()).judge());
-    return claims;
   }
 
   @Override

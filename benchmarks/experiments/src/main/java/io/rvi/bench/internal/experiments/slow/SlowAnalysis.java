@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.slow;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.SlowFinding;
 import io.rvi.bench.experiment.SlowLevel;
@@ -48,11 +47,6 @@ public final class SlowAnalysis implements ExperimentAnalysis {
                           .toList());
               return levels.isEmpty() ? List.of() : List.of(new Step.SlowStep(cell, fork, levels));
             });
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    return new SlowClaims(run.plan(), run.findings()).judge();
   }
 
   @Override

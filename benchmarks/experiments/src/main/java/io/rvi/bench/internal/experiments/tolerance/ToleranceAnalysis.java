@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Prediction;
@@ -63,11 +62,6 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
     return step instanceof Step.CellStep
         && Repetitions.of(plan).sharesClusters()
         && !Pairing.haltsNodes(plan);
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    return new ToleranceClaims(run.plan(), run.findings()).judge();
   }
 
   @Override

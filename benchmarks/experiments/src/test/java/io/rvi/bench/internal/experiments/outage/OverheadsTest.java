@@ -12,6 +12,7 @@ import io.rvi.bench.experiment.OutageFinding.Trial;
 import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.claims.OutageClaims;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.TrialMeans;
 import io.rvi.bench.lab.Topology;

@@ -1,13 +1,11 @@
 package io.rvi.bench.internal.experiments.outage.sweep;
 
-import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Severity;
-import java.util.List;
 import java.util.Optional;
 
 /** Judges the trials at each detection time. */
@@ -24,11 +22,6 @@ public final class DetectionAnalysis implements ExperimentAnalysis {
   @Override
   public Optional<Subject> subject() {
     return Optional.of(Subject.FALSE_ALARMS);
-  }
-
-  @Override
-  public List<Claim> claims(RunData run) {
-    return List.of(LagLimitClaim.judge(run.plan(), run.stored(NAME, SweepFinding.class)));
   }
 
   @Override

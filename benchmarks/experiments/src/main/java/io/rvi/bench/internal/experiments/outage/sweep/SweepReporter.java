@@ -30,8 +30,8 @@ import tools.jackson.databind.JsonNode;
 
 /** The figures, tables and checks of the detection sweep. */
 public final class SweepReporter implements ExperimentReport {
-  static final String LEVELS = "detection.csv";
-  static final String PAUSES = "detection-trials.csv";
+  public static final String LEVELS = "detection.csv";
+  public static final String PAUSES = "detection-trials.csv";
 
   /** The metric of the shortest detection time from which on no pause raised an alarm. */
   public static final String SHORTEST = "shortest-without-alarm";

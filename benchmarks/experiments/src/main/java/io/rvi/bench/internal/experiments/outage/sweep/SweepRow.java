@@ -90,7 +90,7 @@ public record SweepRow(
     return Figure.of(stallsNs.getAverage() / 1e6, "ms", (int) stallsNs.getCount());
   }
 
-  int count(Predicate<Pause> which) {
+  public int count(Predicate<Pause> which) {
     return (int) pauses.stream().filter(which).count();
   }
 
@@ -99,7 +99,7 @@ public record SweepRow(
   }
 
   /** The share of pauses with an outcome, and its Wilson interval. */
-  Figure share(Predicate<Pause> which) {
+  public Figure share(Predicate<Pause> which) {
     if (pauses.isEmpty()) {
       return Figure.missing("%", "no pause was done");
     }
@@ -120,11 +120,11 @@ public record SweepRow(
     return overClusters(stall, sample());
   }
 
-  int kills() {
+  public int kills() {
     return crashes.mean().forks();
   }
 
-  Figure outage() {
+  public Figure outage() {
     return overClusters(crashes.mean(), kills() + " kills");
   }
 

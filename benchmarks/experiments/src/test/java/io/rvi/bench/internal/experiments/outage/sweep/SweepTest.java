@@ -11,6 +11,7 @@ import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
+import io.rvi.bench.internal.claims.LagLimitClaim;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Level;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Role;

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.judgements;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Builds and combines verdicts on claims. */
-public final class Verdicts {
+final class Verdicts {
   /** These claims state a magnitude, so the right direction alone does not confirm them. */
   private static final Set<String> STATE_A_SIZE = Set.of("C16", "C34", "C36");
 

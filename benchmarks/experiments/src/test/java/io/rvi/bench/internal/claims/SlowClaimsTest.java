@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.slow;
+package io.rvi.bench.internal.claims;
 
 import static io.rvi.bench.experiment.SlowFindings.QUIET;
 import static io.rvi.bench.experiment.SlowFindings.cell;

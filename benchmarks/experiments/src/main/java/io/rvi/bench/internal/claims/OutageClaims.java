@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.outage;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -12,10 +12,9 @@ import io.rvi.bench.experiment.OutageTable;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.ParityRow;
+import io.rvi.bench.internal.experiments.outage.OutageTables;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.TrialMeans;
-import io.rvi.bench.internal.judgements.ClaimTally;
-import io.rvi.bench.internal.judgements.Verdicts;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.stats.Bootstrap;
 import io.rvi.bench.stats.Interval;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Judges claims C33 to C38 from the outage trials. */
-final class OutageClaims {
+public final class OutageClaims {
   private static final List<String> DATA =
       List.of("derived/outages.csv", "derived/outage-trials.csv");
 
@@ -54,7 +53,7 @@ final class OutageClaims {
   private final OutageTable table;
   private final boolean detectsUnequally;
 
-  OutageClaims(RunData run) {
+  public OutageClaims(RunData run) {
     this.plan = run.plan();
     this.findings = run.findings();
     this.detectsUnequally =
@@ -62,7 +61,7 @@ final class OutageClaims {
     this.table = run.derived(OutageTable.class, OutageTables::of);
   }
 
-  List<Claim> judge() {
+  public List<Claim> judge() {
     return List.of(
         ofDetection(failover()),
         ofDetection(equalDetection()),

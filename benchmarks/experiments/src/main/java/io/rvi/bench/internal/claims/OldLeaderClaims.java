@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.outage;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.AckAudit;
 import io.rvi.bench.experiment.Cell;
@@ -10,8 +10,6 @@ import io.rvi.bench.experiment.OutageFinding;
 import io.rvi.bench.experiment.OutagePlan;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.internal.judgements.ClaimTally;
-import io.rvi.bench.internal.judgements.Verdicts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

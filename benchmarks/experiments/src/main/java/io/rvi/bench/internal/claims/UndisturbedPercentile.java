@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;

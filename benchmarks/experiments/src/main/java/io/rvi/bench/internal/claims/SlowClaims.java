@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.slow;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
@@ -14,7 +14,6 @@ import io.rvi.bench.experiment.SlowTable;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.figures.SlowTables;
-import io.rvi.bench.internal.judgements.Verdicts;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.stats.IntervalKind;
 import io.rvi.spi.SettingType;

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.judgements;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.Figure;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * verdict by the rule in {@code Claims}. Trials of all cells of a protocol are added up, because
  * the claim covers each of them. Trials of one protocol are no evidence for the other.
  */
-public final class ClaimTally {
+final class ClaimTally {
   /**
    * This many trials without a contradiction confirm a claim. They exclude a failure rate above
    * 9.5% with 95% confidence.

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.claims;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

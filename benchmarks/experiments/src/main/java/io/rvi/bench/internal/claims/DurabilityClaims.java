@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.durability;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
@@ -7,8 +7,7 @@ import io.rvi.bench.experiment.DurabilityTable;
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
-import io.rvi.bench.internal.judgements.ClaimTally;
-import io.rvi.bench.internal.judgements.Verdicts;
+import io.rvi.bench.internal.experiments.durability.DurabilityTables;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;

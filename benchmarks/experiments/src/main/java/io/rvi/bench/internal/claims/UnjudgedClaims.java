@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.judgements;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Plan;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Claims that no run is judged for, each with what would show it. */
-public final class UnjudgedClaims {
+final class UnjudgedClaims {
   private static final String SCALING =
       "going from three replicas to five costs 30 to 35 % of throughput, mostly in CPU time";
 

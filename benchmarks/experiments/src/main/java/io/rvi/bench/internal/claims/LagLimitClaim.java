@@ -1,13 +1,15 @@
-package io.rvi.bench.internal.experiments.outage.sweep;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Claims.Claim;
 import io.rvi.bench.experiment.Claims.Status;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding;
 import io.rvi.bench.internal.experiments.outage.sweep.SweepFinding.Pause;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepReporter;
+import io.rvi.bench.internal.experiments.outage.sweep.SweepRow;
 import io.rvi.bench.internal.figures.TrialMeans;
-import io.rvi.bench.internal.judgements.Verdicts;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
 import java.util.List;

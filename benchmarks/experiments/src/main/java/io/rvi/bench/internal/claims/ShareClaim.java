@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
@@ -9,7 +9,6 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.figures.CellFilter;
-import io.rvi.bench.internal.judgements.Verdicts;
 import io.rvi.bench.internal.stored.plan.Loads;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
@@ -12,7 +12,6 @@ import io.rvi.bench.experiment.Prediction;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Workload;
 import io.rvi.bench.internal.figures.CellFilter;
-import io.rvi.bench.internal.judgements.Verdicts;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.load.Percentile;

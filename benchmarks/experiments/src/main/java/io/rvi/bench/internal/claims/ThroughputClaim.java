@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.latency;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
@@ -12,7 +12,6 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.LoadFigures;
-import io.rvi.bench.internal.judgements.Verdicts;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.rvi.bench.internal.experiments.tolerance;
+package io.rvi.bench.internal.claims;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.CellFinding;
@@ -9,8 +9,6 @@ import io.rvi.bench.experiment.LossFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.figures.CellFilter;
-import io.rvi.bench.internal.judgements.ClaimTally;
-import io.rvi.bench.internal.judgements.Verdicts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
