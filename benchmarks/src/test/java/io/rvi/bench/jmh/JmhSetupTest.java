@@ -57,7 +57,7 @@ final class JmhSetupTest {
   void shouldSliceALoadAsARunDoes(String preset, int rate, int seconds) throws Exception {
     Properties run = new Properties();
     try (InputStream in =
-        RunConfig.class.getResourceAsStream("presets/" + preset + ".properties")) {
+        RunConfig.class.getResourceAsStream("/io/rvi/bench/presets/" + preset + ".properties")) {
       run.load(in);
     }
     List<Cell> cells =

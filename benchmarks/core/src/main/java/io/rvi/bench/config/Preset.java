@@ -59,13 +59,13 @@ public enum Preset {
     return switch (this) {
       case KAFKA_DEFAULTS -> with(PARITY.texts(), UpstreamDefaults.KAFKA);
       case RATIS_DEFAULTS -> with(PARITY.texts(), UpstreamDefaults.RATIS);
-      default -> read("presets/" + label() + ".properties");
+      default -> read("/io/rvi/bench/presets/" + label() + ".properties");
     };
   }
 
   /** The texts that replace those of {@link #QUICK} in a first look. */
   static Map<String, String> firstLook() {
-    return read("presets/first-look.properties");
+    return read("/io/rvi/bench/presets/first-look.properties");
   }
 
   private static Map<String, String> read(String resource) {
