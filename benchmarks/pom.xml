@@ -16,14 +16,11 @@
     <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>runtime</scope></dependency>
     <!-- For backend ratis. It must follow raft-impl, because Ratis takes the first metrics that it finds. -->
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <!-- javac warns about the annotations on ZooKeeperServer unless it can read them. -->
     <dependency><groupId>com.github.spotbugs</groupId><artifactId>spotbugs-annotations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>runtime</scope></dependency>
@@ -48,12 +45,15 @@
             <!-- Carries a copy of the JSpecify annotations; nothing of Ratis is used here. -->
             <d>org.apache.ratis:ratis-thirdparty-misc</d>
           </ignoredUsedUndeclaredDependencies>
-          <!-- The other two modules need these, and only tests use them here. Test scope would drop
+          <!-- The modules below need these, and only tests use them here. Test scope would drop
                them from the merged jar. -->
           <ignoredDependencies>
             <d>org.apache.commons:commons-math3</d>
+            <d>org.apache.zookeeper:zookeeper</d>
             <d>org.apache.zookeeper:zookeeper-jute</d>
+            <d>org.hdrhistogram:HdrHistogram</d>
             <d>org.jsoup:jsoup</d>
+            <d>org.snakeyaml:snakeyaml-engine</d>
           </ignoredDependencies>
         </configuration>
       </plugin>

@@ -32,6 +32,10 @@
             <!-- Carries a copy of the JSpecify annotations; nothing of Ratis is used here. -->
             <d>org.apache.ratis:ratis-thirdparty-misc</d>
           </ignoredUsedUndeclaredDependencies>
+          <!-- Only tests use these here, but test scope would hide them from the modules above. -->
+          <ignoredDependencies>
+            <d>org.jsoup:jsoup</d>
+          </ignoredDependencies>
         </configuration>
       </plugin>
       <plugin>
