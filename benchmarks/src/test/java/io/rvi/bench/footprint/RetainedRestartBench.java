@@ -1,19 +1,15 @@
 package io.rvi.bench.footprint;
 
 import io.rvi.api.NodeId;
-import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.internal.Payloads;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The time from starting a killed node to its first acknowledgement, under retention, after some
@@ -24,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
  */
 final class RetainedRestartBench {
   private static final Payloads RECORDS = new Payloads(1_024, 1);
-  private static final int IN_FLIGHT = 2_048;
   private static final int RESTARTS = 5;
   private static final Duration DEADLINE = Duration.ofSeconds(10);
 
@@ -53,7 +48,7 @@ final class RetainedRestartBench {
 
   /** Fills the log up to a count, and returns the median restart time in seconds. */
   private static double measure(RetainingCluster under, long written, long count) throws Exception {
-    fill(under.log(), count - written);
+    under.fill(RECORDS, count - written);
     Waits.pace(System.nanoTime() + SETTLING.toNanos());
     long start = under.log().startOffset().get();
     long diskBytes = under.diskBytes();
@@ -78,16 +73,5 @@ final class RetainedRestartBench {
         seconds[0],
         seconds[RESTARTS - 1]);
     return seconds[RESTARTS / 2];
-  }
-
-  private static void fill(ReplicatedLog log, long records) {
-    Deque<CompletableFuture<?>> inFlight = new ArrayDeque<>();
-    for (long index = 0; index < records; index++) {
-      if (inFlight.size() == IN_FLIGHT) {
-        inFlight.remove().join();
-      }
-      inFlight.add(log.append(RECORDS.stamped(index)));
-    }
-    inFlight.forEach(CompletableFuture::join);
   }
 }

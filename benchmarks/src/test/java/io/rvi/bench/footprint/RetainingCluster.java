@@ -3,6 +3,7 @@ package io.rvi.bench.footprint;
 import io.rvi.api.NodeId;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.bench.check.internal.Payloads;
 import io.rvi.bench.internal.trial.Topics;
 import io.rvi.bench.lab.Cluster;
 import io.rvi.bench.lab.ClusterSpec;
@@ -10,15 +11,19 @@ import io.rvi.bench.lab.JvmSpec;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
 import java.io.File;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Node processes with the default heap, a size limit on their logs, and one partition. */
 record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
   private static final String TOPIC = "retained";
+  private static final int IN_FLIGHT = 512;
 
   /**
    * Starts a cluster, which ends with the lab.
@@ -49,9 +54,19 @@ record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
                 .withJvm(new JvmSpec(JvmSpec.DEFAULT.heapMiB(), flags)));
     var client = cluster.connect("producer", Map.of());
     Topics.create(client, TOPIC, nodes);
-    ReplicatedLog log = client.open(TOPIC, 0);
-    log.append(new byte[1]).get(); // The client has now found the leader.
-    return new RetainingCluster(name, cluster, log);
+    return new RetainingCluster(name, cluster, client.open(TOPIC, 0));
+  }
+
+  /** Appends records as fast as the cluster takes them. */
+  void fill(Payloads payloads, long records) {
+    Deque<CompletableFuture<?>> inFlight = new ArrayDeque<>();
+    for (long index = 0; index < records; index++) {
+      if (inFlight.size() == IN_FLIGHT) {
+        inFlight.remove().join();
+      }
+      inFlight.add(log.append(payloads.stamped(index)));
+    }
+    inFlight.forEach(CompletableFuture::join);
   }
 
   /** The size of the largest data directory. */

@@ -4,10 +4,12 @@ import io.rvi.bench.check.internal.Payloads;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.load.Outcome;
 import io.rvi.spi.SettingType;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -38,6 +40,9 @@ final class SoakBench {
   private static final long HEAP_EVERY_MIN_NS = TimeUnit.SECONDS.toNanos(15);
   private static final long DISK_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
+  /** Sent in a closed loop, because cold JVMs would fall behind the rate and refuse appends. */
+  private static final int WARM_UP_RECORDS = 100_000;
+
   /** For the backlog that a collection leaves. */
   private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -54,6 +59,8 @@ final class SoakBench {
 
   /** An append is timed if it was due at this time or later. It is in the future while sampling. */
   private volatile long undisturbedFromNs;
+
+  private boolean hasLostNode;
 
   private SoakBench(List<Subject> subjects, long periodNs, int periods) {
     this.subjects = subjects;
@@ -81,6 +88,7 @@ final class SoakBench {
                 RetainingCluster.start(lab, name, NODES, args[3], CALM),
                 Stream.generate(SoakPeriod::new).limit(periods).toList()));
       }
+      subjects.forEach(subject -> subject.under().fill(RECORDS, WARM_UP_RECORDS));
       holds = new SoakBench(subjects, periodNs, periods).run();
     }
     System.exit(holds ? 0 : 1);
@@ -113,7 +121,7 @@ final class SoakBench {
   }
 
   private boolean judge() throws Exception {
-    boolean holds = true;
+    boolean holds = !hasLostNode;
     for (Subject subject : subjects) {
       long start = subject.under().log().startOffset().get();
       System.out.println(subject.under().name() + ", whose log now starts at offset " + start);
@@ -176,7 +184,14 @@ final class SoakBench {
       awaitTime(period * periodNs + sample * shareNs + random.nextLong(shareNs * 3 / 4));
       undisturbedFromNs = Long.MAX_VALUE;
       for (Subject subject : subjects) {
-        subject.periods().get(period).heap(subject.under().liveHeapBytes());
+        try {
+          subject.periods().get(period).heap(subject.under().liveHeapBytes());
+        } catch (IOException | NoSuchElementException e) {
+          // The other clusters go on.
+          System.out.println(
+              "FAILED  a node of " + subject.under().name() + " is gone or hung: " + e);
+          hasLostNode = true;
+        }
       }
       undisturbedFromNs = elapsedNs() + RECOVERY_NS;
     }
