@@ -21,7 +21,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -77,16 +76,19 @@ public final class PartitionMachine extends BaseStateMachine {
   /**
    * Replaces the oldest segments with a snapshot, and has Ratis delete them. Blocks on the disk.
    *
-   * @param expired closed and applied segments, the first of which follows the present snapshot
+   * @param expired closed and applied segments, the first of which followed the snapshot
    */
-  public void purge(List<SegmentFile> expired, RaftLog log) throws IOException {
+  public void purge(List<SegmentFile> expired, RaftServer.Division replica) throws IOException {
     SnapshotBuilder builder = new SnapshotBuilder(snapshots.latest());
+    if (isReplaced(expired)) {
+      return;
+    }
     try {
       for (SegmentFile segment : expired) {
         builder.add(segment);
       }
     } catch (IOException e) {
-      if (snapshots.index() < expired.get(0).firstIndex()) { // Or a leader's snapshot has won.
+      if (!isReplaced(expired)) {
         var unused = host.readFailed(getGroupId(), e.toString());
       }
       return;
@@ -94,7 +96,16 @@ public final class PartitionMachine extends BaseStateMachine {
     Snapshot snapshot = builder.build();
     snapshots.advance(snapshot);
     records.index().startAt(snapshot.startOffset());
-    var unused = log.purge(snapshot.index()); // The next start deletes any file that remains.
+    // Ratis installs a snapshot under this lock, and a purge would commit a half-installed one.
+    synchronized (replica) {
+      // The next start deletes any file that remains.
+      var unused = replica.getRaftLog().purge(snapshot.index());
+    }
+  }
+
+  /** Whether a leader's snapshot has arrived since the segments were chosen. */
+  private boolean isReplaced(List<SegmentFile> expired) {
+    return snapshots.index() >= expired.get(0).firstIndex();
   }
 
   /** Ratis calls this once it has accepted a leader's snapshot, and before it discards the log. */

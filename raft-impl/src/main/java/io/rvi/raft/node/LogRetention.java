@@ -130,7 +130,7 @@ final class LogRetention {
     List<SegmentFile> expired =
         expired(limits.orElseThrow(), segments(replica, first), first, applied);
     if (!expired.isEmpty()) {
-      machine.purge(expired, replica.getRaftLog());
+      machine.purge(expired, replica);
     }
   }
 

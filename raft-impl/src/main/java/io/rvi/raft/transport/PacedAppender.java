@@ -96,7 +96,7 @@ final class PacedAppender extends GrpcLogAppender {
     this.lifecycle = new AppenderLifecycle(this, checks, replicas);
     this.isEager = PacedGrpc.isEager(server.getRaftServer().getProperties());
     this.timeoutMinMs = PacedGrpc.timeoutMinMs(server);
-    this.snapshots = new SnapshotSender(this);
+    this.snapshots = new SnapshotSender(this, lifecycle);
     this.silence = silence;
     this.shared = shared;
     this.lastSent = follower.getLastRpcSendTime();
@@ -389,8 +389,11 @@ final class PacedAppender extends GrpcLogAppender {
     boolean lacksPrevious =
         requestFirstIndex == RaftLog.INVALID_LOG_INDEX || replyNextIndex < requestFirstIndex;
     boolean isBelowMatch = lacksPrevious && replyNextIndex <= getFollower().getMatchIndex();
-    return isBelowMatch && reportedLess.getAndSet(true)
-        ? replyNextIndex
-        : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    long next =
+        isBelowMatch && reportedLess.getAndSet(true)
+            ? replyNextIndex
+            : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    // A follower that has committed more than this leader has must get to see the conflict.
+    return Math.min(next, getRaftLog().getNextIndex());
   }
 }

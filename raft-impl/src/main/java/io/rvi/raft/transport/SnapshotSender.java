@@ -2,6 +2,7 @@ package io.rvi.raft.transport;
 
 import io.rvi.raft.storage.internal.Snapshot;
 import io.rvi.raft.storage.internal.SnapshotStore;
+import io.rvi.raft.transport.internal.AppenderLifecycle;
 import io.rvi.raft.transport.internal.SnapshotMessages;
 import io.rvi.raft.tuning.PeerChannels;
 import java.io.IOException;
@@ -12,8 +13,6 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends a leader's snapshot to one follower over gRPC, while heartbeats go on. Ratis would block
@@ -21,12 +20,12 @@ import org.slf4j.LoggerFactory;
  * an acknowledgement.
  */
 final class SnapshotSender {
-  private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
 
   /** Long enough for a large producer table on a slow link. */
   private static final long CALL_MAX_S = 60;
 
   private final GrpcLogAppender appender;
+  private final AppenderLifecycle lifecycle;
   private final RaftServer.Division leader;
   private final FollowerInfo follower;
   private final SnapshotStore snapshots;
@@ -38,8 +37,9 @@ final class SnapshotSender {
   private volatile boolean inFlight;
   private volatile long retryAtNanos = System.nanoTime();
 
-  SnapshotSender(GrpcLogAppender appender) {
+  SnapshotSender(GrpcLogAppender appender, AppenderLifecycle lifecycle) {
     this.appender = appender;
+    this.lifecycle = lifecycle;
     this.leader = appender.getServer();
     this.follower = appender.getFollower();
     this.snapshots = SnapshotStore.of(leader);
@@ -93,7 +93,7 @@ final class SnapshotSender {
 
     @Override
     public void onError(Throwable failure) {
-      LOG.debug("{}: the snapshot was not installed: {}", appender, failure.toString());
+      lifecycle.snapshotFailed(failure);
       onCompleted();
     }
 

@@ -3,6 +3,7 @@ package io.rvi.raft.transport.internal;
 import io.rvi.raft.transport.LeadershipChecks;
 import io.rvi.raft.transport.ReplicaChecks;
 import io.rvi.raft.transport.StepDown;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -22,6 +23,7 @@ public final class AppenderLifecycle {
   private final LogAppender appender;
   private final LeadershipChecks checks;
   private final ReplicaChecks replicas;
+  private final AtomicBoolean reportedSnapshot = new AtomicBoolean();
 
   /** Does not call the appender, which may still be under construction. */
   public AppenderLifecycle(LogAppender appender, LeadershipChecks checks, ReplicaChecks replicas) {
@@ -84,6 +86,13 @@ public final class AppenderLifecycle {
     LOG.warn("{} failed; stepping down: {}", appender, cause.toString());
     StepDown.request(appender.getServer());
     return true;
+  }
+
+  /** Logs the first failure to send a snapshot, because the appender retries without end. */
+  public void snapshotFailed(Throwable cause) {
+    if (appender.isRunning() && !reportedSnapshot.getAndSet(true)) {
+      LOG.warn("{}: the snapshot was not installed; retrying: {}", appender, cause.toString());
+    }
   }
 
   /**

@@ -298,8 +298,9 @@ final class TcpAppender extends LogAppenderBase {
                 }
                 wake();
               } else {
-                // The next probe also reveals a later term.
-                LOG.debug("{}: the snapshot was not installed: {}", this, String.valueOf(failure));
+                if (failure != null) { // Otherwise the next probe reveals a later term.
+                  lifecycle.snapshotFailed(failure);
+                }
                 var unused = pipeline.failed(sent, System.nanoTime());
               }
             });
