@@ -3,6 +3,7 @@ package io.rvi.bench.internal.trial.audit;
 import io.rvi.bench.load.LoadClock;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +11,18 @@ import org.jspecify.annotations.Nullable;
  * timestamps have no gap.
  */
 final class HoldableClock implements LoadClock {
-  private final LoadClock system = LoadClock.system();
+  private final LoadClock system;
+
+  /**
+   * Held while a pause begins or ends. A reading that overlaps the beginning of a pause could be
+   * later than the reading at which the clock stops, and time would then run backwards.
+   */
+  private final StampedLock change = new StampedLock();
+
   private volatile State state = new State(0, 0, null);
 
   /**
-   * The whole state in one immutable value, so that readers need no lock.
+   * The whole state in one immutable value, so that readers normally need no lock.
    *
    * @param behindNs the total time for which the clock has been paused
    * @param heldAtNs the clock's reading while it is paused
@@ -22,24 +30,56 @@ final class HoldableClock implements LoadClock {
    */
   private record State(long behindNs, long heldAtNs, @Nullable CountDownLatch released) {}
 
+  HoldableClock() {
+    this(LoadClock.system());
+  }
+
+  HoldableClock(LoadClock system) {
+    this.system = system;
+  }
+
   /** Pauses the clock, unless it is already paused. */
-  synchronized void hold() {
-    if (state.released() == null) {
-      state = new State(state.behindNs(), nowNs(), new CountDownLatch(1));
+  void hold() {
+    long stamp = change.writeLock();
+    try {
+      if (state.released() == null) {
+        state = new State(state.behindNs(), read(), new CountDownLatch(1));
+      }
+    } finally {
+      change.unlockWrite(stamp);
     }
   }
 
   /** Resumes the clock from the reading at which it was paused. */
-  synchronized void release() {
-    CountDownLatch released = state.released();
-    if (released != null) {
-      state = new State(system.nowNs() - state.heldAtNs(), 0, null);
-      released.countDown();
+  void release() {
+    long stamp = change.writeLock();
+    try {
+      CountDownLatch released = state.released();
+      if (released != null) {
+        state = new State(system.nowNs() - state.heldAtNs(), 0, null);
+        released.countDown();
+      }
+    } finally {
+      change.unlockWrite(stamp);
     }
   }
 
   @Override
   public long nowNs() {
+    long stamp = change.tryOptimisticRead();
+    long nowNs = read();
+    if (change.validate(stamp)) {
+      return nowNs;
+    }
+    stamp = change.readLock();
+    try {
+      return read();
+    } finally {
+      change.unlockRead(stamp);
+    }
+  }
+
+  private long read() {
     State now = state;
     return now.released() == null ? system.nowNs() - now.behindNs() : now.heldAtNs();
   }

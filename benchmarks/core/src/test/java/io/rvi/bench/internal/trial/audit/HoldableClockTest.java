@@ -1,0 +1,47 @@
+package io.rvi.bench.internal.trial.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.load.LoadClock;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
+
+/** Operations are timed on this clock, so it must never run backwards. */
+final class HoldableClockTest {
+  @Test
+  void shouldNotRunBackwardsIfAPauseBeginsDuringAReading() {
+    TickingClock system = new TickingClock();
+    HoldableClock clock = new HoldableClock(system);
+    system.beforeNextReading = clock::hold;
+
+    long duringNs = clock.nowNs();
+
+    assertThat(clock.nowNs()).isGreaterThanOrEqualTo(duringNs);
+    clock.release();
+    assertThat(clock.nowNs()).isGreaterThan(duringNs);
+  }
+
+  /** Advances with each reading, and can run what another thread would do just before one. */
+  private static final class TickingClock implements LoadClock {
+    private Runnable beforeNextReading = () -> {};
+    private long nowNs;
+
+    @Override
+    public long nowNs() {
+      Runnable other = beforeNextReading;
+      beforeNextReading = () -> {};
+      other.run();
+      return ++nowNs;
+    }
+
+    @Override
+    public void parkUntil(long timeNs) {
+      nowNs = Math.max(nowNs, timeNs);
+    }
+
+    @Override
+    public boolean acquire(Semaphore permits, int count, long untilNs) {
+      return permits.tryAcquire(count);
+    }
+  }
+}
