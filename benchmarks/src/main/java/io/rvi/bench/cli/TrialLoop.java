@@ -2,12 +2,10 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.experiment.Findings;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.RunReport;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.engine.TrialRunner;
 import io.rvi.bench.internal.engine.resume.Journal;
-import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.trial.FindingsLog;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -17,7 +15,7 @@ import java.util.List;
 
 /**
  * Runs the trials that a journal lacks, and records and reports each. The early table gives the
- * failure results before the loads, or the reverse if nodes are halted.
+ * failure results before the loads, which take much longer.
  */
 record TrialLoop(
     TrialRunner runner,
@@ -59,10 +57,8 @@ record TrialLoop(
     return runner.findings();
   }
 
-  private boolean startsSecondHalf(Trial previous, Trial next) {
-    return Pairing.haltsNodes(plan)
-        ? next.step() instanceof Step.CellStep && next.fork() == 0
-        : previous.task().isEarly() && !next.task().isEarly();
+  private static boolean startsSecondHalf(Trial previous, Trial next) {
+    return previous.task().isEarly() && !next.task().isEarly();
   }
 
   /** A change to the journal or its bundle. */
