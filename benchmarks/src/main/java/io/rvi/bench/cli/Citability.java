@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.engine.PlannedRun;
@@ -11,7 +12,9 @@ import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.lab.Topology;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -50,7 +53,8 @@ final class Citability {
     if (List.of(Preset.SMOKE, Preset.BRIEF, Preset.QUICK).contains(config.preset())
         && usual.containsAll(config.value(Experiments.KEY))) {
       // No preset reaches intervals sooner, and the published figures have the same load.
-      keys.addAll(List.of("preset=standard", "experiment=latency"));
+      keys.add("preset=standard");
+      keys.addAll(experiments(run, given));
       String counts =
           config.grid().replicas().stream().map(String::valueOf).collect(Collectors.joining(","));
       keys.addAll(given.contains("replicas") ? List.of() : List.of("replicas=" + counts));
@@ -68,5 +72,25 @@ final class Citability {
       keys.add("topology=processes");
     }
     return keys;
+  }
+
+  /** The experiments of the preset standard that time what a preview times, and no more. */
+  private static List<String> experiments(PlannedRun run, List<String> given) {
+    RunConfig config = run.config();
+    if (run.plan().cells().stream().noneMatch(Cell::crashes)) {
+      return List.of("experiment=latency");
+    }
+    Map<String, String> keys = new LinkedHashMap<>();
+    keys.put("outageEvents", "none,leader-kill,follower-kill");
+    keys.put("minInSync", "as-set");
+    if (given.contains("flush") && config.grid().flushes().size() > 1) {
+      keys.put("outageFlush", "every");
+    }
+    keys.keySet().removeAll(given);
+    boolean hasLatency = !run.plan().shape().measured().isZero();
+    List<String> texts =
+        new ArrayList<>(List.of(hasLatency ? "experiment=latency,outage" : "experiment=outage"));
+    keys.forEach((key, value) -> texts.add(key + "=" + value));
+    return texts;
   }
 }

@@ -142,6 +142,21 @@ final class OwnQuestionTest {
   }
 
   @Test
+  void shouldSuggestACommandThatAlsoTimesTheStallsOfTheSameDesigns() {
+    String preview = plan("--preset brief -P replicas=3,5").out();
+    String command =
+        preview.lines().filter(line -> line.contains(" run --preset ")).findFirst().orElseThrow();
+
+    Typed citable = plan("--verbose " + command.substring(command.indexOf("--preset ")));
+
+    assertThat(command).contains("experiment=latency,outage", "leader-kill,follower-kill");
+    assertThat(citable.out().lines().filter(line -> line.matches(" +\\d+\\. .*outage.*")))
+        .map(line -> line.replaceFirst(".*?(\\w+-n\\d[\\w-]*-1024).*", "$1"))
+        .containsOnly(
+            "isr-n3-none-1024", "isr-n5-none-1024", "raft-n3-none-1024", "raft-n5-none-1024");
+  }
+
+  @Test
   void shouldListTheMainKeysFirstAndAllKeysOnRequest() {
     String main = Typed.onTerminal("config", "-P", "linger=1ms").out();
 
