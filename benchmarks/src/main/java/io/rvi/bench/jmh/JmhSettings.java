@@ -63,7 +63,8 @@ final class JmhSettings {
             JmhPlan.VERSION,
             combinations,
             given.cited(),
-            Combinations.changedParameters(options, selection));
+            Combinations.changedParameters(options, selection),
+            FsyncDelay.delays(options.fsyncDelay()) ? options.fsyncDelay() : "");
     for (Combination one : combinations) {
       one.params().forEach((name, value) -> values.merge(name, List.of(value), JmhSettings::union));
     }

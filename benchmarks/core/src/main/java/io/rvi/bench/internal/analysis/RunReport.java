@@ -227,6 +227,13 @@ public final class RunReport {
     return reports.stream().flatMap(report -> report.tables(run).stream()).toList();
   }
 
+  /** The words of {@link ExperimentReport#variants}. */
+  Map<FigureId, String> variants() {
+    Map<FigureId, String> variants = new HashMap<>();
+    reports.forEach(report -> variants.putAll(report.variants(run)));
+    return variants;
+  }
+
   /** The contents of {@code report/}, by path. */
   public Map<String, String> render(
       Derived derived, Conditions.Standing standing, Meanings meanings) throws IOException {
@@ -245,6 +252,7 @@ public final class RunReport {
             read(RunFiles.PLAN),
             read(Conditions.PARITY_PATH),
             tables());
+    data = data.withVariants(variants());
     if (run.has(ReportData.BACKENDS_PATH)) {
       data = data.withBackends(read(ReportData.BACKENDS_PATH));
     }

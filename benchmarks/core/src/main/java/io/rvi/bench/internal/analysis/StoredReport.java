@@ -56,6 +56,7 @@ public final class StoredReport {
             bundle.read(RunFiles.PLAN),
             bundle.read(Conditions.PARITY_PATH),
             derive(bundle, report, sections, List.of()));
+    data = data.withVariants(derive(bundle, report, RunReport::variants, Map.of()));
     if (bundle.has(ReportData.BACKENDS_PATH)) {
       data = RunReport.parse(bundle, ReportData.BACKENDS_PATH, data::withBackends);
     }

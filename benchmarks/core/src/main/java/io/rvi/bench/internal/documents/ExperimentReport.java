@@ -35,6 +35,11 @@ public interface ExperimentReport {
     return List.of();
   }
 
+  /** What tells apart the figures of one metric and cell, in words, where ids abbreviate it. */
+  default Map<FigureId, String> variants(RunData run) {
+    return Map.of();
+  }
+
   /** Further JSON or CSV files of {@code derived/}, by name. {@code verify} recomputes them. */
   default Map<String, String> files(RunData run) {
     return Map.of();

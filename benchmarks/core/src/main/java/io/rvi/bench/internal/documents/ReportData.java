@@ -23,6 +23,7 @@ import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Derived;
 import io.rvi.bench.report.DerivedTables;
 import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.ReplicationProtocol;
@@ -107,6 +108,7 @@ public record ReportData(
                         "product: " + backend.getKey(),
                         backend.getValue().path("product").asString())));
     return with(
+        book,
         new Conditions(conditions.standing(), facts, conditions.command(), conditions.processors()),
         root.path("notes").valueStream().map(JsonNode::asString).toList());
   }
@@ -115,13 +117,18 @@ public record ReportData(
   public ReportData withDeviations(String text) {
     List<String> lines = new ArrayList<>(RunFiles.read(text, Deviations.class).lines());
     lines.addAll(notes);
-    return with(conditions, lines);
+    return with(book, conditions, lines);
   }
 
-  private ReportData with(Conditions stated, List<String> lines) {
+  /** With the words of {@link ExperimentReport#variants}. */
+  public ReportData withVariants(Map<FigureId, String> words) {
+    return with(book.withVariants(words), conditions, notes);
+  }
+
+  private ReportData with(FigureIndex figures, Conditions stated, List<String> lines) {
     return new ReportData(
         table,
-        book,
+        figures,
         meanings,
         qualifiers,
         differences,

@@ -48,9 +48,8 @@ record Reading(
   }
 
   String name(String shownLevel) {
-    String details =
-        ConditionsText.join(
-            metric.namesLoad ? run.load(figure) : "", variant.replace('.', ' ').strip());
+    String varied = run.book().variant(figure).orElse(variant.replace('.', ' ').strip());
+    String details = ConditionsText.join(metric.namesLoad ? run.load(figure) : "", varied);
     return metric.name.replace("#", shownLevel)
         + metric.scenario.apply(design, run.rules())
         + (details.isEmpty() ? "" : " (" + details + ")");

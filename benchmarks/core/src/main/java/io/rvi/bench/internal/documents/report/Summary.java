@@ -50,8 +50,13 @@ public final class Summary {
 
   /** The summary of figures that are in no bundle yet. It names no loads or samples. */
   public static Summary of(List<Cell> cells, List<CitedFigure> figures) {
+    return of(cells, new FigureIndex(figures));
+  }
+
+  /** The same for figures that are indexed already. */
+  public static Summary of(List<Cell> cells, FigureIndex figures) {
     List<Design> designs = cells.stream().map(Design::of).toList();
-    return new Summary(new Readings(designs, new FigureIndex(figures), null), SIZES_MAX);
+    return new Summary(new Readings(designs, figures, null), SIZES_MAX);
   }
 
   /** The same for the rows of a stored table. */

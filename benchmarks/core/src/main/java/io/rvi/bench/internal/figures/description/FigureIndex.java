@@ -19,6 +19,7 @@ public final class FigureIndex {
 
   private final Map<FigureId, CitedFigure> byId = new LinkedHashMap<>();
   private final Map<String, Long> pooled;
+  private final Map<FigureId, String> variants;
 
   /** Indexes figures. If two have the same id, the later one wins. */
   public FigureIndex(Collection<CitedFigure> figures) {
@@ -27,8 +28,24 @@ public final class FigureIndex {
 
   /** With the operations behind each pooled percentile, by figure id. */
   public FigureIndex(Collection<CitedFigure> figures, Map<String, Long> pooled) {
+    this(figures, pooled, Map.of());
+  }
+
+  private FigureIndex(
+      Collection<CitedFigure> figures, Map<String, Long> pooled, Map<FigureId, String> variants) {
     this.pooled = Map.copyOf(pooled);
+    this.variants = Map.copyOf(variants);
     figures.forEach(figure -> byId.put(figure.id(), figure));
+  }
+
+  /** The same figures, with the words for {@link #variant}. */
+  public FigureIndex withVariants(Map<FigureId, String> words) {
+    return new FigureIndex(byId.values(), pooled, words);
+  }
+
+  /** The values of the parameters that a command varied, such as {@code linger=5ms}. */
+  public Optional<String> variant(CitedFigure figure) {
+    return Optional.ofNullable(variants.get(figure.id()));
   }
 
   /**

@@ -56,7 +56,8 @@ public final class JmhAnalysis implements ExperimentAnalysis {
       List<JmhEntry> entries = results.entriesOf(one);
       int failed = failedForks(results, one);
       for (Cell cell : one.cells()) {
-        CellVerdict judged = of(verdict, cell, one.name() + results.variant(one));
+        CellVerdict judged =
+            of(verdict, cell, results.title(one), one.name() + results.variant(one));
         judged.addIf(
             failed > 0,
             Severity.INVALID,
@@ -75,13 +76,13 @@ public final class JmhAnalysis implements ExperimentAnalysis {
     }
     verdict.addIf(
         !unplanned.isEmpty(), Severity.UNSAFE, "a warm-up benchmark lost acknowledged records");
-    results.entries().forEach(entry -> judge(entry, verdict));
-    results.scores().forEach(score -> judge(score, verdict));
+    results.entries().forEach(entry -> judge(results, entry, verdict));
+    results.scores().forEach(score -> judge(results, score, verdict));
   }
 
-  private static void judge(JmhEntry entry, RunVerdict verdict) {
+  private static void judge(JmhResults results, JmhEntry entry, RunVerdict verdict) {
     for (Cell measured : entry.combination().cells()) {
-      CellVerdict cell = of(verdict, measured, entry.name());
+      CellVerdict cell = of(verdict, measured, results.title(entry.combination()), entry.name());
       cell.addIf(entry.isSet(Labels.VIOLATIONS), Severity.UNSAFE, new Warning(Mark.PROMISE_BROKEN));
       cell.addIf(
           entry.isSet(Labels.UNEXPLAINED_LOSS),
@@ -111,8 +112,9 @@ public final class JmhAnalysis implements ExperimentAnalysis {
         && measured != expected;
   }
 
-  private static void judge(Score score, RunVerdict verdict) {
-    CellVerdict cell = of(verdict, score.cell(), score.entry().name());
+  private static void judge(JmhResults results, Score score, RunVerdict verdict) {
+    JmhEntry entry = score.entry();
+    CellVerdict cell = of(verdict, score.cell(), results.title(entry.combination()), entry.name());
     MainFigure.Kind kind = score.main().kind();
     if (kind != MainFigure.Kind.TAIL) {
       cell.addMarks(score.figure().marks());
@@ -133,8 +135,9 @@ public final class JmhAnalysis implements ExperimentAnalysis {
     }
   }
 
-  private static CellVerdict of(RunVerdict verdict, Cell cell, String benchmark) {
-    return verdict.cell(NAME, cell.name(), cell.name() + " under " + benchmark).part(benchmark);
+  /** {@code title} names the benchmark and its variant for readers, and {@code part} as ids do. */
+  private static CellVerdict of(RunVerdict verdict, Cell cell, String title, String part) {
+    return verdict.cell(NAME, cell.name(), cell.name() + " under " + title).part(part);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.jmh;
 
 import io.rvi.bench.internal.figures.RunData;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -9,14 +10,16 @@ import java.util.Objects;
  *
  * @param conditions the options that a citation names, such as {@code -t 4}; none in version 1
  * @param changedParameters the parameters that differ from their defaults; none in version 1
+ * @param fsyncDelay the simulated delay of each fsync; empty if there is none, and before version 4
  */
 public record JmhPlan(
     int version,
     List<Combination> combinations,
     List<String> conditions,
-    List<String> changedParameters) {
+    List<String> changedParameters,
+    String fsyncDelay) {
 
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   /** The name of this record's file in {@code config/}, and of JMH's results in {@code raw/}. */
   public static final String FILE = "jmh.json";
@@ -30,6 +33,12 @@ public record JmhPlan(
     combinations = List.copyOf(combinations);
     conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
     changedParameters = List.copyOf(Objects.requireNonNullElse(changedParameters, List.of()));
+    fsyncDelay = Objects.requireNonNullElse(fsyncDelay, "");
+  }
+
+  /** What every combination was measured with, although no benchmark declares it as a parameter. */
+  Map<String, String> sharedParameters() {
+    return fsyncDelay.isEmpty() ? Map.of() : Map.of("fsyncDelay", fsyncDelay);
   }
 
   /** The plan in a bundle; it has no combinations if JMH did not drive the run. */
@@ -38,7 +47,7 @@ public record JmhPlan(
         JmhPlan.class,
         (plan, findings) ->
             run.read("config/" + FILE, JmhPlan.class)
-                .orElseGet(() -> new JmhPlan(VERSION, List.of(), List.of(), List.of())));
+                .orElseGet(() -> new JmhPlan(VERSION, List.of(), List.of(), List.of(), "")));
   }
 
   /** In version 1, figures have the units in which JMH printed them. */

@@ -49,6 +49,11 @@ final class JmhReporter implements ExperimentReport {
   }
 
   @Override
+  public Map<FigureId, String> variants(RunData run) {
+    return JmhResults.of(run).variantsInWords();
+  }
+
+  @Override
   public void check(RunData run, RawCheck check) {
     JmhResults.of(run).entries().forEach(entry -> new TrialCheck(run, check, entry).verify());
   }
@@ -56,13 +61,14 @@ final class JmhReporter implements ExperimentReport {
   @Override
   public Map<String, String> files(RunData run) {
     JmhResults results = JmhResults.of(run);
+    JmhPlan asked = JmhPlan.of(run);
     return results.planned().isEmpty()
         ? Map.of()
         : Map.of(
             ScoresFile.NAME,
-            ScoresFile.json(JmhResults.asPrinted(run).scores()),
+            ScoresFile.json(JmhResults.asPrinted(run).scores(), asked.sharedParameters()),
             VisualizerFile.NAME,
-            VisualizerFile.json(results, JmhPlan.of(run).changedParameters()));
+            VisualizerFile.json(results, asked.changedParameters(), asked.sharedParameters()));
   }
 
   @Override

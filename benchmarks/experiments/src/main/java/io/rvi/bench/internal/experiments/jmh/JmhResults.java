@@ -1,15 +1,23 @@
 package io.rvi.bench.internal.experiments.jmh;
 
+import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** JMH's JSON results, matched with the combinations that were asked for. */
@@ -27,6 +35,8 @@ public final class JmhResults {
 
   /** These change what a figure means, so ids have them even if the command has one value. */
   private static final Set<String> ALWAYS_IN_IDS = Set.of("consistency", "event", "operation");
+
+  private static final String SETTINGS = "settings";
 
   /** Leaves room for the benchmark and the figure within the 100 characters of a metric. */
   private static final int VARIANT_LENGTH_MAX = 50;
@@ -71,8 +81,7 @@ public final class JmhResults {
         .params()
         .forEach(
             (name, value) -> {
-              if (!OF_CELLS.contains(name)
-                  && (ALWAYS_IN_IDS.contains(name) || varies(combination, name))) {
+              if (isInVariant(combination, name)) {
                 variant.append('.').append(name).append('=');
                 variant.append(value.matches("[\\w-]{0,24}") ? value : Combination.digest(value));
               }
@@ -80,6 +89,62 @@ public final class JmhResults {
     return variant.length() <= VARIANT_LENGTH_MAX
         ? variant.toString()
         : "." + Combination.digest(variant.toString());
+  }
+
+  private boolean isInVariant(Combination combination, String name) {
+    return !OF_CELLS.contains(name) && (ALWAYS_IN_IDS.contains(name) || varies(combination, name));
+  }
+
+  /** What {@link #variant} says, with every value written out; may be empty. */
+  String variantInWords(Combination combination) {
+    return combination.params().entrySet().stream()
+        .filter(one -> isInVariant(combination, one.getKey()))
+        .map(
+            one ->
+                one.getKey().equals(SETTINGS)
+                    ? ownSettings(combination)
+                    : one.getKey() + "=" + one.getValue())
+        .collect(Collectors.joining(", "));
+  }
+
+  /** The settings in which a combination differs from another of its benchmark. */
+  private String ownSettings(Combination combination) {
+    List<List<String>> all =
+        planned.stream()
+            .filter(other -> other.benchmark().equals(combination.benchmark()))
+            .map(JmhResults::settings)
+            .distinct()
+            .toList();
+    UnaryOperator<List<String>> unshared =
+        own -> own.stream().filter(one -> !all.stream().allMatch(of -> of.contains(one))).toList();
+    // Rows with equal names would merge. Settings can differ in only their order, which matters.
+    boolean areDistinct = all.stream().map(unshared).distinct().count() == all.size();
+    List<String> shown =
+        areDistinct ? unshared.apply(settings(combination)) : settings(combination);
+    return shown.isEmpty() ? "no further setting" : String.join("; ", shown);
+  }
+
+  private static List<String> settings(Combination combination) {
+    return Stream.of(combination.params().getOrDefault(SETTINGS, "").split(";", -1))
+        .filter(one -> !one.isEmpty())
+        .toList();
+  }
+
+  /** The variant of each figure in words, with its mode if its benchmark ran in several. */
+  Map<FigureId, String> variantsInWords() {
+    Map<FigureId, String> words = new HashMap<>();
+    for (JmhEntry entry : entries) {
+      String mode =
+          entriesOf(entry.combination()).size() > 1 ? entry.json().path("mode").asString("") : "";
+      String own = ConditionsText.join(variantInWords(entry.combination()), mode);
+      entry.scores().forEach(score -> words.put(score.cited().id(), own));
+    }
+    return words;
+  }
+
+  /** A combination's benchmark and variant, for readers. */
+  String title(Combination combination) {
+    return (combination.name() + " " + variantInWords(combination)).strip();
   }
 
   boolean varies(Combination combination, String name) {
@@ -116,7 +181,8 @@ public final class JmhResults {
     Summary summary =
         Summary.of(
                 planned.stream().flatMap(one -> one.cells().stream()).toList(),
-                scores().stream().map(Score::cited).toList())
+                new FigureIndex(scores().stream().map(Score::cited).toList())
+                    .withVariants(variantsInWords()))
             .ofEverySize();
     List<Block> blocks = new ArrayList<>(summary.table());
     blocks.addAll(notes(changed));
@@ -136,8 +202,7 @@ public final class JmhResults {
               ? "all nodes in one JVM (do not cite its times)"
               : "");
       words.removeIf(String::isEmpty);
-      notes.add(
-          one.name() + variant(one).replace('.', ' ') + ": " + String.join(", ", words) + ".");
+      notes.add(title(one) + ": " + String.join(", ", words) + ".");
     }
     for (JmhEntry entry : entries) {
       if (entry.isUndecided()) {

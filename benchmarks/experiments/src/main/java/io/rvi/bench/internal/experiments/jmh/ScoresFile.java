@@ -30,21 +30,22 @@ final class ScoresFile {
 
   private ScoresFile() {}
 
-  static String json(List<Score> scores) {
+  /** {@code shared} are the {@link JmhPlan#sharedParameters}. */
+  static String json(List<Score> scores, Map<String, String> shared) {
     ArrayNode entries = Json.object().arrayNode();
     scores.stream()
         .filter(score -> score.figure().value() != null)
-        .forEach(score -> entries.add(entry(score)));
+        .forEach(score -> entries.add(entry(score, shared)));
     return Json.text(entries);
   }
 
-  static ObjectNode entry(Score score) {
+  static ObjectNode entry(Score score, Map<String, String> shared) {
     ObjectNode entry = (ObjectNode) score.entry().json().deepCopy();
     entry.put("benchmark", name(score));
     // The JMH visualizer takes from the mode whether higher is better.
     entry.put("mode", score.main().kind().isBetterIfHigher() ? "thrpt" : "avgt");
     ObjectNode params = entry.putObject("params");
-    params(score).forEach((name, value) -> params.put(name, label(value)));
+    params(score, shared).forEach((name, value) -> params.put(name, label(value)));
     metric(score, entry.putObject("primaryMetric"));
     entry.putObject("secondaryMetrics");
     return entry;
@@ -68,8 +69,9 @@ final class ScoresFile {
         + benchmark.substring(method);
   }
 
-  private static Map<String, String> params(Score score) {
+  private static Map<String, String> params(Score score, Map<String, String> shared) {
     Map<String, String> params = new TreeMap<>(score.entry().combination().params());
+    params.putAll(shared);
     params.keySet().removeAll(Set.of(Combination.BACKENDS, Combination.REPLICA_COUNTS));
     params.values().removeIf(String::isEmpty);
     params.put("backend", score.cell().backend());

@@ -20,12 +20,15 @@ final class VisualizerFile {
 
   private VisualizerFile() {}
 
-  static String json(JmhResults results, List<String> changedParameters) {
+  static String json(
+      JmhResults results, List<String> changedParameters, Map<String, String> shared) {
     ArrayNode entries = Json.object().arrayNode();
     for (Score score : results.scores()) {
       if (score.figure().value() != null) {
-        ObjectNode entry = ScoresFile.entry(score);
-        entry.set("params", params(results, score, changedParameters));
+        ObjectNode entry = ScoresFile.entry(score, shared);
+        ObjectNode params = params(results, score, changedParameters);
+        shared.forEach((name, value) -> params.put(name, ScoresFile.label(value)));
+        entry.set("params", params);
         ObjectNode metric = (ObjectNode) entry.path("primaryMetric");
         if (score.figure().unit().equals("ms")) {
           Units.convert(metric, US_PER_MS, "us");

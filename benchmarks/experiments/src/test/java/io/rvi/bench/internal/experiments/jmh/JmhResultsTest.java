@@ -97,6 +97,62 @@ final class JmhResultsTest {
   }
 
   @Test
+  void shouldNameRowsByTheValuesThatDifferAndKeepTheirIds() {
+    JmhResults results = varied("a=1;linger=0.5ms", "a=1;linger=5ms", "a=1");
+
+    assertThat(rows(results))
+        .containsExactly(
+            "OpenLoopLatency: median latency (linger=0.5ms)",
+            "OpenLoopLatency: median latency (linger=5ms)",
+            "OpenLoopLatency: median latency (no further setting)");
+    assertThat(varied("linger=0ms", "linger=5ms").scores())
+        .map(score -> score.cited().id().metric())
+        .containsExactly(
+            "OpenLoopLatency.p50.settings=348f4709", "OpenLoopLatency.p50.settings=b23e6a8d");
+  }
+
+  @Test
+  void shouldKeepRowsApartWhoseSettingsDifferOnlyInTheirLastValue() {
+    assertThat(rows(varied("linger=1ms;linger=1ms", "linger=1ms;linger=5ms", "linger=1ms")))
+        .hasSize(3)
+        .doesNotHaveDuplicates();
+  }
+
+  private static JmhResults varied(String... settings) {
+    List<Combination> planned =
+        Stream.of(settings)
+            .map(
+                one ->
+                    new Combination(
+                        "io.rvi.OpenLoopLatency.trial", Map.of("settings", one), List.of(ISR), 1))
+            .toList();
+    ArrayNode entries = Json.object().arrayNode();
+    planned.forEach(one -> entries.add(entry(one, Map.of("p50", List.of(1.0)))));
+    return new JmhResults(planned, entries);
+  }
+
+  private static List<String> rows(JmhResults results) {
+    return TextRenderer.render(results.summary(List.of(), true), 200).stream()
+        .filter(line -> line.contains("median latency"))
+        .map(line -> line.strip().replaceFirst(" {2,}.*", ""))
+        .toList();
+  }
+
+  @Test
+  void shouldGiveTheScoresTheSimulatedDiskUnlessThePlanPredatesIt() throws IOException {
+    ObjectNode plan = ((ObjectNode) Json.parse(plan(APPENDS))).put("fsyncDelay", "5ms");
+    ObjectNode entry = timed("avgt", "ms/op", 6);
+
+    assertThat(new JmhReporter().files(store(plan.toString(), entry)).values())
+        .map(file -> Json.parse(file).at("/0/params/fsyncDelay").asString())
+        .containsExactly("5ms", "5ms");
+    plan.put("version", 3).remove("fsyncDelay");
+    assertThat(new JmhReporter().files(store(plan.toString(), entry)).values())
+        .hasSize(2)
+        .noneMatch(file -> file.contains("fsyncDelay"));
+  }
+
+  @Test
   void shouldSummarizeTheLossesOfAllTrials() {
     assertThat(table(FAILURES, Map.of("lost", List.of(3.0, 4.0))))
         .anyMatch(line -> line.contains("lost in FailuresTolerated: 7 on isr"));
@@ -107,7 +163,7 @@ final class JmhResultsTest {
     JmhResults results =
         results(PAIRED, Map.of("raft.n3.p50", List.of(1.9, 2.0, 2.1), "warmup", List.of(9.0)));
 
-    JsonNode entries = Json.parse(ScoresFile.json(results.scores()));
+    JsonNode entries = Json.parse(ScoresFile.json(results.scores(), Map.of()));
 
     assertThat(entries).hasSize(1);
     JsonNode entry = entries.get(0);
@@ -240,7 +296,8 @@ final class JmhResultsTest {
             Map.of(
                 "raft.n3.p99", List.of(1.86, 1.86, 1.86), "raft.n3.p50.against-isr", List.of(1.4)));
 
-    JsonNode entries = Json.parse(VisualizerFile.json(results, List.of("settings", "backends")));
+    JsonNode entries =
+        Json.parse(VisualizerFile.json(results, List.of("settings", "backends"), Map.of()));
 
     assertThat(entries.findValuesAsString("scoreUnit")).containsExactly("us", "%");
     assertThat(entries.findValuesAsString("score")).containsExactly("1860.0", "140.0");
@@ -295,7 +352,8 @@ final class JmhResultsTest {
   }
 
   private static String plan(Combination combination) {
-    return RunFiles.write(new JmhPlan(JmhPlan.VERSION, List.of(combination), List.of(), List.of()));
+    return RunFiles.write(
+        new JmhPlan(JmhPlan.VERSION, List.of(combination), List.of(), List.of(), ""));
   }
 
   private RunData store(String asked, ObjectNode entry) throws IOException {
