@@ -8,6 +8,7 @@ import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.jmh.internal.ShortNamedProfiler;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.Setting;
@@ -330,7 +331,8 @@ final class JmhOptions extends CommandLineOptions {
 
   @Override
   public List<ProfilerConfig> getProfilers() {
-    List<ProfilerConfig> profilers = new ArrayList<>(super.getProfilers());
+    List<ProfilerConfig> profilers = new ArrayList<>();
+    super.getProfilers().forEach(given -> profilers.add(ShortNamedProfiler.inPlaceOf(given)));
     profilers.add(new ProfilerConfig(ForkFiles.class.getName(), places.text()));
     return profilers;
   }

@@ -1,0 +1,148 @@
+package io.rvi.bench.jmh.internal;
+
+import io.rvi.bench.result.Sha256;
+import java.io.File;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.profile.AsyncProfiler;
+import org.openjdk.jmh.profile.ExternalProfiler;
+import org.openjdk.jmh.profile.InternalProfiler;
+import org.openjdk.jmh.profile.JavaFlightRecorderProfiler;
+import org.openjdk.jmh.profile.ProfilerException;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.runner.WorkloadParams;
+import org.openjdk.jmh.runner.options.ProfilerConfig;
+
+/**
+ * Runs one of JMH's recording profilers under a name that file systems accept. JMH names a
+ * recording's directory after all parameters, and loses the recording without an error if that name
+ * is too long.
+ */
+public abstract class ShortNamedProfiler implements InternalProfiler, ExternalProfiler {
+  /** The longest name of a directory on Linux and macOS. */
+  private static final int NAME_BYTES_MAX = 255;
+
+  /** The parameters that a shortened name keeps. A digest stands for all others. */
+  private static final List<String> KEPT = List.of("backend", "replicas", "flush", "recordBytes");
+
+  private static final int DIGEST_LENGTH = 8;
+
+  private final InternalProfiler internal;
+  private final ExternalProfiler external;
+
+  <P extends InternalProfiler & ExternalProfiler> ShortNamedProfiler(P profiler) {
+    internal = profiler;
+    external = profiler;
+  }
+
+  /** Stands for {@code -prof jfr}. JMH creates it reflectively. */
+  public static final class Jfr extends ShortNamedProfiler {
+    public Jfr(String options) throws ProfilerException {
+      super(new JavaFlightRecorderProfiler(options));
+    }
+  }
+
+  /** Stands for {@code -prof async}. JMH creates it reflectively. */
+  public static final class Async extends ShortNamedProfiler {
+    public Async(String options) throws ProfilerException {
+      super(new AsyncProfiler(options));
+    }
+  }
+
+  /** The profiler to run for one that the user named. */
+  public static ProfilerConfig inPlaceOf(ProfilerConfig given) {
+    return switch (given.getKlass()) {
+      case "jfr" -> new ProfilerConfig(Jfr.class.getName(), given.getOpts());
+      case "async" -> new ProfilerConfig(Async.class.getName(), given.getOpts());
+      default -> given;
+    };
+  }
+
+  private static BenchmarkParams shortened(BenchmarkParams all) {
+    byte[] name = all.id().getBytes(StandardCharsets.UTF_8);
+    if (name.length <= NAME_BYTES_MAX) {
+      return all;
+    }
+    WorkloadParams kept = new WorkloadParams();
+    KEPT.stream()
+        .filter(all.getParamsKeys()::contains)
+        .forEach(key -> kept.put(key, all.getParam(key), 0));
+    kept.put("with", Sha256.of(name).substring(0, DIGEST_LENGTH), 0);
+    return new BenchmarkParams(
+        all.getBenchmark(),
+        all.generatedBenchmark(),
+        all.shouldSynchIterations(),
+        all.getThreads(),
+        all.getThreadGroups(),
+        all.getThreadGroupLabels(),
+        all.getForks(),
+        all.getWarmupForks(),
+        all.getWarmup(),
+        all.getMeasurement(),
+        all.getMode(),
+        kept,
+        all.getTimeUnit(),
+        all.getOpsPerInvocation(),
+        all.getJvm(),
+        all.getJvmArgs(),
+        all.getJdkVersion(),
+        all.getVmName(),
+        all.getVmVersion(),
+        all.getJmhVersion(),
+        all.getTimeout());
+  }
+
+  @Override
+  public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
+    internal.beforeIteration(shortened(benchmark), iteration);
+  }
+
+  @Override
+  @SuppressWarnings("rawtypes") // JMH's interfaces return the raw type.
+  public Collection<? extends Result> afterIteration(
+      BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
+    return internal.afterIteration(shortened(benchmark), iteration, result);
+  }
+
+  @Override
+  public Collection<String> addJVMInvokeOptions(BenchmarkParams benchmark) {
+    return external.addJVMInvokeOptions(shortened(benchmark));
+  }
+
+  @Override
+  public Collection<String> addJVMOptions(BenchmarkParams benchmark) {
+    return external.addJVMOptions(shortened(benchmark));
+  }
+
+  @Override
+  public void beforeTrial(BenchmarkParams benchmark) {
+    external.beforeTrial(shortened(benchmark));
+  }
+
+  @Override
+  @SuppressWarnings("rawtypes") // JMH's interfaces return the raw type.
+  public Collection<? extends Result> afterTrial(
+      BenchmarkResult result, long pid, File stdOut, File stdErr) {
+    return external.afterTrial(result, pid, stdOut, stdErr);
+  }
+
+  @Override
+  public boolean allowPrintOut() {
+    return external.allowPrintOut();
+  }
+
+  @Override
+  public boolean allowPrintErr() {
+    return external.allowPrintErr();
+  }
+
+  @Override
+  public String getDescription() {
+    return internal.getDescription();
+  }
+}
