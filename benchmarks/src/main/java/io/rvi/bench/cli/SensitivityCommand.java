@@ -113,10 +113,13 @@ final class SensitivityCommand implements Callable<Integer> {
       keys.add("flush=" + CommonSettings.FLUSH.type().writer().apply(config.grid().mainFlush()));
       config = options.read(context, keys);
     }
-    if (config.grid().backends().size() != 2 || config.grid().points().size() != 2) {
+    if (config.grid().backends().size() != 2
+        || config.grid().points().size() != 2
+        || config.recordSizes().size() != 1) {
       throw new ConfigException(
           variation
-              + ": sensitivity needs exactly two backends, one replica count and one flush class");
+              + ": sensitivity needs exactly two backends, one replica count, one flush class and"
+              + " one record size");
     }
     if (variation.strip().startsWith("backendPath")) {
       throw new ConfigException(

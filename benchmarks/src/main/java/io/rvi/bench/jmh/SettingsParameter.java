@@ -43,7 +43,10 @@ final class SettingsParameter {
         if (parts.length == 2) {
           settings.addAll(normalize(parts[0].strip(), parts[1].strip()));
         } else if (!item.isBlank()) {
-          throw new SettingException(item, "write key=value; put a value with commas in a -c file");
+          throw new SettingException(
+              item,
+              "write key=value; to compare values, repeat the key, as in linger=0ms,linger=5ms;"
+                  + " put a value with commas in a -c file");
         }
       } catch (SettingException e) {
         problems.add("-p settings: " + parts[0] + ": " + e.complaint());

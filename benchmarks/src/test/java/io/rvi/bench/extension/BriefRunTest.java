@@ -69,6 +69,27 @@ final class BriefRunTest {
   }
 
   @Test
+  void shouldMeasureEachRecordSizeAndCompareBackendsOnlyAtTheSameSize() throws Exception {
+    String output =
+        rvi.run(
+            0,
+            BRIEF
+                + " -P backend=boastful,memory -P boastful.memory.replication=in-sync"
+                + " -P replicas=3 -P recordBytes=100B,4KiB -P warmupMax=0ms");
+
+    Bundle bundle = verified();
+    assertThat(counts(bundle, "memory")).containsExactly(1, 1);
+    assertThat(bundle.figures())
+        .filteredOn(figure -> figure.value() != null)
+        .map(figure -> figure.id().toString())
+        .contains(
+            "ratio/memory-n3-none-100/p50.against-boastful",
+            "ratio/memory-n3-none-4096/p50.against-boastful",
+            "ratio/memory-n3-none-4096/p50.against-baseline");
+    assertThat(output).containsPattern("memory, 100 B +memory, 4096 B");
+  }
+
+  @Test
   void shouldCountEveryCellAndTakeTheMedianOfThreeLeaderStalls() throws Exception {
     String output =
         rvi.run(0, BRIEF + " -P backend=boastful,memory -P boastful.memory.replication=in-sync");
@@ -89,10 +110,11 @@ final class BriefRunTest {
         .containsSubsequence(
             "2 steps",
             "halts nodes in one JVM",
-            "Median latency",
             "2/2] crashes: 0 of",
             "Crashes survived",
+            "Median latency",
             "Report: ")
+        .containsOnlyOnce("Median latency (")
         .containsPattern("Next, for disk losses.* run --preset quick .*-P backend=boastful,memory");
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))

@@ -81,8 +81,9 @@ final class ConfigLayers implements HostKeys.Values {
       ConfigSources sources,
       @Nullable ConfigFile file,
       Map<Setting<?>, String> overridden,
+      GivenValues.ListRemedy listRemedy,
       Problems problems) {
-    this(builtIn, sources, file, List.of(), overridden, problems);
+    this(builtIn, sources, file, List.of(), overridden, listRemedy, problems);
   }
 
   /** The same over some keys that the caller has read from a file of its own. */
@@ -92,6 +93,7 @@ final class ConfigLayers implements HostKeys.Values {
       @Nullable ConfigFile file,
       List<Input> weakest,
       Map<Setting<?>, String> overridden,
+      GivenValues.ListRemedy listRemedy,
       Problems problems) {
     home = UserPaths.home(sources.environment());
     List<Input> inputs = new ArrayList<>(weakest);
@@ -112,7 +114,7 @@ final class ConfigLayers implements HostKeys.Values {
             backends.contains(SettingType.NAME.parse(input.key()))
                 && input.value() instanceof YamlNode.Empty);
     deviations.addAll(Variables.removeUnknown(inputs, names));
-    GivenValues values = new GivenValues(names, inputs, problems, KEY_ADVICE);
+    GivenValues values = new GivenValues(names, inputs, problems, KEY_ADVICE, listRemedy);
     given.putAll(values.values());
     given.replaceAll((key, value) -> new Sourced(withHome(key, value.text()), value.origin()));
     deviations.addAll(values.overridden());

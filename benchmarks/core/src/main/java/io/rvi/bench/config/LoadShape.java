@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The load that is applied to every cell.
  *
- * @param recordBytes the payload size of each record
+ * @param recordBytes the payload size of each record; the smallest of {@link RunConfig#recordSizes}
  * @param ratePerSecond the target rate of the open loop, in appends per second
  * @param arrivals the arrival pattern: {@code constant}, {@code poisson} or {@code bursts}
  * @param warmup how long the load runs before it is measured

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The validated configuration of a run, created by {@link RunConfigReader}. Every value has been
+ * The validated configuration of a run, created by {@code RunConfigReader}. Every value has been
  * parsed, and incompatible combinations have been rejected.
  *
  * @param preset the preset that the values started from
@@ -126,6 +126,13 @@ public record RunConfig(
   public Duration faultLoad() {
     Duration healed = faults.length().plus(AFTER_LAST_HEAL);
     return healed.compareTo(load.duration()) < 0 ? load.duration() : healed;
+  }
+
+  /** The payload sizes to measure, in ascending order. */
+  public List<Integer> recordSizes() {
+    List<Integer> listed = value(RunKeys.RECORD_BYTES).stream().sorted().toList();
+    // A program that builds its own configuration may set the load without the key.
+    return listed.get(0) == load.recordBytes() ? listed : List.of(load.recordBytes());
   }
 
   /** The heap size of each node that has its own JVM. */

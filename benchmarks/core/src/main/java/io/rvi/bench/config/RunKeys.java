@@ -12,6 +12,7 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Endpoint;
 import io.rvi.spi.ParityItem;
 import io.rvi.spi.Setting;
+import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import io.rvi.spi.Settings;
 import java.time.Duration;
@@ -85,14 +86,26 @@ public final class RunKeys {
           "The replica counts for every flush class but the first. If you set flush but not this"
               + " key, all classes run at every count.");
 
-  static final Setting<Integer> RECORD_BYTES =
+  private static final Setting<Integer> RECORD_SIZE =
       new Setting<>(
           "recordBytes",
           SettingType.BYTES,
           "1KiB",
-          "The size of each record's payload.",
+          "The size of each record's payload. With a list of sizes, every experiment runs at each"
+              + " size.",
           // The harness writes a sequence number and a checksum into each payload.
           value -> value < 32 || value > 16 << 20 ? "must be 32B to 16MiB" : "");
+
+  static final Setting<List<Integer>> RECORD_BYTES =
+      new Setting<>(
+          RECORD_SIZE.key(),
+          new SettingType<>(
+              KeyChecks.listOf(SettingType.BYTES).expected(),
+              RunKeys::recordSizes,
+              KeyChecks.listOf(SettingType.BYTES).writer()),
+          RECORD_SIZE.defaultText(),
+          RECORD_SIZE.meaning(),
+          KeyChecks::validateList);
 
   static final Setting<Integer> RATE_PER_SECOND =
       KeyChecks.range(
@@ -232,6 +245,16 @@ public final class RunKeys {
     return Stream.concat(
             Stream.of(OUTPUT, WORK, BACKEND_PATH, WorkloadKeys.FILE), HostKeys.ALL.stream())
         .anyMatch(path -> path.key().equals(key));
+  }
+
+  private static List<Integer> recordSizes(String text) {
+    if (KeyChecks.mayBeOneNumber(text)) {
+      throw new SettingException(
+          RECORD_SIZE.key(),
+          ("\"" + text + "\" could be one size or several; remove the comma from one size,")
+              + " or give each size its unit, as in 100B, 512B");
+    }
+    return Stream.of(text.split(",", -1)).map(String::strip).map(RECORD_SIZE::parse).toList();
   }
 
   private static String parityKey(String typed) {

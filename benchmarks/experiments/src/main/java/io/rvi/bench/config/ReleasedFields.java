@@ -13,6 +13,7 @@ import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.lab.fault.FaultSchedule;
 import io.rvi.bench.lab.link.Delay;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ final class ReleasedFields {
 
   static LoadShape load(ConfigLayers layers) {
     return new LoadShape(
-        layers.value(RunKeys.RECORD_BYTES),
+        Collections.min(layers.value(RunKeys.RECORD_BYTES)),
         layers.value(RunKeys.RATE_PER_SECOND),
         layers.value(LatencyExperiment.ARRIVALS),
         layers.value(RunKeys.WARMUP),

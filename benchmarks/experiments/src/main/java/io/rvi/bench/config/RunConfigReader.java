@@ -1,5 +1,6 @@
 package io.rvi.bench.config;
 
+import io.rvi.bench.config.internal.GivenValues;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyChecks;
@@ -65,7 +66,8 @@ public final class RunConfigReader {
    */
   public RunConfig read(ConfigSources sources, @Nullable ConfigFile file, Consumer<String> notes) {
     Problems problems = new Problems();
-    ConfigLayers layers = new ConfigLayers(given, sources, file, Map.of(), problems);
+    ConfigLayers layers =
+        new ConfigLayers(given, sources, file, Map.of(), ListAdvice::of, problems);
     layers.checkBackends(problems);
     layers.share(layers.value(RunKeys.BACKEND), problems);
     FaultSchedule faults = ReleasedFields.faults(layers, problems);
@@ -117,7 +119,8 @@ public final class RunConfigReader {
       ConfigSources sources, List<Input> weakest, Consumer<Deviation> deviations) {
     Problems problems = new Problems();
     ConfigLayers layers =
-        new ConfigLayers(given, sources, sources.readFile(), weakest, Map.of(), problems);
+        new ConfigLayers(
+            given, sources, sources.readFile(), weakest, Map.of(), GivenValues.ONLY_ONE, problems);
     layers.share(layers.backends(), problems);
     problems.throwIfAny();
     layers.deviations().forEach(deviations);
@@ -272,7 +275,7 @@ public final class RunConfigReader {
             backend,
             settings.with(CommonSettings.FLUSH, point.flush()),
             point.replicas(),
-            config.load().recordBytes());
+            Collections.max(config.recordSizes()));
       }
     }
   }

@@ -4,6 +4,7 @@ import io.rvi.bench.config.Origin;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.lab.internal.secret.Secrets;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import java.util.ArrayList;
@@ -11,11 +12,28 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Inputs checked against their settings, by full key and in standard spelling. */
 public final class GivenValues {
   /** A text and where it came from. */
   public record Sourced(String text, Origin origin) {}
+
+  /** Says what to do about several values of a key that takes one. */
+  public interface ListRemedy {
+    /** The end of a message; each of the two or more values is valid by itself. */
+    String of(String key, List<String> values);
+  }
+
+  /** The remedy of a command that cannot compare values. */
+  public static final ListRemedy ONLY_ONE = (key, values) -> "give one";
+
+  /** Longer texts are not split, which bounds the time that the pattern below can take. */
+  private static final int LIST_LENGTH_MAX = 500;
+
+  /** A comma that is not within the parentheses of a distribution. */
+  private static final Pattern BETWEEN_VALUES = Pattern.compile(",(?![^()]*\\))");
 
   private final Map<String, Sourced> values = new LinkedHashMap<>();
   private final List<Deviation> overridden = new ArrayList<>();
@@ -27,6 +45,12 @@ public final class GivenValues {
    * @param keyAdvice what to say of an unknown key that resembles no known one
    */
   public GivenValues(KeyNames names, List<Input> inputs, Problems problems, String keyAdvice) {
+    this(names, inputs, problems, keyAdvice, ONLY_ONE);
+  }
+
+  /** The same for a command that can compare several values of a key in another way. */
+  public GivenValues(
+      KeyNames names, List<Input> inputs, Problems problems, String keyAdvice, ListRemedy remedy) {
     Map<String, Input> winners = new LinkedHashMap<>();
     for (Input input : inputs) {
       String key = names.find(input.key()).map(KeyNames.Match::key).orElse(input.key());
@@ -46,13 +70,47 @@ public final class GivenValues {
                 names
                     .find(input.key())
                     .orElseThrow(() -> new SettingException(key, names.complaint(key, keyAdvice)));
-            String text = match.normalize(input.textFor(match.setting()));
+            String text = normalize(match, input.textFor(match.setting()), remedy);
             values.put(key, new Sourced(text, input.origin()));
           } catch (SettingException e) {
             problems.add(key, input.origin(), e.complaint());
           }
         });
     inputs.forEach(input -> names.find(input.key()).ifPresent(match -> noteIfLost(input, match)));
+  }
+
+  private static String normalize(KeyNames.Match match, String text, ListRemedy remedy) {
+    try {
+      return match.normalize(text);
+    } catch (SettingException e) {
+      List<String> items = severalValues(match, text);
+      if (items.isEmpty()) {
+        throw e;
+      }
+      String start =
+          KeyChecks.mayBeOneNumber(text)
+              ? "takes one value, without thousands separators; "
+              : "takes one value; ";
+      throw new SettingException(match.key(), start + remedy.of(match.key(), items));
+    }
+  }
+
+  /** The valid values that a text lists for a key that takes one; empty if it is no such list. */
+  private static List<String> severalValues(KeyNames.Match match, String text) {
+    Setting<?> setting = match.setting();
+    if (text.length() > LIST_LENGTH_MAX || Secrets.isKey(match.key())) {
+      return List.of();
+    }
+    try {
+      List<String> valid =
+          Stream.of(BETWEEN_VALUES.split(text, -1))
+              .map(String::strip)
+              .map(match::normalize)
+              .toList();
+      return valid.size() < 2 || setting.parse(valid.get(0)) instanceof List ? List.of() : valid;
+    } catch (SettingException invalid) {
+      return List.of();
+    }
   }
 
   private void noteIfLost(Input input, KeyNames.Match match) {

@@ -33,6 +33,11 @@ public final class KeyChecks {
         values -> values.stream().map(type.writer()).collect(Collectors.joining(", ")));
   }
 
+  /** Whether the commas in a text could separate thousands, as in {@code 65,536}. */
+  public static boolean mayBeOneNumber(String text) {
+    return text.strip().matches("[1-9]\\d{0,2}(,\\d{3})+\\s*\\p{L}*");
+  }
+
   /** A key whose value is a number from {@code min} to {@code max}. */
   public static Setting<Integer> range(String key, int standard, int min, int max, String meaning) {
     return new Setting<>(

@@ -127,8 +127,12 @@ public final class PlanDraft {
         .toList();
   }
 
-  /** A cell for each replica count and each backend that supports the experiment. */
+  /** A cell for each replica count, record size and backend that supports the experiment. */
   public List<Cell> cells(List<Integer> counts, Flush flush) {
+    return atEverySize(configuredCells(counts, flush));
+  }
+
+  private List<Cell> configuredCells(List<Integer> counts, Flush flush) {
     List<Cell> cells = new ArrayList<>();
     for (int count : counts) {
       config.grid().backends().stream()
@@ -141,7 +145,28 @@ public final class PlanDraft {
 
   /** {@link #cells}, each followed by its other {@link #designs(Cell)}. */
   public List<Cell> designs(List<Integer> counts, Flush flush) {
-    return cells(counts, flush).stream().flatMap(cell -> designs(cell).stream()).toList();
+    return atEverySize(
+        configuredCells(counts, flush).stream().flatMap(cell -> designs(cell).stream()).toList());
+  }
+
+  /** The cells at each of the run's record sizes, the smallest size first. */
+  public List<Cell> atEverySize(List<Cell> cells) {
+    return config.recordSizes().stream()
+        .flatMap(bytes -> cells.stream().map(cell -> withRecordBytes(cell, bytes)))
+        .toList();
+  }
+
+  /** The same cell with records of another size. */
+  public static Cell withRecordBytes(Cell cell, int bytes) {
+    return new Cell(
+        cell.backend(),
+        cell.replicas(),
+        cell.flush(),
+        bytes,
+        cell.topology(),
+        cell.settings(),
+        cell.crashes(),
+        cell.declaration());
   }
 
   /** A cell as configured, then with each other value that key {@code minInSync} gives it. */
@@ -171,7 +196,7 @@ public final class PlanDraft {
         .anyMatch(one -> one.key().equals(key) && one.origin().isUsers());
   }
 
-  /** The cell of a point, with some of its backend's settings overridden. */
+  /** The cell of a point at the smallest record size, with some of its settings overridden. */
   public Cell cell(Grid.Point point, Map<String, String> overrides) {
     Map<String, String> settings = new TreeMap<>(config.settingsOf(point.backend()).given());
     settings.putAll(overrides);
@@ -239,9 +264,9 @@ public final class PlanDraft {
     needVolumes.add(experiment);
   }
 
-  /** Sets the decision table's cells at a point. */
+  /** Sets the decision table's cells at a point, each at every record size. */
   public void grid(Grid.Point point, List<Cell> cells) {
-    grid.put(point, cells);
+    grid.put(point, atEverySize(cells));
   }
 
   /** The decision table's cells so far. */

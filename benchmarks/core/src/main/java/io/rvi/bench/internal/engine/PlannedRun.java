@@ -55,8 +55,9 @@ public record PlannedRun(
   private static final String EXTERNAL_ZOOKEEPER = "external.invalid:2181";
 
   /**
-   * The cells that JMH also benchmarks: one per backend, in the first flush class, with three
-   * replicas or the nearest count, preferably a lower one. There are none if links are delayed.
+   * The cells that JMH also benchmarks: one per backend, in the first flush class, at the smallest
+   * record size, with three replicas or the nearest count, preferably a lower one. There are none
+   * if links are delayed.
    */
   public List<Cell> jmhCells() {
     // JMH starts its own clusters without link delays, so its figures would not be comparable.

@@ -45,6 +45,7 @@ public record SharedClusters(Plan plan) {
         && !plan.shape().saturation().isZero()
         && plan.shape().linkDelay() == null
         && loaded.backend().equals(guest.backend())
+        && loaded.recordBytes() == guest.recordBytes()
         && loaded.replicas() >= guest.replicas();
   }
 

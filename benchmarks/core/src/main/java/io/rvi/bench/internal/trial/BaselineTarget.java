@@ -66,6 +66,11 @@ public final class BaselineTarget implements LoadTarget {
   }
 
   @Override
+  public int recordBytes() {
+    return baseline.widest().recordBytes();
+  }
+
+  @Override
   public MemoryBudget.Need need() {
     return MemoryBudget.Need.ofBaseline(replicas());
   }

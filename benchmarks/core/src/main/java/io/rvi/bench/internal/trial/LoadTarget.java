@@ -39,6 +39,9 @@ public interface LoadTarget extends PairedGroup.Member {
   /** Its nodes. */
   int replicas();
 
+  /** The payload size of its records. */
+  int recordBytes();
+
   /** Its memory. */
   MemoryBudget.Need need();
 

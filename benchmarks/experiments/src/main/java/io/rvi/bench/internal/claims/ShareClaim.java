@@ -82,6 +82,7 @@ record ShareClaim(Plan plan, Findings findings) {
         plan.cells().stream()
             .filter(cell -> cell.backend().equals(three.backend()))
             .filter(cell -> cell.replicas() == 1 && cell.flush() == three.flush())
+            .filter(cell -> cell.recordBytes() == three.recordBytes())
             .findFirst()
             .ifPresent(
                 one -> {

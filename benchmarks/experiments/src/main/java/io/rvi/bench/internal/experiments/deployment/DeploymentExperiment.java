@@ -18,6 +18,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.experiments.deployment.DeploymentPlan.Event;
+import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Loads;
@@ -142,11 +143,18 @@ public final class DeploymentExperiment implements Experiment {
     DeploymentPlan plan = parameters(draft);
     Shape shape = sliced(draft.shape(config.load().duration()));
     draft.parameters(RunFiles.write(plan));
-    List<Cell> cells = cells(draft);
+    for (List<Cell> cells : Groups.by(draft.atEverySize(cells(draft)), Cell::recordBytes)) {
+      plan(draft, new ArrayList<>(cells), shape, plan);
+    }
+  }
+
+  /** Plans the repetitions of cells that are measured together. */
+  private static void plan(PlanDraft draft, List<Cell> cells, Shape shape, DeploymentPlan plan) {
+    RunConfig config = draft.config();
     Random order = new Random(config.seed());
     String size = plan.failures() + " failures" + (cells.size() > 1 ? " each" : "");
     double seconds = cells.stream().mapToDouble(cell -> seconds(cell, shape, plan)).sum();
-    for (int fork = 0; fork < config.repetitions() && !cells.isEmpty(); fork++) {
+    for (int fork = 0; fork < config.repetitions(); fork++) {
       Collections.shuffle(cells, order);
       double scalable =
           fork == 0

@@ -268,7 +268,12 @@ public final class DeploymentFigures {
 
   /** Whether another deployment of the same size was not alive together with this one. */
   public boolean wasApartFrom(DeploymentFigures other) {
+    return isComparableTo(other) && PairedRatio.wereApart(medians(), other.medians());
+  }
+
+  /** Whether another deployment has the same replica count and record size. */
+  boolean isComparableTo(DeploymentFigures other) {
     return cell.replicas() == other.cell.replicas()
-        && PairedRatio.wereApart(medians(), other.medians());
+        && cell.recordBytes() == other.cell.recordBytes();
   }
 }

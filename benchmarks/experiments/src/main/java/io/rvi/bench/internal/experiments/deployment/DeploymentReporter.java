@@ -178,7 +178,7 @@ public final class DeploymentReporter implements ExperimentReport {
     for (DeploymentFigures row : rows) {
       for (DeploymentFigures other : rows.subList(0, rows.indexOf(row))) {
         String name = other.cell().name();
-        if (other.cell().replicas() == row.cell().replicas()) {
+        if (row.isComparableTo(other)) {
           table.add(
               new RatioTable.Terms(
                   prefix(row) + "append.p50.against-" + name,

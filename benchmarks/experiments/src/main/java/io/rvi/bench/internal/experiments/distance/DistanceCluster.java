@@ -109,6 +109,11 @@ final class DistanceCluster implements LoadTarget {
   }
 
   @Override
+  public int recordBytes() {
+    return contender.cell().recordBytes();
+  }
+
+  @Override
   public MemoryBudget.Need need() {
     return MemoryBudget.Need.of(spec(context.spec(contender.cell())), contender.cell());
   }

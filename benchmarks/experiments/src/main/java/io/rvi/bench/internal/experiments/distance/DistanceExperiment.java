@@ -161,7 +161,8 @@ public final class DistanceExperiment implements Experiment {
     Map<Distance, Shape> shapes = shapes(distances, cells, draft.shape(config.load().duration()));
     Random order = new Random(config.seed());
     for (int fork = 0; fork < config.repetitions(); fork++) {
-      for (List<Cell> group : Groups.by(cells, Cell::replicas)) {
+      for (List<Cell> group :
+          Groups.by(draft.atEverySize(cells), one -> List.of(one.replicas(), one.recordBytes()))) {
         Collections.shuffle(group, order);
         draft.trial(
             group,

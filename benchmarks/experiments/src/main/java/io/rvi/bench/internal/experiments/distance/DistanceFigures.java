@@ -123,6 +123,7 @@ public record DistanceFigures(
     return distance.equals(other.distance)
         && !design().equals(other.design())
         && cell.replicas() == other.cell.replicas()
+        && cell.recordBytes() == other.cell.recordBytes()
         && (cell.flush() == other.cell.flush() || flushes.contains(other.cell.flush()));
   }
 

@@ -127,11 +127,7 @@ public final class FaultsExperiment implements Experiment {
                       + "; change the fault or leave out that backend, replica count or topology");
             });
     return new FaultTrialPlan(
-        cluster,
-        faults,
-        config.faultLoad(),
-        config.load().ratePerSecond(),
-        config.load().recordBytes());
+        cluster, faults, config.faultLoad(), config.load().ratePerSecond(), cell.recordBytes());
   }
 
   private static String run(TrialContext trial, Plan.Extra extra, FaultStep step)

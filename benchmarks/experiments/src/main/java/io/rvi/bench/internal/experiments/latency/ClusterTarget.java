@@ -136,6 +136,11 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   @Override
+  public int recordBytes() {
+    return widest().recordBytes();
+  }
+
+  @Override
   public MemoryBudget.Need need() {
     return need(spec, cells);
   }

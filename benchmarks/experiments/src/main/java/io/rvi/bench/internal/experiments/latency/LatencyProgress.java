@@ -51,6 +51,9 @@ final class LatencyProgress {
         + (cells.stream().allMatch(one -> one.flush() == cell.flush())
             ? ""
             : cell.flush().name().toLowerCase(Locale.ROOT) + " ")
+        + (cells.stream().allMatch(one -> one.recordBytes() == cell.recordBytes())
+            ? ""
+            : cell.recordBytes() + " B ")
         + "p50 "
         + median(load)
         + (high == null ? "" : ", at " + run.rate(LoadLevel.HIGH) + " " + median(high));

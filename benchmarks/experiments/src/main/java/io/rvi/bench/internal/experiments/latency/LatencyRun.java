@@ -104,25 +104,33 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   List<List<MemoryBudget.Need>> needs(Function<Cell, ClusterSpec> specs) {
     List<List<MemoryBudget.Need>> sets = new ArrayList<>();
     for (List<List<Cell>> together :
-        wanted(clusters(), cells -> List.of(cells.get(0).replicas(), cells.get(0).flush()))) {
+        wanted(
+            clusters(),
+            cells -> cells.get(0).recordBytes(),
+            cells -> List.of(cells.get(0).replicas(), cells.get(0).flush()))) {
       List<MemoryBudget.Need> set = new ArrayList<>();
       for (List<Cell> cells : together) {
         Cell widest = cells.get(0);
         set.add(ClusterTarget.need(ClusterTarget.spec(plan, widest, specs.apply(widest)), cells));
       }
-      // There are baselines only with one partition, and thus with one set.
-      baselines(plan.seed())
+      // There are baselines only with one partition, and thus with one set for each record size.
+      baselines(plan.seed()).stream()
+          .filter(one -> one.widest().recordBytes() == together.get(0).get(0).recordBytes())
           .forEach(one -> set.add(MemoryBudget.Need.ofBaseline(one.widest().replicas())));
       sets.add(set);
     }
     return sets;
   }
 
-  /** Idle partitions take CPU time, so with several only backends are paired. */
-  private <T> List<List<T>> wanted(List<T> all, Function<T, ?> replicasAndFlush) {
+  /**
+   * Record sizes follow each other, because each has its own clusters and no ratio compares them.
+   * Idle partitions take CPU time, so with several only backends are paired.
+   */
+  private <T> List<List<T>> wanted(
+      List<T> all, Function<T, ?> recordBytes, Function<T, ?> replicasAndFlush) {
     return Layouts.of(plan.shape()).partitions() > 1
-        ? Groups.by(all, replicasAndFlush)
-        : List.of(all);
+        ? Groups.by(all, one -> List.of(recordBytes.apply(one), replicasAndFlush.apply(one)))
+        : Groups.by(all, recordBytes);
   }
 
   /**
@@ -130,7 +138,8 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
    * resort.
    */
   private List<List<LoadTarget>> sets(List<LoadTarget> all, MemoryBudget memory) {
-    return wanted(all, one -> List.of(one.replicas(), one.flush())).stream()
+    return wanted(all, LoadTarget::recordBytes, one -> List.of(one.replicas(), one.flush()))
+        .stream()
         .flatMap(
             set ->
                 memory

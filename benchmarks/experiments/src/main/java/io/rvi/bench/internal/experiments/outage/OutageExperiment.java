@@ -195,7 +195,8 @@ public final class OutageExperiment implements Experiment {
       if (isWanted && trials > 0) {
         Cell configured = draft.cell(point, Map.of());
         List<OutageEvent> wanted = isMain ? events : elsewhere;
-        for (Cell cell : isMain ? draft.designs(configured) : List.of(configured)) {
+        List<Cell> designs = isMain ? draft.designs(configured) : List.of(configured);
+        for (Cell cell : draft.atEverySize(designs)) {
           if (hasAny(draft, cell, wanted)) {
             scopes.add(scope(cell, trials, isMain && minor.isEmpty() ? null : wanted));
           } else {
@@ -204,7 +205,9 @@ public final class OutageExperiment implements Experiment {
           }
         }
         if (isMain && hasAny(draft, configured, minor)) {
-          scopes.add(scope(configured, MINOR_TRIALS, minor));
+          for (Cell cell : draft.atEverySize(List.of(configured))) {
+            scopes.add(scope(cell, MINOR_TRIALS, minor));
+          }
         }
       }
     }

@@ -135,7 +135,7 @@ public final class SlowRun implements PairedGroup.Member {
             memory.split(
                 runs,
                 run -> MemoryBudget.Need.of(run.spec(), run.step.cell()),
-                List.of(run -> run.step.cell().replicas())),
+                List.of(run -> run.step.cell().recordBytes(), run -> run.step.cell().replicas())),
             order,
             number ->
                 together -> {

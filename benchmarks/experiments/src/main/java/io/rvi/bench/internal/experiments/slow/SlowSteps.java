@@ -11,7 +11,7 @@ import io.rvi.bench.internal.stored.plan.Rules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The steps of a repetition, which run as one paired trial. */
+/** The steps of a repetition, which run as one paired trial for each record size. */
 public final class SlowSteps {
   private SlowSteps() {}
 
@@ -43,6 +43,7 @@ public final class SlowSteps {
         : plan.steps().stream()
             .filter(one -> one instanceof Step.SlowStep && one.fork() == own.fork())
             .map(Step.SlowStep.class::cast)
+            .filter(one -> one.cell().recordBytes() == own.cell().recordBytes())
             .toList();
   }
 }

@@ -167,7 +167,7 @@ public final class ToleranceExperiment implements Experiment {
         }
         if (colocatedReplicas(config).contains(point.replicas())
             && point.flush() == config.grid().mainFlush()) {
-          cells.forEach(cell -> planColocated(draft, cell));
+          draft.atEverySize(cells).forEach(cell -> planColocated(draft, cell));
         }
       }
     }

@@ -153,9 +153,11 @@ public final class DetectionExperiment implements Experiment {
     String text = time.toMillis() + "ms";
     String where = text + " on " + base.backend();
     Cell cell =
-        draft.cell(
-            new Grid.Point(base.backend(), base.replicas(), base.flush()),
-            Map.of(CommonSettings.FAILURE_DETECTION.key(), text));
+        PlanDraft.withRecordBytes(
+            draft.cell(
+                new Grid.Point(base.backend(), base.replicas(), base.flush()),
+                Map.of(CommonSettings.FAILURE_DETECTION.key(), text)),
+            base.recordBytes());
     Timers timers;
     try {
       timers = Timers.of(cell);

@@ -217,6 +217,9 @@ public final class AttachConfig {
     if (numbers("replicas").size() > 1) {
       problems.add(at("replicas") + "attach measures one replica count; give one");
     }
+    if (numbers("recordBytes").size() > 1) {
+      problems.add(at("recordBytes") + "attach measures one record size; give one");
+    }
     if (number("consumers") > number("partitions")) {
       problems.add(
           at("consumers")
@@ -319,7 +322,7 @@ public final class AttachConfig {
   }
 
   public int recordBytes() {
-    return number("recordBytes");
+    return numbers("recordBytes").get(0);
   }
 
   /** How often a target's fault runs. */

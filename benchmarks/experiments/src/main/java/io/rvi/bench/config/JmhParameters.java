@@ -65,7 +65,7 @@ public final class JmhParameters {
             overridden.put(key, "-p " + parameter);
           }
         });
-    this.layers = new ConfigLayers(backends, sources, sources.readFile(), overridden, problems);
+    this.layers = new ConfigLayers(backends, sources, sources.readFile(), overridden, ListAdvice::of, problems);
     if (explicit.apply("backend").isEmpty()) {
       layers.checkBackends(problems);
     }
@@ -76,7 +76,7 @@ public final class JmhParameters {
     map("backend", RunKeys.BACKEND, names -> names);
     map("replicas", RunKeys.REPLICAS, JmhParameters::texts);
     map("flush", RunKeys.FLUSH, JmhParameters::texts);
-    map("recordBytes", RunKeys.RECORD_BYTES, bytes -> texts(List.of(bytes)));
+    map("recordBytes", RunKeys.RECORD_BYTES, JmhParameters::texts);
     map("topology", RunKeys.TOPOLOGY, topology -> texts(List.of(topology)));
     map("dataDir", RunKeys.WORK, work -> List.of(layers.expand(work)));
     mapWorkload();

@@ -1,0 +1,73 @@
+package io.rvi.bench.config;
+
+import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
+import io.rvi.bench.internal.input.ShellWords;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.spi.CommonSettings;
+import io.rvi.spi.Setting;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Names the command that compares several values of a key that takes only one. */
+final class ListAdvice {
+  /** The keys of a run that JMH takes as parameters of the same name. */
+  private static final List<Setting<?>> JMH_PARAMETERS =
+      List.of(
+          RunKeys.RATE_PER_SECOND,
+          RunKeys.TOPOLOGY,
+          WorkloadKeys.PARTITIONS,
+          WorkloadKeys.PRODUCERS,
+          WorkloadKeys.CONSUMERS,
+          LatencyExperiment.ARRIVALS);
+
+  /** The other keys of a run that can change the latency ratio, which sensitivity measures. */
+  private static final List<Setting<?>> OF_LATENCY =
+      List.of(
+          FsyncDelay.KEY,
+          LatencyExperiment.LINK_DELAY,
+          RunKeys.DURATION,
+          RunKeys.WARMUP,
+          RunKeys.NODE_HEAP,
+          RunKeys.OPTIMIZING_COMPILER);
+
+  private ListAdvice() {}
+
+  /** The remedy for {@code run} and {@code jmh}. */
+  static String of(String key, List<String> values) {
+    if (key.equals(CommonSettings.FAILURE_DETECTION.key())) {
+      return "to compare several, keep one and add "
+          + quoted("-P experiment=detection -P detectionTimes=" + String.join(",", values))
+          + " to rvi run";
+    }
+    boolean isOfBackend = !isAmong(key, RunKeys.all());
+    if (!isOfBackend && !isAmong(key, JMH_PARAMETERS) && !isAmong(key, OF_LATENCY)) {
+      return "to compare several, run once with each, and then use \"rvi compare\"";
+    }
+    String variations =
+        values.stream()
+            .skip(1)
+            .map(value -> " --vary " + ShellWords.quoted(key + "=" + value))
+            .collect(Collectors.joining());
+    String sensitivity = quoted("rvi sensitivity -P replicas=3" + variations);
+    // JMH splits a value at its commas.
+    boolean suitsJmh =
+        (isOfBackend || isAmong(key, JMH_PARAMETERS))
+            && values.stream().noneMatch(value -> value.contains(","));
+    String jmh =
+        isOfBackend
+            ? "settings=" + String.join(",", values.stream().map((key + "=")::concat).toList())
+            : key + "=" + String.join(",", values);
+    return ("to compare several, keep " + values.get(0) + " and add your other options to ")
+        + (suitsJmh ? quoted("rvi jmh -p " + ShellWords.quoted(jmh)) + " or " : "")
+        + sensitivity;
+  }
+
+  private static boolean isAmong(String key, List<Setting<?>> settings) {
+    return settings.stream().map(Setting::key).anyMatch(key::equals);
+  }
+
+  private static String quoted(String command) {
+    return '"' + command + '"';
+  }
+}
