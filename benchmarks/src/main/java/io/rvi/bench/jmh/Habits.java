@@ -45,19 +45,23 @@ final class Habits {
     }
     double seconds = limit + (isTrial ? 0 : ExpectedTime.warmUpIterations(options, entry));
     WarmUpLimits automatic = JmhWarmUp.limits(JmhWarmUp.AUTOMATIC);
-    String remedy =
-        isTrial
-            ? "Set -p warmUpSeconds=-1"
-            : options.explicit(parameter).isEmpty()
-                ? "Remove -wi and -w"
-                : "Remove -p " + parameter;
     return one.cells().stream().allMatch(cell -> seconds >= ExpectedTime.warmUp(cell, automatic))
         ? Optional.empty()
         : Optional.of(
             "cold JVMs: a warm-up of "
                 + Math.round(seconds)
                 + " s is too short for a cluster, so do not compare these results. "
-                + remedy
+                + remedy(options, parameter, isTrial)
                 + " to warm up until latency is steady.");
+  }
+
+  private static String remedy(JmhOptions options, String parameter, boolean isTrial) {
+    if (!options.explicit(parameter).isEmpty()) {
+      return isTrial ? "Set -p warmUpSeconds=-1" : "Remove -p " + parameter;
+    }
+    if (isTrial) {
+      return "Remove the key warmup, or set -p warmUpSeconds=-1,";
+    }
+    return options.hasTypedWarmUp() ? "Remove -wi and -w" : "Remove the keys warmup and warmupMax";
   }
 }

@@ -50,11 +50,10 @@ public final class JmhCommand {
 
   private static final String HELP =
       """
-        -c, --config <file>         Read backend, backend settings, replicas, flush,
-                                    recordBytes, partitions, producers, consumers,
-                                    workload, topology and work from a YAML file, as
+        -c, --config <file>         Read the backends, their settings, the load, the
+                                    warm-up and the repetitions from a YAML file, as
                                     "rvi run" does. RVI_* variables override the file,
-                                    and -p overrides both.
+                                    and -p and JMH's own options override both.
 
         -p workload=<file>          Set the parameters from an OpenMessaging Benchmark
                                     workload file.
@@ -167,20 +166,22 @@ public final class JmhCommand {
       if (!lists && !options.shouldListWithParams()) {
         JmhPaths.checkTemporary();
       }
-      List<String> warnings =
-          lists
-              ? List.of()
-              : options.configure(request.file, request.environment, request.version != null);
+      Selection selection;
       try {
-        Selection selection = new Selection(options);
-        if (lists) {
-          Main.main(forJmh.toArray(String[]::new));
-          return ExitCode.FINE;
-        }
+        selection = new Selection(options);
+      } catch (ConfigException e) {
+        return refuse(e);
+      }
+      if (lists) {
+        Main.main(forJmh.toArray(String[]::new));
+        return ExitCode.FINE;
+      }
+      List<String> warnings =
+          options.configure(request.file, request.environment, request.version != null);
+      try {
         return execute(options, selection, warnings, request);
       } catch (ConfigException e) {
-        e.problems().forEach(problem -> err.println("error: " + problem));
-        return ExitCode.USAGE;
+        return refuse(e);
       }
     } catch (StartException e) {
       return fail(
@@ -250,6 +251,12 @@ public final class JmhCommand {
     Throwable wrapped = Objects.requireNonNullElse(e.getCause(), e);
     Throwable first = wrapped.getSuppressed().length > 0 ? wrapped.getSuppressed()[0] : wrapped;
     return first.toString().lines().findFirst().orElse("");
+  }
+
+  /** Reports a mistake on the command line, as opposed to one in the configuration. */
+  private int refuse(ConfigException e) {
+    e.problems().forEach(problem -> err.println("error: " + problem));
+    return ExitCode.USAGE;
   }
 
   private int fail(int exitCode, String message) {

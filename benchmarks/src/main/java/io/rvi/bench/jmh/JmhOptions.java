@@ -4,6 +4,9 @@ import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.JmhParameters;
 import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.JmhIterations;
+import io.rvi.bench.config.internal.JmhIterations.Phase;
+import io.rvi.bench.config.internal.JmhRequest;
 import io.rvi.bench.config.internal.UserPaths;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.internal.experiments.jmh.Combination;
@@ -12,6 +15,7 @@ import io.rvi.bench.jmh.internal.ShortNamedProfiler;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.Setting;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,11 +26,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
+import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 import org.openjdk.jmh.util.Optional;
 
@@ -59,6 +65,7 @@ final class JmhOptions extends CommandLineOptions {
   private String home = "";
   private String output = "";
   private ForkFiles.Places places = ForkFiles.Places.NONE;
+  private JmhIterations iterations = JmhIterations.NONE;
   private boolean hasFile;
   private boolean failsOnFirstError;
 
@@ -129,8 +136,8 @@ final class JmhOptions extends CommandLineOptions {
   }
 
   /** Applies a configuration, and returns a warning for each key that JMH cannot use. */
-  List<String> configure(
-      @Nullable Path file, Map<String, String> environment, boolean writesBundle) {
+  List<String> configure(@Nullable Path file, Map<String, String> environment, boolean writesBundle)
+      throws IOException {
     if (explicit(WORKLOAD).size() > 1) {
       throw new ConfigException("-p workload: give one file, without a comma in its path");
     }
@@ -142,7 +149,11 @@ final class JmhOptions extends CommandLineOptions {
             .toList();
     JmhParameters parameters =
         new JmhParameters(
-            Lab.backends(), new ConfigSources(file, environment, keys), this::explicit);
+            Lab.backends(),
+            new ConfigSources(file, environment, keys),
+            this::explicit,
+            new JmhRequest(new Selection(this).benchmarks(), typedCounts()));
+    iterations = parameters.iterations();
     home = UserPaths.home(environment);
     hasFile = file != null;
     output = writesBundle ? parameters.output().toString() : "";
@@ -152,12 +163,68 @@ final class JmhOptions extends CommandLineOptions {
     // Its name is random, so it must not become a parameter.
     useHosts(configured.getOrDefault(ClusterParams.HOSTS_FILE, List.of("")).get(0));
     configured.remove(ClusterParams.HOSTS_FILE);
-    boolean ownWarmUp = getWarmupIterations().hasValue() || getWarmupTime().hasValue();
-    if (ownWarmUp && explicit(WARM_UP_MAX).isEmpty()) {
+    if (hasTypedWarmUp() && explicit(WARM_UP_MAX).isEmpty()) {
       // An explicit -wi or -w replaces the automatic warm-up.
       configured.put(WARM_UP_MAX, List.of("0"));
     }
     return parameters.warnings();
+  }
+
+  /** The options for forks and iterations that the command line has. */
+  private Set<String> typedCounts() {
+    Map<String, Optional<?>> options =
+        Map.of(
+            "-f", super.getForkCount(),
+            "-i", super.getMeasurementIterations(),
+            "-r", super.getMeasurementTime(),
+            "-wi", super.getWarmupIterations(),
+            "-w", super.getWarmupTime());
+    return options.entrySet().stream()
+        .filter(option -> option.getValue().hasValue())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether the command line has {@code -wi} or {@code -w}. */
+  boolean hasTypedWarmUp() {
+    return super.getWarmupIterations().hasValue() || super.getWarmupTime().hasValue();
+  }
+
+  @Override
+  public Optional<Integer> getForkCount() {
+    Integer forks = iterations.forks();
+    return forks == null ? super.getForkCount() : Optional.of(forks);
+  }
+
+  @Override
+  public Optional<Integer> getMeasurementIterations() {
+    return count(iterations.measurement(), super.getMeasurementIterations());
+  }
+
+  @Override
+  public Optional<TimeValue> getMeasurementTime() {
+    return time(iterations.measurement(), super.getMeasurementTime());
+  }
+
+  @Override
+  public Optional<Integer> getWarmupIterations() {
+    return count(iterations.warmUp(), super.getWarmupIterations());
+  }
+
+  @Override
+  public Optional<TimeValue> getWarmupTime() {
+    return time(iterations.warmUp(), super.getWarmupTime());
+  }
+
+  private static Optional<Integer> count(@Nullable Phase configured, Optional<Integer> typed) {
+    Integer count = configured == null ? null : configured.count();
+    return count == null ? typed : Optional.of(count);
+  }
+
+  private static Optional<TimeValue> time(@Nullable Phase configured, Optional<TimeValue> typed) {
+    return configured == null
+        ? typed
+        : Optional.of(TimeValue.milliseconds(configured.each().toMillis()));
   }
 
   /**

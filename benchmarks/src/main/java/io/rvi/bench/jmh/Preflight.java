@@ -266,13 +266,6 @@ final class Preflight {
         warnUnused(key.key());
       }
     }
-    // Warn only about values that come from the configuration. A value given with -p is meant for
-    // just the benchmarks that declare the parameter.
-    for (String name : List.of("ratePerSecond", "seconds", "warmUpSeconds")) {
-      if (options.getParameter(name).hasValue() && options.explicit(name).isEmpty()) {
-        warnUnused(name);
-      }
-    }
     int consumers = largest("consumers");
     int partitions = values("partitions").stream().mapToInt(Integer::parseInt).min().orElse(1);
     if (defaults.containsKey("consumers") && consumers > partitions) {

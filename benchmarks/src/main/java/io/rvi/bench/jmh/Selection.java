@@ -1,6 +1,7 @@
 package io.rvi.bench.jmh;
 
 import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.internal.JmhRequest;
 import io.rvi.bench.config.internal.KeyHints;
 import io.rvi.bench.config.internal.KeyNames;
 import io.rvi.bench.internal.engine.Experiments;
@@ -22,8 +23,10 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
+import org.openjdk.jmh.runner.Defaults;
 
 /**
  * The benchmarks that a command line selects. JMH silently ignores a pattern that matches nothing
@@ -83,6 +86,22 @@ final class Selection {
           .forEach(one -> experiments.put(name(entry), one.name()));
     }
     return experiments;
+  }
+
+  /** The selected benchmarks, as a configuration needs to know them. */
+  List<JmhRequest.Benchmark> benchmarks() {
+    Map<String, String> experiments = experiments();
+    return entries().stream()
+        .map(
+            entry ->
+                new JmhRequest.Benchmark(
+                    name(entry),
+                    experiments.getOrDefault(name(entry), ""),
+                    entry.getParams().orElse(Map.of()).keySet(),
+                    entry.getMode() != Mode.SingleShotTime,
+                    entry.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS),
+                    entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS)))
+        .toList();
   }
 
   /** The names of the selected benchmarks that do not declare the given parameter. */

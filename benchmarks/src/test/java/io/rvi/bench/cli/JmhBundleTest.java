@@ -64,6 +64,45 @@ final class JmhBundleTest {
   }
 
   @Test
+  void shouldShowVariedSettingsByTheirValues() throws IOException {
+    Typed run = jmh(APPENDS + " -p backend=memory -p settings=linger=0ms,linger=5ms");
+    Bundle bundle = bundle(run);
+
+    assertThat(
+            List.of(
+                run.out(),
+                succeed("cite", bundle.directory().toString()),
+                succeed("show", bundle.directory().toString())))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("linger=0ms)", "linger=5ms)")
+                    .doesNotContain("348f4709", "b23e6a8d"));
+    String id = "#jmh/memory-n1-none-1024/AppendLatency.p50.settings=b23e6a8d";
+    assertThat(succeed("cite", BundleText.key(bundle) + id)).contains(id);
+  }
+
+  @Test
+  void shouldKeepTheRecordingOfABenchmarkWithManyParameters() throws IOException {
+    Path recordings = temp.resolve("recordings");
+    Path file = Files.writeString(temp.resolve("run.yaml"), "duration: 1s\nwarmup: 0s");
+
+    Typed run =
+        jmh(
+            ("OpenLoopLatency -p backend=memory -p replicas=1 -p floorSeconds=0 -f 1 -c " + file)
+                + (" -p rawDir=" + temp.resolve("raw") + " -prof jfr:dir=" + recordings));
+
+    assertThat(bundle(run).read("config/command.txt")).contains("-prof jfr:dir=", "seconds=1");
+    try (Stream<Path> directories = Files.list(recordings)) {
+      assertThat(directories)
+          .singleElement()
+          .satisfies(one -> assertThat(one.resolve("profile.jfr")).isNotEmptyFile())
+          .asString()
+          .contains("OpenLoopLatency", "backend-memory", "replicas-1");
+    }
+  }
+
+  @Test
   void shouldNotStoreWhereRviIsInstalled() throws IOException {
     Bundle bundle =
         bundle(

@@ -1,7 +1,12 @@
 package io.rvi.bench.config;
 
 import io.rvi.bench.config.internal.HostKeys;
+import io.rvi.bench.config.internal.JmhIterations;
+import io.rvi.bench.config.internal.JmhRequest;
+import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.WorkloadKeys;
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
+import io.rvi.bench.internal.experiments.outage.OutageExperiment;
 import io.rvi.bench.internal.input.Deviation;
 import io.rvi.bench.internal.input.Problems;
 import io.rvi.bench.internal.stored.Deviations;
@@ -12,7 +17,6 @@ import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,8 +30,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Translates the configuration keys that describe a cluster into JMH parameters. A key that the
- * user did not set leaves the benchmark's default alone, and an explicit {@code -p} wins.
+ * Translates the configuration keys that describe a cluster and its load into JMH parameters. A key
+ * that the user did not set leaves the benchmark's default alone, and an explicit {@code -p} wins.
  */
 public final class JmhParameters {
   /** The parameters that stand for the keys of a workload file. */
@@ -41,7 +45,18 @@ public final class JmhParameters {
           "seconds", RunKeys.DURATION,
           "warmUpSeconds", RunKeys.WARMUP);
 
+  /** What takes the place of a key that JMH does not read. */
+  private static final Map<String, String> EQUIVALENTS =
+      Map.of(
+          OutageExperiment.EVENTS.key(), "Failover takes its events from -p event",
+          OutageExperiment.TRIALS.key(), "Failover takes its number of trials from -i",
+          OutageExperiment.RATE.key(), "it applies only if Failover runs alone",
+          LatencyExperiment.REPETITIONS.key(),
+              "it applies only if it is above 0 and no failure benchmark is selected",
+          OneJvm.KEY.key(), "topology=embedded runs all nodes in one JVM");
+
   private final ConfigLayers layers;
+  private final JmhIterations iterations;
   private final Function<String, Collection<String>> explicit;
   private final Map<String, List<String>> values = new TreeMap<>();
   private final Set<String> used = new HashSet<>();
@@ -57,6 +72,15 @@ public final class JmhParameters {
       Collection<LogBackend> backends,
       ConfigSources sources,
       Function<String, Collection<String>> explicit) {
+    this(backends, sources, explicit, JmhRequest.UNKNOWN);
+  }
+
+  /** The same for known benchmarks, which also get the {@link #iterations}. */
+  public JmhParameters(
+      Collection<LogBackend> backends,
+      ConfigSources sources,
+      Function<String, Collection<String>> explicit,
+      JmhRequest request) {
     Problems problems = new Problems();
     Map<Setting<?>, String> overridden = new HashMap<>();
     WORKLOAD.forEach(
@@ -65,7 +89,9 @@ public final class JmhParameters {
             overridden.put(key, "-p " + parameter);
           }
         });
-    this.layers = new ConfigLayers(backends, sources, sources.readFile(), overridden, ListAdvice::of, problems);
+    this.layers =
+        new ConfigLayers(
+            backends, sources, sources.readFile(), overridden, ListAdvice::of, problems);
     if (explicit.apply("backend").isEmpty()) {
       layers.checkBackends(problems);
     }
@@ -79,7 +105,13 @@ public final class JmhParameters {
     map("recordBytes", RunKeys.RECORD_BYTES, JmhParameters::texts);
     map("topology", RunKeys.TOPOLOGY, topology -> texts(List.of(topology)));
     map("dataDir", RunKeys.WORK, work -> List.of(layers.expand(work)));
-    mapWorkload();
+    WorkloadKeys.LAYOUT.forEach(key -> map(key.key(), key, count -> texts(List.of(count))));
+    used.add(WorkloadKeys.FILE.key());
+    JmhLoad load = new JmhLoad(layers, request, explicit);
+    values.putAll(load.values());
+    used.addAll(load.keys());
+    unhonoured.addAll(load.deviations());
+    iterations = load.iterations();
     mapSettings();
     mapHosts();
   }
@@ -109,6 +141,11 @@ public final class JmhParameters {
   /** The configured values by parameter; explicit settings go after the configured ones. */
   public Map<String, List<String>> values() {
     return Map.copyOf(values);
+  }
+
+  /** The forks and iterations that the configuration asks for and the command line leaves open. */
+  public JmhIterations iterations() {
+    return iterations;
   }
 
   /** What was asked for and does not take effect as written. */
@@ -152,22 +189,6 @@ public final class JmhParameters {
         .toList();
   }
 
-  /** Without a workload file, a run's rate and times leave the benchmarks' defaults alone. */
-  private void mapWorkload() {
-    WorkloadKeys.LAYOUT.forEach(key -> map(key.key(), key, count -> texts(List.of(count))));
-    used.add(WorkloadKeys.FILE.key());
-    if (!layers.value(WorkloadKeys.FILE).equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
-      map("ratePerSecond", RunKeys.RATE_PER_SECOND, rate -> texts(List.of(rate)));
-      map("seconds", RunKeys.DURATION, JmhParameters::seconds);
-      map("warmUpSeconds", RunKeys.WARMUP, JmhParameters::seconds);
-    }
-  }
-
-  /** Rounded up. */
-  private static List<String> seconds(Duration time) {
-    return texts(List.of(time.plusSeconds(1).minusNanos(1).toSeconds()));
-  }
-
   private String whyUnused(String key) {
     for (Setting<?> host : HostKeys.ALL) {
       if (host.key().equals(key)) {
@@ -182,7 +203,8 @@ public final class JmhParameters {
     }
     return layers.backends().stream().anyMatch(backend -> key.startsWith(backend + "."))
         ? "not used, because that backend is not selected"
-        : "not used by JMH; -lp lists the parameters that -p can set";
+        : "not used by JMH; "
+            + EQUIVALENTS.getOrDefault(key, "-lp lists the parameters that -p can set");
   }
 
   private <T> void map(String parameter, Setting<T> setting, Function<T, List<String>> texts) {

@@ -1,0 +1,30 @@
+package io.rvi.bench.config.internal;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a JMH command line selects and sets, which decides how a configuration applies to it.
+ *
+ * @param benchmarks the selected benchmarks; empty if they are unknown
+ * @param options those of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code
+ *     -w} that the command line has
+ */
+public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
+  /** For a caller that takes only parameters. */
+  public static final JmhRequest UNKNOWN = new JmhRequest(List.of(), Set.of());
+
+  /**
+   * A selected benchmark, with the iteration counts that it declares.
+   *
+   * @param experiment the experiment of a run that it corresponds to
+   * @param isTimed whether its iterations last a fixed time, instead of each being a whole trial
+   */
+  public record Benchmark(
+      String name,
+      String experiment,
+      Set<String> parameters,
+      boolean isTimed,
+      int iterations,
+      int warmUpIterations) {}
+}

@@ -1,0 +1,246 @@
+package io.rvi.bench.config;
+
+import io.rvi.bench.config.internal.JmhIterations;
+import io.rvi.bench.config.internal.JmhIterations.Phase;
+import io.rvi.bench.config.internal.JmhRequest;
+import io.rvi.bench.config.internal.JmhRequest.Benchmark;
+import io.rvi.bench.internal.engine.Experiment;
+import io.rvi.bench.internal.experiments.latency.LatencyExperiment;
+import io.rvi.bench.internal.experiments.outage.OutageExperiment;
+import io.rvi.bench.internal.experiments.tolerance.ToleranceExperiment;
+import io.rvi.bench.internal.input.Deviation;
+import io.rvi.bench.internal.stored.Deviations.Kind;
+import io.rvi.spi.Setting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates a run's rate, times and repetitions for JMH. A benchmark whose iterations are whole
+ * trials takes its times as parameters, and one that JMH times takes them as iteration lengths. The
+ * command line wins over the configuration.
+ */
+final class JmhLoad {
+  private static final String SECONDS = "seconds";
+  private static final String WARM_UP = "warmUpSeconds";
+  private static final String WARM_UP_MAX = "warmUpMaxSeconds";
+
+  private final ConfigLayers layers;
+  private final JmhRequest request;
+  private final Function<String, Collection<String>> explicit;
+  private final Map<String, List<String>> values = new TreeMap<>();
+  private final Set<String> keys = new HashSet<>();
+  private final List<Deviation> deviations = new ArrayList<>();
+  private final JmhIterations iterations;
+
+  /** {@code explicit} gives the values of a parameter on the command line. */
+  JmhLoad(ConfigLayers layers, JmhRequest request, Function<String, Collection<String>> explicit) {
+    this.layers = layers;
+    this.request = request;
+    this.explicit = explicit;
+    boolean hasOutageRate =
+        layers.isUsers(OutageExperiment.RATE) && selectsOnly(new OutageExperiment());
+    map("ratePerSecond", choose(hasOutageRate, OutageExperiment.RATE, RunKeys.RATE_PER_SECOND));
+    map("arrivals", LatencyExperiment.ARRIVALS);
+    map("lossRecords", ToleranceExperiment.LOSS_RECORDS);
+    map("resumeMaxMs", RunKeys.RESUME_MAX, Duration::toMillis);
+    iterations = new JmhIterations(forks(), warmUp(), measurement());
+  }
+
+  /** The values by parameter. */
+  Map<String, List<String>> values() {
+    return values;
+  }
+
+  JmhIterations iterations() {
+    return iterations;
+  }
+
+  /** The keys that either take effect or are among {@link #deviations}. */
+  Set<String> keys() {
+    return keys;
+  }
+
+  List<Deviation> deviations() {
+    return deviations;
+  }
+
+  /** JMH has one value for all benchmarks, so an experiment's own key needs all to be its own. */
+  private boolean selectsOnly(Experiment experiment) {
+    return !request.benchmarks().isEmpty()
+        && request.benchmarks().stream()
+            .allMatch(one -> one.experiment().equals(experiment.name()));
+  }
+
+  private Setting<Integer> choose(boolean isOwn, Setting<Integer> own, Setting<Integer> shared) {
+    if (isOwn && takes(shared) && !layers.value(own).equals(layers.value(shared))) {
+      note(shared, Kind.OVERRIDDEN, "overridden by " + own.key());
+    }
+    return isOwn ? own : shared;
+  }
+
+  private @Nullable Integer forks() {
+    if (request.benchmarks().isEmpty()) {
+      return null;
+    }
+    Setting<Integer> own = LatencyExperiment.REPETITIONS;
+    boolean isOwn = layers.isUsers(own) && layers.value(own) > 0;
+    Setting<Integer> key =
+        choose(isOwn && selectsOnly(new LatencyExperiment()), own, RunKeys.REPETITIONS);
+    return takes(key) && !isOverridden(key, "-f") ? layers.value(key) : null;
+  }
+
+  private @Nullable Phase measurement() {
+    Setting<Duration> key = RunKeys.DURATION;
+    if (!takes(key)) {
+      return null;
+    }
+    noteUnused(key, one -> one.isTimed() || one.parameters().contains(SECONDS));
+    setSeconds(SECONDS, key, layers.value(key));
+    return !hasTimed() || isOverridden(key, "-i", "-r")
+        ? null
+        : divide(key, layers.value(key), Benchmark::iterations);
+  }
+
+  /** As in a run, the warm-up has a fixed length unless the user gives a limit above zero. */
+  private @Nullable Phase warmUp() {
+    boolean hasLength = takes(RunKeys.WARMUP);
+    boolean hasLimit = takes(RunKeys.WARMUP_MAX);
+    Duration limit = layers.value(RunKeys.WARMUP_MAX);
+    if (hasLimit && !limit.isZero()) {
+      if (hasLength) {
+        note(
+            RunKeys.WARMUP, Kind.UNUSED, "not used, because warmupMax makes the warm-up automatic");
+      }
+      noteUnused(RunKeys.WARMUP_MAX, Benchmark::isTimed);
+      if (hasTimed() && !isOverridden(RunKeys.WARMUP_MAX, "-wi", "-w")) {
+        setSeconds(WARM_UP_MAX, RunKeys.WARMUP_MAX, limit);
+      }
+      return null;
+    }
+    return hasLength || hasLimit
+        ? fixedWarmUp(hasLength ? RunKeys.WARMUP : RunKeys.WARMUP_MAX)
+        : null;
+  }
+
+  /** {@code key} is the one that asked for it. */
+  private @Nullable Phase fixedWarmUp(Setting<Duration> key) {
+    Duration length = layers.value(RunKeys.WARMUP);
+    noteUnused(key, one -> one.isTimed() || one.parameters().contains(WARM_UP));
+    setSeconds(WARM_UP, key, length);
+    if (!hasTimed() || isOverridden(key, "-wi", "-w") || isOverriddenBy(WARM_UP_MAX, key)) {
+      return null;
+    }
+    Phase phase = divide(key, length, Benchmark::warmUpIterations);
+    if (phase != null) {
+      values.put(WARM_UP_MAX, List.of("0"));
+    }
+    return phase;
+  }
+
+  private boolean hasTimed() {
+    return request.benchmarks().stream().anyMatch(Benchmark::isTimed);
+  }
+
+  /** Divides a time among the iterations of the benchmarks that JMH times. */
+  private @Nullable Phase divide(Setting<?> key, Duration total, ToIntFunction<Benchmark> count) {
+    List<Benchmark> timed = request.benchmarks().stream().filter(Benchmark::isTimed).toList();
+    int most = Math.max(1, timed.stream().mapToInt(count).max().orElseThrow());
+    Duration each = Duration.ofMillis(Math.max(1, (total.toMillis() + most - 1) / most));
+    if (timed.stream().allMatch(one -> count.applyAsInt(one) == most)) {
+      return new Phase(null, each);
+    }
+    // One count for all benchmarks would also multiply the trials of the others.
+    if (timed.size() < request.benchmarks().size()) {
+      String reason = "not used by " + names(timed) + "; run them in a command of their own";
+      note(key, Kind.UNSUPPORTED, reason);
+      return null;
+    }
+    return new Phase(most, each);
+  }
+
+  private void map(String parameter, Setting<?> key) {
+    map(parameter, key, value -> value);
+  }
+
+  private <T> void map(String parameter, Setting<T> key, Function<T, ?> convert) {
+    if (takes(key)) {
+      noteUnused(key, one -> one.parameters().contains(parameter));
+      set(parameter, key, convert.apply(layers.value(key)));
+    }
+  }
+
+  private void setSeconds(String parameter, Setting<?> key, Duration time) {
+    long seconds = time.plusSeconds(1).minusNanos(1).toSeconds();
+    if (set(parameter, key, seconds) && !time.equals(Duration.ofSeconds(seconds))) {
+      note(
+          key, Kind.UNSUPPORTED, "rounded up to " + seconds + "s, because JMH takes whole seconds");
+    }
+  }
+
+  /** Returns whether the value was set. */
+  private boolean set(String parameter, Setting<?> key, Object value) {
+    List<String> texts = List.of(value.toString());
+    boolean isDeclared =
+        request.benchmarks().isEmpty()
+            || request.benchmarks().stream().anyMatch(one -> one.parameters().contains(parameter));
+    if (!isDeclared
+        || List.copyOf(explicit.apply(parameter)).equals(texts)
+        || isOverriddenBy(parameter, key)) {
+      return false;
+    }
+    values.put(parameter, texts);
+    return true;
+  }
+
+  /** Whether the user set a key, whose fate this class must then report. */
+  private boolean takes(Setting<?> key) {
+    keys.add(key.key());
+    return layers.isUsers(key);
+  }
+
+  private boolean isOverriddenBy(String parameter, Setting<?> key) {
+    boolean isGiven = !explicit.apply(parameter).isEmpty();
+    if (isGiven) {
+      note(key, Kind.OVERRIDDEN, "overridden by -p " + parameter);
+    }
+    return isGiven;
+  }
+
+  private boolean isOverridden(Setting<?> key, String... options) {
+    Optional<String> given = Stream.of(options).filter(request.options()::contains).findFirst();
+    given.ifPresent(option -> note(key, Kind.OVERRIDDEN, "overridden by " + option));
+    return given.isPresent();
+  }
+
+  private void noteUnused(Setting<?> key, Predicate<Benchmark> usesIt) {
+    List<Benchmark> others = request.benchmarks().stream().filter(usesIt.negate()).toList();
+    if (!others.isEmpty()) {
+      note(key, Kind.UNUSED, "not used by " + names(others));
+    }
+  }
+
+  private static String names(List<Benchmark> benchmarks) {
+    return benchmarks.stream()
+        .map(Benchmark::name)
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private void note(Setting<?> key, Kind kind, String reason) {
+    deviations.add(new Deviation(key.key(), layers.origin(key.key()), kind, reason));
+  }
+}
