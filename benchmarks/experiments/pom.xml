@@ -19,6 +19,8 @@
     <dependency><groupId>io.rvi</groupId><artifactId>isr-impl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>raft-impl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>reference-core</artifactId><scope>test</scope></dependency>
+    <!-- For backend ratis. It must follow raft-impl, because Ratis takes the first metrics that it finds. -->
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

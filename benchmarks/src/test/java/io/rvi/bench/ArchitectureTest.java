@@ -23,6 +23,10 @@ import io.rvi.bench.internal.documents.report.Metrics;
 import io.rvi.bench.internal.engine.Experiment;
 import io.rvi.bench.internal.engine.Experiments;
 import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.load.floor.Floor;
+import io.rvi.bench.load.floor.FloorSpec;
+import io.rvi.bench.load.floor.RunningFloor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,7 +184,10 @@ final class ArchitectureTest {
           .resideInAnyPackage(ANALYSIS)
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("..internal.experiments..", "..internal.tools.attach.report..");
+          .resideInAnyPackage(
+              "..internal.experiments..",
+              "..internal.claims..",
+              "..internal.tools.attach.report..");
 
   /** Compiled classes do not show string constants to ArchUnit, so this reads the sources. */
   @ArchTest
@@ -291,6 +298,20 @@ final class ArchitectureTest {
     }
     return reached;
   }
+
+  /** These overloads would run a trial without the hosts or the simulated disk of its run. */
+  @ArchTest
+  static final ArchRule THE_HARNESS_PASSES_ITS_TESTBED =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..bench.cli..", "..bench.jmh..", "..bench.internal..")
+          .should()
+          .callMethod(Lab.class, "open", Path.class)
+          .orShould()
+          .callMethod(Floor.class, "measure", FloorSpec.class, Path.class, Floor.Timing.class)
+          .orShould()
+          .callConstructor(
+              RunningFloor.class, FloorSpec.class, List.class, RunningFloor.Route.class);
 
   @ArchTest
   static final ArchRule EXPERIMENTS_ARE_INDEPENDENT =

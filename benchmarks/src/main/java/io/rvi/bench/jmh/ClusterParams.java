@@ -4,6 +4,7 @@ import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.lab.Lab;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.disk.SimulatedDisk;
@@ -78,6 +79,7 @@ public class ClusterParams {
   }
 
   static Testbed connect(String hostsFile, String topology) throws IOException {
+    ImpliedTestbed.replace(Testbed.LOCAL);
     SimulatedDisk disk = SimulatedDisk.of(ForkFiles.fsyncDelay());
     boolean isUsed =
         !hostsFile.isEmpty() && SettingType.oneOf(Topology.class).parse(topology).isRemote();
@@ -89,13 +91,15 @@ public class ClusterParams {
       fleet.close();
       throw e;
     }
-    return new Testbed(fleet, disk);
+    Testbed connected = new Testbed(fleet, disk);
+    ImpliedTestbed.replace(connected);
+    return connected;
   }
 
   /** Disconnects. JMH calls this after the tear-down of the states that use these parameters. */
   @TearDown(Level.Trial)
   public void disconnect() {
-    testbed.fleet().close();
+    ImpliedTestbed.replace(Testbed.LOCAL);
   }
 
   Testbed testbed() {

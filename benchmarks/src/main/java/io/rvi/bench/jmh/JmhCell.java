@@ -2,6 +2,7 @@ package io.rvi.bench.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Workload.Layout;
+import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import io.rvi.bench.lab.internal.fleet.RemoteHost;
@@ -55,7 +56,7 @@ public final class JmhCell {
 
   /** Creates a runner that warms up each cluster for at most {@code warmUpMax}. */
   public JmhCell(Path work, int forks, Duration warmUpMax) {
-    this(work, forks, warmUpMax, Testbed.LOCAL);
+    this(work, forks, warmUpMax, ImpliedTestbed.get());
   }
 
   /** Creates a runner for the harness's own commands, whose forks use the same hosts and disk. */

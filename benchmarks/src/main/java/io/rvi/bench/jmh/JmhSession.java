@@ -200,7 +200,8 @@ final class JmhSession {
 
   private Collection<RunResult> measure(FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
-    try (Lab lab = ExpectedTime.sharesClasses(options, selection) ? Lab.open(work()) : null) {
+    try (Lab lab =
+        ExpectedTime.sharesClasses(options, selection) ? Lab.open(work(), Testbed.LOCAL) : null) {
       if (lab != null) {
         shareClasses(lab);
       }

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.jmh.TrialScores;
 import io.rvi.bench.internal.trial.Slicing;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.load.warmup.WarmUpLimits;
 import io.rvi.spi.StartException;
@@ -186,7 +187,7 @@ public class LatencyByReplicas {
     /** Disconnects from the SSH hosts. */
     @TearDown(Level.Trial)
     public void disconnect() {
-      testbed.fleet().close();
+      ImpliedTestbed.replace(Testbed.LOCAL);
     }
 
     List<Cell> cells() {

@@ -94,7 +94,7 @@ public class OpenLoopLatency {
   @SuppressWarnings("try") // The lab creates and removes the baseline's directory.
   public LoadFinding trial(ClusterParams params, Load shape) throws Exception {
     Cell cell = params.cell(false);
-    try (Lab unused = Lab.open(params.base())) {
+    try (Lab unused = Lab.open(params.base(), params.testbed())) {
       Optional<LoadResult> floorBefore = shape.floor(cell, params);
       CellFinding finding =
           new TrialRun(params.testbed(), params.base(), shape.rawDir).of(cell, shape.shape());

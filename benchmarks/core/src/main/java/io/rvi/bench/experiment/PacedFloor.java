@@ -1,7 +1,7 @@
 package io.rvi.bench.experiment;
 
 import io.rvi.bench.internal.trial.Baselines;
-import io.rvi.bench.lab.internal.Testbed;
+import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.load.LoadResult;
 import io.rvi.bench.load.Percentile;
 import java.io.IOException;
@@ -27,7 +27,7 @@ public record PacedFloor(LoadResult before, LoadResult after) {
   @SuppressWarnings("InlineMeSuggester") // The target is not API.
   public static LoadResult measure(Cell cell, Path base, double ratePerSecond, Duration measured)
       throws IOException, InterruptedException {
-    return new Baselines(Testbed.LOCAL, base).paced(cell, ratePerSecond, measured);
+    return new Baselines(ImpliedTestbed.get(), base).paced(cell, ratePerSecond, measured);
   }
 
   /** Whether both runs kept the rate and have enough samples for a quantile between 0 and 1. */

@@ -1,5 +1,6 @@
 package io.rvi.bench.lab;
 
+import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.lab.internal.Placement;
 import io.rvi.bench.lab.internal.RunDirectory;
 import io.rvi.bench.lab.internal.Testbed;
@@ -57,7 +58,7 @@ public final class Lab implements AutoCloseable {
    * @throws StartException when it cannot be written
    */
   public static Lab open(Path base) throws StartException {
-    return open(base, Testbed.LOCAL);
+    return open(base, ImpliedTestbed.get());
   }
 
   /** Opens a lab for the harness's own commands, which may use other hosts or a simulated disk. */

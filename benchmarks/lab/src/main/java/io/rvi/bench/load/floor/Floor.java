@@ -1,12 +1,12 @@
 package io.rvi.bench.load.floor;
 
+import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import io.rvi.bench.load.Arrivals;
 import io.rvi.bench.load.LoadResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -26,7 +26,8 @@ public final class Floor {
   public static Result measure(FloorSpec spec, Path base, Timing timing)
       throws IOException, InterruptedException {
     try (RunningFloor floor =
-        new RunningFloor(spec, List.of(new LocalHost().place(base)), RunningFloor.DIRECT)) {
+        new RunningFloor(
+            spec, ImpliedTestbed.get(), new LocalHost().place(base), RunningFloor.DIRECT)) {
       floor.warmUp(timing.warmUp());
       Histogram closed = floor.closed(timing.closed());
       Arrivals arrivals = new Arrivals.Constant(timing.ratePerSecond());

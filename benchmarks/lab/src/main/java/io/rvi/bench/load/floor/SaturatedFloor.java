@@ -1,6 +1,7 @@
 package io.rvi.bench.load.floor;
 
 import io.rvi.bench.internal.host.Place;
+import io.rvi.bench.lab.internal.ImpliedTestbed;
 import io.rvi.bench.lab.internal.host.LocalHost;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ public final class SaturatedFloor {
   public static double perSecond(
       FloorSpec spec, int underWay, Path base, Duration warmUp, Duration measured)
       throws IOException {
-    return perSecond(spec, underWay, List.of(new LocalHost().place(base)), warmUp, measured);
+    List<Place> places = ImpliedTestbed.get().fleet().placesOr(new LocalHost().place(base));
+    return perSecond(spec, underWay, places, warmUp, measured);
   }
 
   /** The same at given places, to which nodes are assigned round-robin from the leader on. */

@@ -1,0 +1,23 @@
+package io.rvi.bench.lab.internal;
+
+/**
+ * The testbed of the released methods that take none, such as {@code Lab.open(Path)}. It is this
+ * machine, except in a user's JMH benchmark whose {@code ClusterParams} have connected to hosts.
+ * The harness itself never reads it.
+ */
+public final class ImpliedTestbed {
+  // Guarded by the class lock.
+  private static Testbed implied = Testbed.LOCAL;
+
+  private ImpliedTestbed() {}
+
+  public static synchronized Testbed get() {
+    return implied;
+  }
+
+  /** Also disconnects the previous one, because JMH skips the tear-down of a failed benchmark. */
+  public static synchronized void replace(Testbed testbed) {
+    implied.fleet().close();
+    implied = testbed;
+  }
+}
