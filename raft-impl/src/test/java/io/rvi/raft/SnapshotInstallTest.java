@@ -11,6 +11,7 @@ import io.rvi.raft.storage.SegmentFile;
 import io.rvi.raft.storage.internal.Snapshot;
 import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.transport.internal.SnapshotMessages;
+import io.rvi.raft.tuning.internal.DiscardedEntries;
 import io.rvi.raft.wire.Topic;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -84,6 +86,20 @@ final class SnapshotInstallTest {
     assertThat(install(2, snapshot(7, 5))).contains(InstallSnapshotResult.SUCCESS);
 
     assertContinuesAfter(7);
+  }
+
+  @Test
+  void shouldForgetThePayloadsOfTruncatedAndOfReplacedEntries() {
+    var tail = entries(1, 1, 10, 14);
+    for (LogEntryProto.Builder entry : tail.getEntriesBuilderList()) {
+      entry.getStateMachineLogEntryBuilder().setClientId(ClientId.emptyClientId().toByteString());
+    }
+    assertThat(group.send(1, tail).join()).isEqualTo(13);
+    assertThat(DiscardedEntries.contexts(follower)).hasSize(4);
+
+    assertThat(install(2, snapshot(12, 11))).contains(InstallSnapshotResult.SUCCESS);
+
+    assertThat(DiscardedEntries.contexts(follower)).isEmpty();
   }
 
   @Test

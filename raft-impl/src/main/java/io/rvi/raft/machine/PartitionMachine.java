@@ -88,12 +88,20 @@ public final class PartitionMachine extends BaseStateMachine {
         builder.add(segment);
       }
     } catch (IOException e) {
-      if (!isReplaced(expired)) {
-        var unused = host.readFailed(getGroupId(), e.toString());
+      if (isReplaced(expired)) {
+        return;
       }
-      return;
+      if (e instanceof SnapshotBuilder.Damage) {
+        var unused = host.readFailed(getGroupId(), e.toString());
+        return;
+      }
+      throw e;
     }
     Snapshot snapshot = builder.build();
+    if (!snapshot.last().equals(replica.getRaftLog().getTermIndex(snapshot.index()))) {
+      // The files still hold a deposed leader's entries, whose truncation waits for the disk.
+      return;
+    }
     snapshots.advance(snapshot);
     records.index().startAt(snapshot.startOffset());
     // Ratis installs a snapshot under this lock, and a purge would commit a half-installed one.

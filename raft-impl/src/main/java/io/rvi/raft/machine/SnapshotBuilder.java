@@ -28,6 +28,13 @@ final class SnapshotBuilder {
   private @Nullable LogEntryProto configuration;
   private long nextIndex;
 
+  /** A segment lacks an entry, as opposed to a file that could not be read just now. */
+  static final class Damage extends IOException {
+    Damage(String message) {
+      super(message);
+    }
+  }
+
   SnapshotBuilder(Optional<Snapshot> previous) {
     if (previous.isPresent()) {
       records.restore(previous.get());
@@ -44,7 +51,7 @@ final class SnapshotBuilder {
     while (nextIndex <= last) {
       Optional<LogEntryProto> entry = scanner.next();
       if (entry.isEmpty() || entry.get().getIndex() != nextIndex) {
-        throw new IOException("log file " + segment.path() + " is damaged at index " + nextIndex);
+        throw new Damage("log file " + segment.path() + " is damaged at index " + nextIndex);
       }
       add(entry.get());
     }

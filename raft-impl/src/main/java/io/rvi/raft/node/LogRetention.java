@@ -102,28 +102,45 @@ final class LogRetention {
     return expired;
   }
 
+  /** Repeats the round at once while a partition has a backlog, so that no rate outgrows it. */
   private void poll() {
-    Set<String> stillBlocked = new HashSet<>();
-    for (RaftServer.Division replica : localReplicas.open()) {
-      RaftGroupId group = replica.getMemberId().getGroupId();
-      if (!thread.isShutdown()
-          && replica.getStateMachine() instanceof PartitionMachine machine
-          && !unreadable.contains(group)) {
-        try {
-          purge(replica, machine);
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
-          // Uncaught, it would cancel all later rounds.
-          String repair = "deleting old records of " + localReplicas.name(group);
-          repairs.blocked(repair, e + "; check the disk and its free space", System.nanoTime());
-          stillBlocked.add(repair);
+    boolean hasBacklog = true;
+    while (hasBacklog && !thread.isShutdown()) {
+      Set<String> stillBlocked = new HashSet<>();
+      hasBacklog = false;
+      try {
+        for (RaftServer.Division replica : localReplicas.open()) {
+          hasBacklog |= tryToPurge(replica, stillBlocked);
         }
+      } catch (RuntimeException | OutOfMemoryError e) {
+        // Uncaught, it would cancel all later rounds.
+        block("deleting old records", e, stillBlocked);
       }
+      blocked.stream().filter(repair -> !stillBlocked.contains(repair)).forEach(repairs::clear);
+      blocked = stillBlocked;
     }
-    blocked.stream().filter(repair -> !stillBlocked.contains(repair)).forEach(repairs::clear);
-    blocked = stillBlocked;
   }
 
-  private void purge(RaftServer.Division replica, PartitionMachine machine) throws IOException {
+  /** Returns whether the replica deleted a full round's segments, and so may have more. */
+  private boolean tryToPurge(RaftServer.Division replica, Set<String> stillBlocked) {
+    RaftGroupId group = replica.getMemberId().getGroupId();
+    try {
+      return !thread.isShutdown()
+          && replica.getStateMachine() instanceof PartitionMachine machine
+          && !unreadable.contains(group)
+          && purge(replica, machine);
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      block("deleting old records of " + localReplicas.name(group), e, stillBlocked);
+      return false;
+    }
+  }
+
+  private void block(String repair, Throwable cause, Set<String> stillBlocked) {
+    repairs.blocked(repair, cause + "; check the disk and its free space", System.nanoTime());
+    stillBlocked.add(repair);
+  }
+
+  private boolean purge(RaftServer.Division replica, PartitionMachine machine) throws IOException {
     long first = SnapshotStore.of(replica).index() + 1;
     // Read before the listing, because only applied entries are safe from truncation.
     long applied = replica.getInfo().getLastAppliedIndex();
@@ -132,6 +149,7 @@ final class LogRetention {
     if (!expired.isEmpty()) {
       machine.purge(expired, replica);
     }
+    return expired.size() == SEGMENTS_MAX && SnapshotStore.of(replica).index() >= first;
   }
 
   private List<Segment> segments(RaftServer.Division replica, long firstIndex) throws IOException {

@@ -4,7 +4,10 @@ import io.rvi.raft.storage.internal.LogHistory;
 import io.rvi.raft.storage.internal.Snapshot;
 import io.rvi.raft.storage.internal.SnapshotStore;
 import io.rvi.raft.transport.ReplicaChecks;
+import io.rvi.raft.tuning.internal.DiscardedEntries;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -59,7 +63,7 @@ final class SnapshotInstall {
       if (conflict.get().getIndex() <= log.getLastCommittedIndex()) {
         throw new IOException("the leader's snapshot contradicts a committed entry");
       }
-      var unused = await(log.truncate(conflict.get().getIndex()), "a truncation");
+      truncate(log, conflict.get().getIndex());
     }
     if (log.getNextIndex() > snapshot.index()) {
       return reply(InstallSnapshotResult.ALREADY_INSTALLED);
@@ -68,7 +72,22 @@ final class SnapshotInstall {
         || replica.getInfo().getLastAppliedIndex() < log.getLastCommittedIndex()) {
       throw new IOException("earlier entries are still being written or applied");
     }
-    return install();
+    InstallSnapshotReplyProto reply = install();
+    if (reply.getResult() == InstallSnapshotResult.SUCCESS) {
+      DiscardedEntries.coveredBySnapshot(replica, snapshot.index());
+    }
+    return reply;
+  }
+
+  private void truncate(RaftLog log, long from) throws IOException {
+    // They are not committed, so the limit on pending appends bounds their number.
+    List<LogEntryProto> entries = new ArrayList<>();
+    for (long index = from; index < log.getNextIndex(); index++) {
+      entries.add(log.get(index));
+    }
+    CompletableFuture<Long> truncation = log.truncate(from);
+    DiscardedEntries.truncated(replica, entries);
+    var unused = await(truncation, "a truncation");
   }
 
   private InstallSnapshotReplyProto install() throws IOException {
