@@ -71,12 +71,22 @@ final class FindingFiguresTest {
   @Test
   void shouldAcceptANameInCommandsThatRead() {
     assertThat(rvi(0, "show", "three-zones")).startsWith(zones.id());
-    assertThat(rvi(0, "show", "latest")).startsWith(standard.id());
+
     assertThat(rvi(0, "cite", "three-zones#" + SHARED)).contains(key(zones) + "#" + SHARED);
     assertThat(rvi(0, "compare", "standard", "three-zones")).contains(standard.id(), zones.id());
     assertThat(rvi(0, "export", "standard", "--format", "csv")).contains("append.response.p99,4,");
     rvi(2, "cite", "zones");
-    assertThat(shell.errors()).contains("known names: standard, three-zones, latest");
+    assertThat(shell.errors()).endsWith("known names: standard, three-zones\n");
+  }
+
+  @Test
+  void shouldNotPassOffAPublishedRunAsTheUsersLatest() {
+    assertThat(rvi(2, "cite", "latest")).isEmpty();
+    assertThat(shell.errors())
+        .contains(
+            "latest means your newest run, and you have none",
+            "rvi run --preset brief",
+            "standard");
   }
 
   @Test

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The user's bundles and the published ones, with the short names that commands accept. */
 public final class Catalog {
-  /** Names the user's newest bundle, or else the newest published one. */
+  /** Names the user's newest bundle. It never stands for a published one. */
   public static final String LATEST = "latest";
 
   private static final String SETTINGS = "config/resolved.json";
@@ -166,6 +166,9 @@ public final class Catalog {
       if (!new BundleShelf(Path.of(name)).directories().isEmpty()) {
         throw e;
       }
+      if (name.equals(LATEST)) {
+        return latest();
+      }
       Optional<Entry> found = named(name);
       if (found.isEmpty()) {
         throw new NoSuchBundleException(e.getMessage() + knownNames());
@@ -174,11 +177,18 @@ public final class Catalog {
     }
   }
 
-  private Optional<Entry> named(String name) throws BundleException {
-    if (name.equals(LATEST)) {
-      return entries().stream()
-          .min(Comparator.comparing(Entry::isPublished).thenComparing(NEWEST_FIRST));
+  private Bundle latest() throws BundleException, NoSuchBundleException {
+    Optional<Entry> newest = entries().stream().filter(one -> !one.isPublished()).min(NEWEST_FIRST);
+    if (newest.isEmpty()) {
+      throw new NoSuchBundleException(
+          (LATEST + " means your newest run, and you have none in " + own)
+              + "; make one with \"rvi run --preset brief\", or name a published run"
+              + knownNames());
     }
+    return newest.get().bundle();
+  }
+
+  private Optional<Entry> named(String name) throws BundleException {
     Stream<Entry> all =
         read(directories().stream().filter(one -> mayBeNamed(one, name)).toList()).stream();
     if (name.matches("rvi:.+")) {
@@ -208,6 +218,7 @@ public final class Catalog {
 
   private String knownNames() throws BundleException {
     List<String> names = current().stream().map(Entry::name).distinct().sorted().toList();
-    return names.isEmpty() ? "" : "; known names: " + String.join(", ", names) + ", " + LATEST;
+    String latest = entries().stream().allMatch(Entry::isPublished) ? "" : ", " + LATEST;
+    return names.isEmpty() ? "" : "; known names: " + String.join(", ", names) + latest;
   }
 }
