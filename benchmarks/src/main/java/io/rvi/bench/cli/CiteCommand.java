@@ -96,15 +96,17 @@ final class CiteCommand implements Callable<Integer> {
         && bundle.isComplete()
         && bundle.has(RunJson.TABLE_PATH)) {
       String source =
-          (bundle.conditions().isEmpty()
-                  ? ""
-                  : "It ran with " + String.join(", ", bundle.conditions()) + ". ")
-              + "Source: "
+          "Source: "
               + ConditionsText.join(
-                  BundleText.key(bundle),
-                  bundle.started().orElse("").replaceFirst("T.*", ""),
-                  bundle.supersededBy().map(key -> "superseded by " + key).orElse(""));
-      return new FirstScreen(RunReport.reports(), StoredReport.summary(bundle))
+                  BundleText.key(bundle), bundle.started().orElse("").replaceFirst("T.*", ""));
+      // Above the table, because a reader may not get to the last line.
+      String superseded =
+          bundle
+              .supersededBy()
+              .map(key -> "**These figures are superseded by " + key + ".**\n\n")
+              .orElse("");
+      return superseded
+          + new FirstScreen(RunReport.reports(), StoredReport.summary(bundle))
               .quotation(source + ".")
           + "\n";
     }

@@ -71,8 +71,8 @@ final class StoredReportsTest {
   void shouldKeepTheReservationsOfTheStandardRun() throws IOException {
     Element page = page(SharedRuns.STANDARD);
 
-    assertThat(Samples.values(page, "Median latency")).contains("0.452 ms*", "2.59 ms*");
-    assertThat(page.expectFirst(".summary + p").text())
+    assertThat(Samples.values(page, "Median latency")).contains("0.452 ms*†", "2.59 ms*†");
+    assertThat(page.select(".summary + p, .summary + p + p").text())
         .contains("cold JVMs", "SENDER LATE", "NOT STEADY");
     assertThat(page.select(".findings").text())
         .contains("did not resume (leader crash)", "stayed unavailable");

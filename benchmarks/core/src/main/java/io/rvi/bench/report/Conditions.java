@@ -92,8 +92,14 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
    * @param text such as {@code 600ms (preset quick)}
    * @param value the text without its origin, such as {@code 600ms}
    * @param fromPreset whether the run's preset set it
+   * @param fromUser whether the user set it, in a file, a variable or an option
    */
-  public record Fact(String name, String text, String value, boolean fromPreset) {
+  public record Fact(String name, String text, String value, boolean fromPreset, boolean fromUser) {
+    /** A condition that the user did not set. */
+    public Fact(String name, String text, String value, boolean fromPreset) {
+      this(name, text, value, fromPreset, false);
+    }
+
     /** A condition from its text alone, which may end with its origin in parentheses. */
     public Fact(String name, String text) {
       this(name, text, text.replaceAll(" \\([^()]*\\)$", ""), false);
@@ -142,8 +148,11 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
               // Next to a Ratis or Kafka key, a bare "default" would suggest the product's own.
               String source = origin.equals("default") ? "rvi default" : origin;
               boolean fromPreset = origin.startsWith("preset");
-              facts.add(new Fact(entry.getKey(), value + " (" + source + ")", value, fromPreset));
-              if (!origin.equals("default") && !fromPreset) {
+              boolean fromUser = !origin.equals("default") && !fromPreset;
+              facts.add(
+                  new Fact(
+                      entry.getKey(), value + " (" + source + ")", value, fromPreset, fromUser));
+              if (fromUser) {
                 command.append(" -P '").append(entry.getKey()).append('=');
                 command.append(value.replace("'", "'\\''")).append('\'');
               }

@@ -1,12 +1,17 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.LegacyBases;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Implementations;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.spi.ParityItem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,11 +31,15 @@ public final class FigureBasis {
   private final Bundle bundle;
   private final Meanings meanings;
   private final JsonNode parity;
+  private final Rules rules;
 
   /** Reads what the bundle stores about its figures. */
   public FigureBasis(Bundle bundle) throws BundleException {
     this.bundle = bundle;
     meanings = MeaningFiles.of(bundle);
+    JsonNode plan =
+        bundle.has(RunFiles.PLAN) ? Json.parse(bundle.read(RunFiles.PLAN)) : Json.object();
+    rules = new Rules(plan.path("rules").asInt(1));
     parity = bundle.has(PARITY) ? Json.parse(bundle.read(PARITY)) : Json.object();
   }
 
@@ -101,6 +110,15 @@ public final class FigureBasis {
    * What limits this figure besides its own marks, such as the reasons for the bundle's validity.
    */
   public List<String> caveats(CitedFigure figure) throws BundleException {
-    return meanings.caveats(figure);
+    List<String> caveats = new ArrayList<>();
+    Basis basis = meanings.basis(figure);
+    if (CitingRule.isSuperseded(figure, rules)) {
+      caveats.add(Uncitable.SUPERSEDED.label() + " (do not cite)");
+    }
+    if (CitingRule.isPreview(figure, basis) && !meanings.isInPreview(figure)) {
+      caveats.add(Uncitable.PREVIEW.label() + " (do not cite)");
+    }
+    caveats.addAll(meanings.caveats(figure));
+    return caveats;
   }
 }

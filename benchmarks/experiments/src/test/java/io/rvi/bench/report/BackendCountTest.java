@@ -50,7 +50,7 @@ final class BackendCountTest {
         .contains("tolerance/other-n2-none-1024/writes-resume.measured")
         .doesNotContain("tolerance/other-n2-none-1024/writes-resume.theory");
     assertThat(page.text()).doesNotContain("ZooKeeper", "contrary to theory");
-    assertThat(Samples.values(page, "Crashes survived")).containsExactly("1*");
+    assertThat(Samples.values(page, "Crashes survived")).containsExactly("1†");
   }
 
   @Test

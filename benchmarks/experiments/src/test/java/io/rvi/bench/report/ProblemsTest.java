@@ -32,6 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Warnings follow from the stored records of a bundle, whatever their words are. */
 final class ProblemsTest {
   private static final Path STORED = Checkout.RESULTS.resolve("20261226T031446Z-fec6476f");
+
+  /** The stored run has too few repetitions, whatever problems a test gives it. */
+  private static final String PREVIEW = "preview (do not cite)";
+
   private static final String WARNING = "A backend violated a safety guarantee";
 
   private static Bundle stored;
@@ -61,9 +65,9 @@ final class ProblemsTest {
                 figure.id().cell() + ": PROMISE BROKEN, VIOLATED"));
 
     assertThat(ReportFiles.of(unsafe).get(ReportFiles.MARKDOWN)).contains(WARNING);
-    assertThat(new FigureBasis(unsafe).caveats(figure)).containsExactly("harmless");
+    assertThat(new FigureBasis(unsafe).caveats(figure)).containsExactly(PREVIEW, "harmless");
     assertThat(ReportFiles.of(safe).get(ReportFiles.MARKDOWN)).doesNotContain(WARNING);
-    assertThat(new FigureBasis(safe).caveats(figure)).isEmpty();
+    assertThat(new FigureBasis(safe).caveats(figure)).containsExactly(PREVIEW);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.internal.documents.ReportData;
@@ -11,8 +12,10 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
+import io.rvi.spi.ReplicationProtocol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
@@ -78,6 +81,32 @@ final class SummaryTest {
   }
 
   @Test
+  void shouldSayThatTwoIsrBackendsDifferInMinIsr() {
+    DecisionTable table =
+        Samples.table(Samples.row("isr", 3, 2, 2), withMinIsr2(Samples.row("kafka", 3, 1, 1)));
+    Cell.Declaration inSync =
+        new Cell.Declaration(ReplicationProtocol.IN_SYNC_SET, false, List.of());
+    ReportData data =
+        Samples.declaring(Samples.data(table), Map.of("isr", inSync, "kafka", inSync));
+
+    assertThat(new FirstScreen(List.of(), data).quotation(""))
+        .contains("Min ISR differs: isr 1, kafka 2.");
+  }
+
+  private static Row withMinIsr2(Row row) {
+    return new Row(
+        row.cell().replace("-none", "-m2-none"),
+        row.backend(),
+        row.replicas(),
+        row.flush(),
+        row.recordBytes(),
+        row.topology(),
+        row.load(),
+        row.faults(),
+        row.marks());
+  }
+
+  @Test
   void shouldKeepTheVariantsOfAJmhCommandApart() {
     String id = "jmh/" + ISR + "LatencyByReplicas.p99.ratePerSecond=";
     ReportData data = data(figure(id + "100", 1), figure(id + "900", 9));
@@ -114,7 +143,7 @@ final class SummaryTest {
             tail);
 
     assertThat(values(data, "Median latency")).containsExactly("0.400 ms", "0.800 ms");
-    assertThat(values(data, "p99 latency")).containsExactly("2 ms*", "at least 10000 ms");
+    assertThat(values(data, "p99 latency")).containsExactly("2 ms*", "at least 10000 ms†");
     assertThat(footnote(data)).contains("a JVM was paused", "JVM PAUSES");
     assertThat(Samples.svg(data, "latency-by-replicas")).doesNotContain("[p]");
     assertThat(Samples.svg(data, "percentiles"))
@@ -128,7 +157,8 @@ final class SummaryTest {
     ReportData invalid = Samples.data(embedded.table());
 
     assertThat(footnote(embedded)).contains("ONE JVM");
-    assertThat(Samples.svg(embedded, "latency-by-replicas")).contains(">Caution: ONE JVM.");
+    assertThat(Samples.svg(embedded, "latency-by-replicas"))
+        .contains(">Caution: preview, ONE JVM.");
     assertThat(Samples.svg(invalid, "tolerance")).contains(">Caution: invalid run");
     assertThat(Samples.page(invalid).select("p.warning, .problems").text())
         .contains("Do not use", "a cell failed");

@@ -7,12 +7,15 @@ import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
 import io.rvi.bench.stats.Mark;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,21 +60,54 @@ public record Caveats(ReportData data) {
   }
 
   /** Rules version 1 did not check that a warm-up had reached a steady state. */
-  private Optional<String> cold() {
+  private Optional<Uncitable> cold() {
     if (data.qualifiers().coldJvms()) {
-      return Optional.of("cold JVMs");
+      return Optional.of(Uncitable.COLD_JVMS);
     }
-    return data.rules().marksFigures() ? Optional.empty() : Optional.of("unverified warm-up");
+    return Optional.of(Uncitable.UNVERIFIED_WARM_UP).filter(any -> !data.rules().marksFigures());
   }
 
   private boolean isTimed(CitedFigure figure) {
     return figure.value() != null && data.meanings().basis(figure).has(Basis.Trait.SPEED);
   }
 
+  /** Why a figure must not be cited; empty if it may be. */
+  public Set<Uncitable> against(CitedFigure figure) {
+    Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
+    if (isInvalid()) {
+      reasons.add(Uncitable.INVALID_RUN);
+    }
+    if (CitingRule.isSuperseded(figure, data.rules())) {
+      reasons.add(Uncitable.SUPERSEDED);
+    }
+    if (CitingRule.isPreview(figure, data.meanings().basis(figure))) {
+      reasons.add(Uncitable.PREVIEW);
+    }
+    if (CitingRule.isTime(figure) && ranInOneJvm(figure)) {
+      reasons.add(Uncitable.ONE_JVM);
+    }
+    cold().filter(any -> isTimed(figure)).ifPresent(reasons::add);
+    return reasons;
+  }
+
+  /** With {@code latencyInOneJvm}, cells keep their topology, which their other trials use. */
+  private boolean ranInOneJvm(CitedFigure figure) {
+    Basis basis = data.meanings().basis(figure);
+    boolean isOfGrid =
+        basis.has(Basis.Trait.UNDER_LOAD)
+            && Set.of("latency", "tolerance").contains(basis.subject().experiment());
+    return (isOfGrid && !new ConditionsText(data).oneJvm().isEmpty())
+        || data.rows(List.of(figure)).stream()
+            .anyMatch(row -> data.marks(row).contains(Mark.ONE_JVM));
+  }
+
   /** Short phrases for a sentence that states these figures. */
   public List<String> of(List<CitedFigure> figures) {
-    Set<String> words = new LinkedHashSet<>(isInvalid() ? List.of("invalid run") : List.of());
-    cold().filter(text -> figures.stream().anyMatch(this::isTimed)).ifPresent(words::add);
+    Set<String> words = new LinkedHashSet<>();
+    figures.stream()
+        .flatMap(figure -> against(figure).stream())
+        .sorted()
+        .forEach(reason -> words.add(reason.label()));
     data.rows(figures).stream().flatMap(row -> marks(row).stream()).forEach(words::add);
     // The status and the marks of the rows cover the other problems.
     figures.forEach(figure -> words.addAll(data.meanings().caveats(figure, Problem::marksLoad)));
@@ -131,12 +167,12 @@ public record Caveats(ReportData data) {
               + " few repetitions for latency intervals, so do not cite the times.");
     }
     cold()
-        .filter(words -> data.book().all().stream().anyMatch(this::isTimed))
+        .filter(any -> data.book().all().stream().anyMatch(this::isTimed))
         .ifPresent(
-            words ->
+            reason ->
                 text.say(
                     " Measured with "
-                        + words
+                        + reason.label()
                         + ": do not cite loopback latencies, rates or their ratios."));
     int interruptions = data.qualifiers().interruptions();
     if (interruptions > 0) {

@@ -28,6 +28,14 @@ public record ConditionsText(ReportData data) {
         : "";
   }
 
+  /** Says how crashes were simulated; empty if processes were killed. */
+  public String simulatedCrashes() {
+    return data.conditions()
+        .value(ReportData.SIMULATED_CRASHES)
+        .map(how -> "crashes simulated by " + how)
+        .orElse("");
+  }
+
   /** Such as {@code 12 partitions, 2 producers}; empty for one of each and no consumer. */
   public String workload() {
     return Layouts.inWords(
@@ -84,7 +92,12 @@ public record ConditionsText(ReportData data) {
             .filter(time -> syncs)
             .map(time -> "median fsync " + time)
             .orElse("");
-    return join(host(), fsync, records(data.table().rows()));
+    // Existing clusters have no rows to take the size from.
+    String records =
+        data.table().rows().isEmpty()
+            ? data.conditions().value("recordBytes").map(size -> size + " records").orElse("")
+            : records(data.table().rows());
+    return join(host(), fsync, records);
   }
 
   /** The length of pauses that a configuration key sets; may be empty. */
@@ -110,7 +123,10 @@ public record ConditionsText(ReportData data) {
   }
 
   private String host() {
-    return data.conditions().value("placement").orElseGet(this::oneHost);
+    return data.conditions()
+        .value("placement")
+        .map(hosts -> join(hosts, simulatedDisk()))
+        .orElseGet(this::oneHost);
   }
 
   private String oneHost() {

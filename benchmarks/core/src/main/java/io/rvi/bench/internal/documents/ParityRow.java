@@ -44,7 +44,7 @@ public record ParityRow(
   }
 
   /** The most common value, then the others, such as {@code 5 (etcd: 1)}. */
-  String withExceptions() {
+  public String withExceptions() {
     String usual =
         Collections.max(
             byBackend.values(),

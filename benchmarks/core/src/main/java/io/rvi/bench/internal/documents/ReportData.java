@@ -11,6 +11,7 @@ import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.description.CellName;
 import io.rvi.bench.internal.figures.description.Deployments;
 import io.rvi.bench.internal.figures.description.FigureIndex;
@@ -60,6 +61,9 @@ public record ReportData(
     Map<String, Cell.Declaration> declarations,
     List<Cell> cells,
     List<String> notes) {
+  /** The name of the condition that says how crashes were simulated, if no process was killed. */
+  static final String SIMULATED_CRASHES = "simulated crashes";
+
   /** Where a bundle describes its backends. */
   public static final String BACKENDS_PATH = "config/backends.json";
 
@@ -82,7 +86,7 @@ public record ReportData(
         meanings,
         qualifiers,
         DecisionTables.differences(planned),
-        conditions,
+        Pairing.haltsNodes(planned) ? withHalts(conditions) : conditions,
         Json.parse(parity).properties().stream().map(ParityRow::of).toList(),
         claims == null ? List.of() : RunFiles.read(claims, Claims.class).claims(),
         tables,
@@ -93,6 +97,12 @@ public record ReportData(
             .map(same -> same.get(0))
             .toList(),
         List.of());
+  }
+
+  private static Conditions withHalts(Conditions stated) {
+    List<Conditions.Fact> facts = new ArrayList<>(stated.facts());
+    facts.add(new Conditions.Fact(SIMULATED_CRASHES, "nodes halted in one JVM"));
+    return new Conditions(stated.standing(), facts, stated.command(), stated.processors());
   }
 
   /** With the plan's notes and the products' versions, from the text of {@link #BACKENDS_PATH}. */

@@ -5,6 +5,7 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.experiment.internal.marks.SliceMarks;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Bootstrap;
@@ -30,14 +31,6 @@ import org.apache.commons.math3.stat.StatUtils;
 public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   /** The fewest repetitions whose range holds their median with 95% confidence. */
   public static final int FORKS_FOR_RANKS = 6;
-
-  /** The fewest trials that give an interval. */
-  private static final int TRIALS_FOR_INTERVAL = 5;
-
-  /**
-   * The fewest clusters that give an interval, which must reflect the variation between clusters.
-   */
-  private static final int CLUSTERS_FOR_INTERVAL = 2;
 
   /** Fewer clusters than this do not show how much clusters differ. */
   static final int CLUSTERS_TO_GENERALIZE = 5;
@@ -135,7 +128,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
     }
     double[] sorted = values.clone();
     Arrays.sort(sorted);
-    return values.length < TRIALS_FOR_INTERVAL
+    return values.length < CitingRule.MEASUREMENTS_MIN
         ? Figure.of(middle(values), unit, values.length)
         : withInterval(new Bootstrap(seed).median(sorted), unit, values, IntervalKind.CONFIDENCE);
   }
@@ -167,7 +160,7 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
 
   /** Whether trials that share clusters are enough for an interval. */
   public static boolean hasInterval(int trials, int clusters) {
-    return trials >= TRIALS_FOR_INTERVAL && clusters >= CLUSTERS_FOR_INTERVAL;
+    return CitingRule.isEnough(trials, clusters);
   }
 
   /**

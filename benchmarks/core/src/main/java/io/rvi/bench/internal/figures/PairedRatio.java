@@ -2,6 +2,7 @@ package io.rvi.bench.internal.figures;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Slices;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.stats.Interval;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PairedRatio(Figure figure, boolean isWithinRun) {
   /** Fewer repetitions, or rounds, give no interval. */
-  public static final int REPETITIONS_MIN = 5;
+  public static final int REPETITIONS_MIN = CitingRule.MEASUREMENTS_MIN;
 
   /** One in this many rounds is trimmed at each end, so that a stall does not decide the mean. */
   private static final int TRIMMED_PART = 5;

@@ -117,10 +117,9 @@ record Appendix(ReportData data, Summary summary) {
   }
 
   private Optional<Section> decision() {
-    Summary all = summary.ofEverySize();
-    return all.readings().size() == summary.readings().size()
-        ? Optional.empty()
-        : Optional.of(new Section("decision", "All replica counts", all.table()));
+    return Optional.of(summary.ofOtherSizes().table())
+        .filter(table -> !table.isEmpty())
+        .map(table -> new Section("decision", "Other replica counts", table));
   }
 
   private Section conditions() {

@@ -8,6 +8,7 @@ import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.figures.description.CellName;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ReplicationProtocol;
 import java.util.Comparator;
@@ -67,14 +68,17 @@ record Design(
     return new Design(name, name, 0, 0, Flush.NONE, 0, null);
   }
 
-  /** The name of the baseline that has its acknowledgement rule. */
-  String baseline() {
-    return Floors.of(
-            minInSync > 0 ? Replication.IN_SYNC_SET : Replication.MAJORITY,
-            replicas,
-            flush,
-            recordBytes)
-        .name();
+  boolean waitsForAll() {
+    return minInSync > 0;
+  }
+
+  /** The baseline that has its acknowledgement rule. */
+  FloorSpec baseline() {
+    return baseline(waitsForAll() ? Replication.IN_SYNC_SET : Replication.MAJORITY);
+  }
+
+  FloorSpec baseline(Replication rule) {
+    return Floors.of(rule, replicas, flush, recordBytes);
   }
 
   /** Such as {@code 3 replicas}. */

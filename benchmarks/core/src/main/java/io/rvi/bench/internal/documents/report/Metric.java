@@ -17,6 +17,22 @@ final class Metric {
   /** Selects the figure of the baseline under a design, instead of the design's own. */
   static final String BASELINE = "baseline:";
 
+  /** Selects the figure of the baseline that waits for all replicas, whatever the design's rule. */
+  static final String WAITING_FOR_ALL = "all:";
+
+  /** What a metric measures, where that decides which notes and conditions its table needs. */
+  enum Kind {
+    OTHER,
+    LATENCY,
+    /** A latency at which requests can queue: over slow links, or at a high rate. */
+    QUEUED_LATENCY,
+    /** A latency of the baseline under its design's acknowledgement rule. */
+    BASELINE,
+    STALL,
+    /** The longest gap between acknowledgements without a failure. */
+    CONTROL
+  }
+
   /** JMH appends the parameters and the mode that a command varied, or else their digest. */
   private static final String VARIANT =
       "(?<variant>\\.(?:\\w+=.*|(?:[0-9a-f]{6,}\\.?)?(?:thrpt|avgt|sample|ss)?))?";
@@ -24,6 +40,7 @@ final class Metric {
   final String name;
   final List<Pattern> ids;
   final List<Topic> topics = new ArrayList<>();
+  Kind kind = Kind.OTHER;
   boolean isInSummary;
   boolean isWarning;
   boolean countsLostRecords;
@@ -64,6 +81,12 @@ final class Metric {
   Metric summary() {
     isInSummary = true;
     return this;
+  }
+
+  /** Shows it in the summary, with the notes that its kind needs. */
+  Metric summary(Kind measured) {
+    kind = measured;
+    return summary();
   }
 
   Metric chart(Topic topic) {

@@ -3,6 +3,7 @@ package io.rvi.bench.internal.documents.report;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.OutageEvent;
+import io.rvi.bench.internal.documents.report.Metric.Kind;
 import io.rvi.bench.internal.figures.CrashCounts;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.plan.Scenarios;
@@ -23,6 +24,9 @@ public final class Metrics {
   public static final String ZONE_STALLS =
       "When a zone or a node in it fails, a partition's stall is the longest wait of any of its appends. If the first append after the failure stalls, its wait counts from the failure.";
 
+  private static final String ZONE_STALL =
+      "A partition's stall is the longest wait of its appends, which the p99 shows without a failure. Stalls depend on the failure detection time and on the CPUs that the nodes share.";
+
   private static final String MEDIAN = "latency/append.response.p50";
   private static final String HIGH_RATE = "latency/high-rate.append.response.p";
   private static final String JMH_FAILURES = "jmh/FailuresTolerated.";
@@ -32,8 +36,15 @@ public final class Metrics {
   private static final String OFFLINE = "In at least one trial, the log stayed unavailable";
   private static final String STALLS =
       "A stall is the longest gap between acknowledgements. Most stalls depend on the failure detection time, which is a setting.";
+  private static final String PLANNED_STOPS =
+      "A planned stop need not wait for failure detection, so its stall is mostly the cost of a freshly started implementation, not of the protocol.";
+  private static final String ALSO_LEADS = "With many partitions, a follower also leads some.";
+  private static final String ALONE = "Protocol alone: ";
+  private static final String RULES = ALONE + "waiting for all, relative to a majority";
   private static final String BASELINES =
       "A baseline runs only a backend's acknowledgement rule, on bare sockets and files.";
+  private static final String JITTER =
+      "Round trips between all nodes are simulated with a chosen jitter, from which the cost of waiting for all follows.";
   private static final String WINDOWS =
       "Matched windows allow each backend equally many requests in flight.";
   private static final Set<String> PERCENTILES =
@@ -145,15 +156,14 @@ public final class Metrics {
 
   private void powerLoss(DurabilityEvent event) {
     String id = "durability/" + event.label();
-    String caveat =
-        "The records lost depend on the rate and on timing. Trials without a loss do not prove that a design is safe.";
+    String caveat = "The size of a loss does not rank the designs, nor does a zero prove one safe.";
     row("Records lost", id + ".lost")
         .when(event)
         .count()
         .beside(" of ", id + ".acked")
         .summary()
         .everySize()
-        .caveat(caveat);
+        .definition(caveat);
     row("Trials that lost records", id + ".losing")
         .when(event)
         .count()
@@ -184,6 +194,7 @@ public final class Metrics {
     // Without outage trials, the kills of the crash trials take their place.
     String[] medians =
         switch (event) {
+          case NONE -> new String[] {id + ".p50", id, JMH_FAILURES + "healthyGap"};
           case LEADER_KILL -> new String[] {id + ".p50", id, JMH_FAILURES + "outage"};
           case FOLLOWER_KILL -> new String[] {id + ".p50", id, JMH_FAILURES + "followerOutage"};
           default -> new String[] {id + ".p50"};
@@ -195,10 +206,14 @@ public final class Metrics {
                 OutageEvent.QUORUM_AND_FOLLOWER_LOST)
             .contains(event);
     String median = event == OutageEvent.NONE ? "Longest gap without a failure" : "Stall" + name;
+    boolean isPlanned = event == OutageEvent.LEADER_STOP || event == OutageEvent.ROLLING_RESTART;
     row(median, medians)
-        .summary()
-        .essentialIf(event == OutageEvent.LEADER_KILL || event == OutageEvent.FOLLOWER_KILL)
-        .caveat(STALLS)
+        .summary(event == OutageEvent.NONE ? Kind.CONTROL : Kind.STALL)
+        .essentialIf(
+            List.of(OutageEvent.NONE, OutageEvent.LEADER_KILL, OutageEvent.FOLLOWER_KILL)
+                .contains(event))
+        .definition(
+            isPlanned ? PLANNED_STOPS : event == OutageEvent.FOLLOWER_KILL ? ALSO_LEADS : "")
         .absentIf(row -> Objects.equals(row.faults().writesResume().measured(), 0), "writes stop");
     row(median, medians)
         .beside(", max ", id + ".max")
@@ -217,10 +232,12 @@ public final class Metrics {
     String id = "deployment/" + event;
     row("Stall of partitions that lose their leader in " + words, id + ".led")
         .summary()
+        .definition(ZONE_STALL)
         .chart(topic)
         .caveat(ZONE_STALLS);
     row("Stall of partitions that lose a follower in " + words, id + ".followed")
         .summary()
+        .definition(ZONE_STALL)
         .chart(topic)
         .caveat(ZONE_STALLS);
     row("Longest stall of any trial", id + ".worst").chart(topic).caveat(ZONE_STALLS);
@@ -234,30 +251,38 @@ public final class Metrics {
     Predicate<Reading> variesFsync = one -> Design.varies(one.run().designs(), Design::flush);
     row("Median latency", MEDIAN, JMH_LATENCY + "p50")
         .underLoad()
-        .summary()
+        .summary(Kind.LATENCY)
         .everySize()
         .chart(Topic.LATENCY_BY_REPLICAS)
         .absentIf(row -> row.load().achievedPerSecond().value() != null, "rate missed")
         .caveat(
             "Each backend is one implementation, so a difference in latency reflects its code as well as its protocol.");
+    // The ratio exists only where the baseline ran over the same links as a measured design.
+    Predicate<Reading> isComparable =
+        one ->
+            one.figure().id().experiment().equals("jmh")
+                || one.sibling("floor/append.response.p50.ratio").isPresent();
+    row(ALONE + "baseline's median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
+        .summary(Kind.BASELINE)
+        .everySize()
+        .onlyIf(isComparable);
+    rules("", "ratio/p50.against-majority");
     row("Median latency relative to #", "ratio/p50.against-*", JMH_LATENCY + "p50.against-*")
         .unit("x")
         .summary()
         .everySize()
         .onlyIf(one -> one.level().equals(one.run().designs().get(0).backend()))
         .caveat("Relative latencies compare loads that took turns, with the same fsync setting.");
-    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99").underLoad().summary();
-    row("Baseline's p99", "floor/floor.response.p99").underLoad().summary().caveat(BASELINES);
-    row("Median latency", HIGH_RATE + "50").underLoad().summary();
-    row("p99 latency", HIGH_RATE + "99").underLoad().summary();
-    // The ratio exists only where the baseline ran over the same links.
-    row("Baseline's median", "floor/floor.response.p50")
+    row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
+        .underLoad()
+        .summary(Kind.LATENCY);
+    row(ALONE + "baseline's p99", "floor/floor.response.p99").summary(Kind.BASELINE);
+    row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
+    row("p99 latency", HIGH_RATE + "99").underLoad().summary(Kind.QUEUED_LATENCY);
+    row("Baseline's median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
         .chart(Topic.LATENCY_BY_REPLICAS)
         .caveat(BASELINES)
-        .onlyIf(one -> one.sibling("floor/append.response.p50.ratio").isPresent());
-    row("Baseline's median", JMH_LATENCY + "floor.p50")
-        .chart(Topic.LATENCY_BY_REPLICAS)
-        .caveat(BASELINES);
+        .onlyIf(isComparable);
     row("Median latency", MEDIAN, JMH_LATENCY + "p50")
         .underLoad()
         .chart(Topic.LATENCY_OF_DESIGNS)
@@ -274,6 +299,14 @@ public final class Metrics {
         .chart(Topic.END_TO_END);
   }
 
+  /** Compares the two acknowledgement rules where the table's backends have only one of them. */
+  private void rules(String words, String id) {
+    row(RULES + words, Metric.WAITING_FOR_ALL + id)
+        .unit("x")
+        .summary()
+        .onlyIf(one -> !Design.varies(one.run().designs(), Design::waitsForAll));
+  }
+
   private void deployment() {
     String traffic = "Traffic excludes TCP/IP headers and ZooKeeper's own.";
     row(LOST + " in zone losses and node crashes", "deployment/records.lost")
@@ -281,7 +314,7 @@ public final class Metrics {
         .lostRecords();
     row("Median latency across zones", "deployment/append.p50")
         .underLoad()
-        .summary()
+        .summary(Kind.LATENCY)
         .chart(Topic.DEPLOYMENT_LATENCY);
     row("p99 latency across zones", "deployment/append.p99")
         .underLoad()
@@ -311,24 +344,32 @@ public final class Metrics {
     String delayed = " with one follower delayed by # ms each way" + words;
     row("Median latency" + all, "distance/#ms" + windows + ".p50")
         .underLoad()
-        .summary()
+        .summary(Kind.QUEUED_LATENCY)
+        .definition(JITTER)
         .chart(Topic.DISTANCE)
         .caveat(caveat);
+    row(ALONE + "baseline's median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
+        .summary(Kind.BASELINE);
+    rules("," + all, "distance/#ms" + windows + ".p50.against-majority");
     row("Baseline's median" + all, Metric.BASELINE + "distance/#ms" + windows + ".p50")
         .chart(Topic.DISTANCE)
         .caveat(BASELINES);
     row("Median latency" + one, "distance/follower-#ms" + windows + ".p50")
         .underLoad()
-        .summary()
+        .summary(Kind.QUEUED_LATENCY)
+        .definition(ALSO_LEADS)
         .chart(Topic.DISTANCE_FOLLOWER)
         .caveat(caveat);
     row("p99 latency" + one, "distance/follower-#ms" + windows + ".p99")
         .chart(Topic.DISTANCE_FOLLOWER);
     row("Median latency" + delayed, "slow/delay-#ms" + windows + ".p50.settled")
         .underLoad()
-        .summary()
+        .summary(Kind.QUEUED_LATENCY)
+        .definition(ALSO_LEADS)
         .chart(Topic.SLOW_FOLLOWER)
         .caveat(caveat);
+    row(ALONE + "baseline's median" + delayed, "slow/delay-#ms" + windows + ".p50.settled.baseline")
+        .summary(Kind.BASELINE);
     row("p99 latency" + delayed, "slow/delay-#ms" + windows + ".p99.during")
         .chart(Topic.SLOW_FOLLOWER);
   }
@@ -375,11 +416,13 @@ public final class Metrics {
     for (String role : List.of("leader", "follower")) {
       String id = "detection/#ms." + role;
       row("Paused " + role + "s taken for dead, detection time # ms", id + ".false-alarms")
+          .definition(
+              "The detection time is a mean, so slightly longer pauses can be taken for a crash far more often.")
           .unit("%")
           .summary()
           .chart(Topic.DETECTION);
       row("Mean stall: " + role + " crash, detection time # ms", id + ".outage")
-          .summary()
+          .summary(Kind.STALL)
           .chart(Topic.DETECTION_OUTAGE);
     }
   }
@@ -425,18 +468,21 @@ public final class Metrics {
         one -> !Set.of("LatencyByReplicas", "FailuresTolerated").contains(one.level());
     row(LOST + " in #", "jmh/*.lost").lostRecords();
     row("Operations failed in #", "jmh/*.failed").count().warnIf(one -> one.value() > 0);
-    row("#: stall", "jmh/*.outage").summary().everySize().onlyIf(isOther).caveat(STALLS);
-    row("#: median latency", "jmh/*.p50").underLoad().summary().everySize().onlyIf(isOther);
+    row("#: stall", "jmh/*.outage").summary(Kind.STALL).everySize().onlyIf(isOther);
+    row("#: median latency", "jmh/*.p50")
+        .underLoad()
+        .summary(Kind.LATENCY)
+        .everySize()
+        .onlyIf(isOther);
     row("#: p99 latency", "jmh/*.p99").underLoad().summary().everySize().onlyIf(isOther);
-    row("#: mean latency", "jmh/*.mean").underLoad().summary().everySize();
+    row("#: mean latency", "jmh/*.mean").underLoad().summary(Kind.LATENCY).everySize();
     row("OpenLoopLatency: p# time to a consumer", "jmh/OpenLoopLatency.end-to-end.p#")
         .summary()
         .everySize();
     row("#: baseline's median", "jmh/*.floor.p50")
-        .summary()
+        .summary(Kind.BASELINE)
         .everySize()
-        .onlyIf(isOther)
-        .caveat(BASELINES);
+        .onlyIf(isOther);
     row("#: baseline's throughput", "jmh/*.floor.rate").unit("records/s").summary().everySize();
     row("#: median relative to the baseline", "jmh/*.p50.ratio").unit("x").summary().everySize();
     row("#: throughput relative to the baseline", "jmh/*.rate.ratio")

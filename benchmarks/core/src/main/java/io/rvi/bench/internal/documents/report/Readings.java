@@ -1,11 +1,16 @@
 package io.rvi.bench.internal.documents.report;
 
 import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Sample;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
+import io.rvi.bench.internal.stored.plan.Floors;
 import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.Comparator;
@@ -13,6 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,12 +36,30 @@ final class Readings {
   private final List<Design> designs;
   private final FigureIndex book;
   private final @Nullable ReportData data;
+  private final Function<CitedFigure, Set<Uncitable>> reasons;
 
   /** By {@code experiment/metric}. */
   private final Map<String, Map<Design, CitedFigure>> measured = new LinkedHashMap<>();
 
+  /** Readings of figures that are in no bundle, and of which these have too small a sample. */
+  Readings(List<Design> designs, FigureIndex figures, Predicate<CitedFigure> hasSmallSample) {
+    this(
+        designs,
+        figures,
+        null,
+        figure ->
+            CitingRule.isTime(figure) && hasSmallSample.test(figure)
+                ? Set.of(Uncitable.PREVIEW)
+                : Set.of());
+  }
+
   /** Without designs, the figures are of existing clusters. Without a bundle, there is no data. */
-  Readings(List<Design> designs, FigureIndex book, @Nullable ReportData data) {
+  private Readings(
+      List<Design> designs,
+      FigureIndex book,
+      @Nullable ReportData data,
+      Function<CitedFigure, Set<Uncitable>> reasons) {
+    this.reasons = reasons;
     this.book = book;
     this.data = data;
     this.designs =
@@ -52,7 +78,11 @@ final class Readings {
     for (Design design : this.designs) {
       add("", design, byCell.getOrDefault(design.cell(), List.of()));
       if (design.replicas() > 1) {
-        add(Metric.BASELINE, design, byCell.getOrDefault(design.baseline(), List.of()));
+        add(Metric.BASELINE, design, byCell.getOrDefault(design.baseline().name(), List.of()));
+        FloorSpec all = design.baseline(Replication.IN_SYNC_SET);
+        for (String name : List.of(all.name(), Floors.delayedName(all))) {
+          add(Metric.WAITING_FOR_ALL, design, byCell.getOrDefault(name, List.of()));
+        }
       }
     }
   }
@@ -63,7 +93,8 @@ final class Readings {
             .map(row -> Design.of(row, data.usesInSyncSet(row.backend())))
             .toList(),
         data.book(),
-        data);
+        data,
+        new Caveats(data)::against);
   }
 
   private void add(String prefix, Design design, List<CitedFigure> figures) {
@@ -151,12 +182,28 @@ final class Readings {
         .collect(Collectors.joining(" or "));
   }
 
-  /** What makes a figure unreliable. Early bundles mark the cell instead of the figure. */
+  /**
+   * The replicas that a design waits for, such as {@code all}; empty if its protocol is unknown.
+   */
+  String rule(Design design) {
+    boolean isKnown =
+        design.row() == null || (data != null && data.declarations().containsKey(design.backend()));
+    return !isKnown ? "" : design.waitsForAll() ? "all" : "a majority";
+  }
+
+  /** Why a figure must not be cited; empty if it may be. */
+  Set<Uncitable> against(CitedFigure figure) {
+    return reasons.apply(figure);
+  }
+
+  /** What else makes a figure unreliable. Early bundles mark the cell instead of the figure. */
   List<String> doubts(CitedFigure figure) {
+    List<String> stated = against(figure).stream().map(Uncitable::label).toList();
     return Stream.concat(
             figure.marks().stream().map(Caveats::explained),
             Stream.ofNullable(data)
                 .flatMap(known -> new Caveats(known).of(List.of(figure)).stream()))
+        .filter(doubt -> !stated.contains(doubt))
         .toList();
   }
 }

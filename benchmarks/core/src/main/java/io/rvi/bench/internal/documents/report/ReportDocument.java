@@ -111,8 +111,7 @@ public final class ReportDocument {
     Sentence opening =
         Sentence.of(
             protocols()
-                + first.implementations()
-                + "Run "
+                + (first.implementations() + " Run ").stripLeading()
                 + standing.id()
                 + ", "
                 + standing.citation()

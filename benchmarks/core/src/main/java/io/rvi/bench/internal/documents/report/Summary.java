@@ -11,9 +11,12 @@ import io.rvi.bench.internal.documents.render.Table;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +28,9 @@ import java.util.stream.Stream;
 public final class Summary {
   /** Most metrics are shown for three and five replicas only. */
   private static final int SIZES_MAX = 2;
+
+  private static final String CAUTION = "*";
+  private static final String UNCITABLE = "†";
 
   private final Readings run;
   private final List<Reading> shown;
@@ -50,24 +56,36 @@ public final class Summary {
 
   /** The summary of figures that are in no bundle yet. It names no loads or samples. */
   public static Summary of(List<Cell> cells, List<CitedFigure> figures) {
-    return of(cells, new FigureIndex(figures));
+    return of(cells, new FigureIndex(figures), Summary::hasFewMeasurements);
   }
 
-  /** The same for figures that are indexed already. */
-  public static Summary of(List<Cell> cells, FigureIndex figures) {
+  /** The same for a caller that knows which samples are too small for {@link CitingRule}. */
+  public static Summary of(
+      List<Cell> cells, FigureIndex figures, Predicate<CitedFigure> hasSmallSample) {
     List<Design> designs = cells.stream().map(Design::of).toList();
-    return new Summary(new Readings(designs, figures, null), SIZES_MAX);
+    return new Summary(new Readings(designs, figures, hasSmallSample), SIZES_MAX);
   }
 
   /** The same for the rows of a stored table. */
   public static Summary of(DecisionTable table, List<CitedFigure> figures) {
     List<Design> designs = table.rows().stream().map(row -> Design.of(row, false)).toList();
-    return new Summary(new Readings(designs, new FigureIndex(figures), null), Integer.MAX_VALUE);
+    return new Summary(
+        new Readings(designs, new FigureIndex(figures), Summary::hasFewMeasurements), Integer.MAX_VALUE);
+  }
+
+  private static boolean hasFewMeasurements(CitedFigure figure) {
+    return figure.forks() < CitingRule.MEASUREMENTS_MIN;
   }
 
   /** The same with every replica count. */
   public Summary ofEverySize() {
     return new Summary(run, Integer.MAX_VALUE);
+  }
+
+  /** The rows of the replica counts that this summary leaves out. */
+  Summary ofOtherSizes() {
+    return new Summary(
+        run, ofEverySize().shown.stream().filter(one -> !shown.contains(one)).toList());
   }
 
   /** If the run compares replica counts, only the metrics that help to choose one. */
@@ -118,14 +136,33 @@ public final class Summary {
       }
     }
     Block table = new Block.Group("summary", List.of(new Table("", headings, rows)));
-    String doubts =
-        shown.stream()
-            .flatMap(one -> run.doubts(one.figure()).stream())
-            .distinct()
-            .collect(Collectors.joining("; "));
-    return doubts.isEmpty()
-        ? List.of(table)
-        : List.of(table, new Paragraph("* Use with caution: " + doubts + "."));
+    List<CitedFigure> figures = shown.stream().map(Reading::figure).toList();
+    List<Block> blocks = new ArrayList<>(List.of(table));
+    footnote(
+            CAUTION + " Use with caution",
+            figures.stream().flatMap(one -> run.doubts(one).stream()))
+        .ifPresent(blocks::add);
+    footnote(
+            UNCITABLE + " Not citable",
+            figures.stream()
+                .flatMap(one -> run.against(one).stream())
+                .sorted()
+                .map(Uncitable::explanation))
+        .ifPresent(blocks::add);
+    return blocks;
+  }
+
+  private static Optional<Block> footnote(String heading, Stream<String> reasons) {
+    String text = reasons.distinct().collect(Collectors.joining("; "));
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Paragraph(heading + ": " + text + "."));
+  }
+
+  /** What follows a figure in the table; may be empty. */
+  private String signs(CitedFigure figure) {
+    return (run.doubts(figure).isEmpty() ? "" : CAUTION)
+        + (run.against(figure).isEmpty() ? "" : UNCITABLE);
   }
 
   private String sample(List<Reading> row) {
@@ -138,9 +175,13 @@ public final class Summary {
     for (Reading one : row) {
       if (column.contains(one.design())) {
         return new Table.Cell(
-            one.text().text() + (run.doubts(one.figure()).isEmpty() ? "" : "*"),
+            one.text().text() + signs(one.figure()),
             one.figures().stream().map(CitedFigure::id).toList(),
-            Figures.hasInterval(one.figure()) ? one.figure().shortInterval() : "");
+            ConditionsText.join(
+                one.metric().kind == Metric.Kind.BASELINE && !run.rule(one.design()).isEmpty()
+                    ? "waiting for " + run.rule(one.design())
+                    : "",
+                Figures.hasInterval(one.figure()) ? one.figure().shortInterval() : ""));
       }
     }
     Reading other = row.get(0);
@@ -154,9 +195,23 @@ public final class Summary {
             .orElse("-"));
   }
 
-  /** The fixed caveats of the metrics in the table. */
+  /** What the table's rows mean, where their names alone would mislead. */
+  public String definitions() {
+    return new Definitions(this).text();
+  }
+
+  /** The fixed caveats of the metrics in the table that no chart states. */
   public String caveats() {
-    return caveats(shown);
+    return caveats(shown.stream().filter(one -> one.metric().topics.isEmpty()).toList());
+  }
+
+  boolean shows(Metric.Kind... kinds) {
+    return shown.stream().anyMatch(one -> List.of(kinds).contains(one.metric().kind));
+  }
+
+  boolean shows(Topic... topics) {
+    return shown.stream()
+        .anyMatch(one -> Stream.of(topics).anyMatch(one.metric().topics::contains));
   }
 
   static String caveats(List<Reading> readings) {

@@ -35,6 +35,12 @@ public final class Meanings {
     return problems;
   }
 
+  /** Whether a figure belongs to loads that made their run a preview. */
+  public boolean isInPreview(CitedFigure figure) {
+    return problems.stream()
+        .anyMatch(one -> Problem.onlyPreview(List.of(one)) && one.concerns(basis(figure)));
+  }
+
   /** What limits a figure besides its own marks, in short phrases. */
   public List<String> caveats(CitedFigure figure) {
     return caveats(figure, problem -> true);

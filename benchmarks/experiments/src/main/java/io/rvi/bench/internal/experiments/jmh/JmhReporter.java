@@ -10,6 +10,7 @@ import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.result.FigureId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -84,7 +85,11 @@ final class JmhReporter implements ExperimentReport {
 
   @Override
   public List<Section> tables(RunData run) {
-    List<Block> notes = JmhResults.of(run).notes(JmhPlan.of(run).changedParameters());
+    JmhPlan asked = JmhPlan.of(run);
+    List<Block> notes = new ArrayList<>(JmhResults.of(run).notes(asked.changedParameters()));
+    if (!asked.conditions().isEmpty()) {
+      notes.add(new Block.Paragraph("JMH ran with " + String.join(", ", asked.conditions()) + "."));
+    }
     return notes.isEmpty() ? List.of() : List.of(new Section(Score.JMH, TITLE, notes));
   }
 

@@ -5,7 +5,9 @@ import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
 import java.util.ArrayList;
@@ -178,14 +180,21 @@ public final class JmhResults {
    * @param isSound see {@link Summary#warnings}
    */
   public List<Block> summary(List<String> changed, boolean isSound) {
+    Set<CitedFigure> smallSamples =
+        scores().stream()
+            .filter(one -> !CitingRule.isEnough(one.figure().forks(), one.entry().forks()))
+            .map(Score::cited)
+            .collect(Collectors.toSet());
     Summary summary =
         Summary.of(
                 planned.stream().flatMap(one -> one.cells().stream()).toList(),
                 new FigureIndex(scores().stream().map(Score::cited).toList())
-                    .withVariants(variantsInWords()))
+                    .withVariants(variantsInWords()),
+                smallSamples::contains)
             .ofEverySize();
     List<Block> blocks = new ArrayList<>(summary.table());
     blocks.addAll(notes(changed));
+    blocks.add(new Block.Paragraph(summary.definitions()));
     blocks.add(new Block.Items(summary.warnings(isSound)));
     return blocks;
   }
@@ -214,7 +223,7 @@ public final class JmhResults {
       if (entry.combination().params().containsKey("seconds")
           && entry.combination().params().containsKey("ratePerSecond")
           && entry.scores().stream().noneMatch(score -> score.main().equals(MainFigure.P99))) {
-        notes.add("There were too few operations for a p99; raise -p seconds.");
+        notes.add("There were too few operations for a p99.");
       }
     }
     return notes.stream().<Block>map(Block.Paragraph::new).toList();

@@ -90,10 +90,10 @@ final class JmhResultsTest {
 
     assertThat(table(load, figures))
         .contains(
-            "OpenLoopLatency: median latency|1 ms",
-            "OpenLoopLatency: p50 time to a consumer|3 ms*",
+            "OpenLoopLatency: median latency|1 ms†",
+            "OpenLoopLatency: p50 time to a consumer|3 ms*†",
             "OpenLoopLatency: 250 appends/s, 2 consumers, measured for 1 s, linger=1ms.",
-            "There were too few operations for a p99; raise -p seconds.");
+            "There were too few operations for a p99.");
   }
 
   @Test

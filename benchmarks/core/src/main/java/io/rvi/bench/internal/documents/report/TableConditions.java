@@ -1,0 +1,305 @@
+package io.rvi.bench.internal.documents.report;
+
+import io.rvi.api.Flush;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.ParityRow;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.SettingPhrases;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.documents.report.Metric.Kind;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.stored.meaning.Basis;
+import io.rvi.bench.internal.stored.meaning.Implementations;
+import io.rvi.bench.lab.Topology;
+import io.rvi.spi.ParityItem;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a table's figures were measured under: the machine, the settings and the backends. */
+record TableConditions(ReportData data, Summary summary) {
+  /** What applied to all backends, and then each backend's own settings. */
+  String settings() {
+    ConditionsText text = new ConditionsText(data);
+    SettingPhrases phrases = new SettingPhrases(data.conditions(), data.backends());
+    String shared =
+        ConditionsText.join(
+            text.ofRun(),
+            oneJvm(text),
+            text.simulatedCrashes(),
+            isOnOneHost() && summary.shows(Topic.DEPLOYMENT_LATENCY) ? "simulated zones" : "",
+            text.detection() + (summary.shows(Topic.DETECTION) ? " except where stated" : ""),
+            failureLoad(),
+            hasLoads() && !text.workload().isEmpty() ? "load with " + text.workload() : "",
+            String.join(", ", phrases.shared()),
+            data.differences());
+    Stream<String> own =
+        data.backends().stream()
+            .filter(name -> !hasJmhSettings() && !phrases.of(name).isEmpty())
+            .map(name -> "Set for " + name + ": " + String.join(", ", phrases.of(name)) + ".");
+    return sentences(Stream.concat(Stream.of("Conditions: " + shared + "."), own));
+  }
+
+  /** The notes of a JMH table list these for each benchmark, because a command can vary them. */
+  private boolean hasJmhSettings() {
+    return data.conditions().value("jmh.settings").filter(text -> !text.isEmpty()).isPresent();
+  }
+
+  private String oneJvm(ConditionsText text) {
+    if (data.cells().stream().anyMatch(cell -> cell.topology() == Topology.EMBEDDED)) {
+      return "all nodes in one JVM";
+    }
+    return text.oneJvm().isEmpty() || !hasLoads() ? "" : "loads with " + text.oneJvm();
+  }
+
+  private boolean hasLoads() {
+    return data.book().all().stream()
+        .anyMatch(
+            one -> one.value() != null && data.meanings().basis(one).has(Basis.Trait.UNDER_LOAD));
+  }
+
+  /** The rows of failures do not name their load, which limits how precise a stall is. */
+  private String failureLoad() {
+    String loads =
+        summary.readings().stream()
+            .filter(one -> !one.metric().namesLoad && !one.figure().id().experiment().equals("jmh"))
+            .map(one -> data.meanings().basis(one.figure()))
+            .filter(basis -> !basis.has(Basis.Trait.SPEED) && !basis.load().isEmpty())
+            .map(Basis::load)
+            .distinct()
+            .collect(Collectors.joining(" or "));
+    return loads.isEmpty() || data.cells().isEmpty() ? "" : "failures under " + loads;
+  }
+
+  /** What a reader must know before comparing the columns. */
+  String differences() {
+    return sentences(
+        Stream.of(
+            machine(), minInSync(), windows(), backgroundFsync(), products(), services(), zones()));
+  }
+
+  private boolean isOnOneHost() {
+    return data.conditions().value("placement").isEmpty();
+  }
+
+  private String machine() {
+    List<Design> loaded =
+        summary.readings().stream()
+            .filter(one -> one.metric().kind == Kind.LATENCY)
+            .map(Reading::design)
+            .toList();
+    boolean isSimulated = !new ConditionsText(data).simulatedDisk().isEmpty();
+    return sentences(
+        Stream.of(
+            isOnOneHost() && Design.varies(loaded, Design::replicas)
+                ? "More replicas are slower partly from sharing CPUs."
+                : "",
+            isSimulated && loaded.stream().anyMatch(one -> one.flush() != Flush.NONE)
+                ? "Latencies with fsync, above all the p99, follow from the delays chosen for the simulated disk."
+                : ""));
+  }
+
+  private String backgroundFsync() {
+    return row(ParityItem.UNAWAITED_FSYNC)
+        .filter(row -> !row.isEqual())
+        .map(row -> "Where no acknowledgement waits for it, fsync is " + row.withExceptions() + ".")
+        .orElse("");
+  }
+
+  private String minInSync() {
+    List<Design> designs =
+        summary.readings().stream().map(Reading::design).filter(Design::waitsForAll).toList();
+    Map<String, String> byBackend = new TreeMap<>();
+    for (List<Design> own : Groups.by(designs, Design::backend)) {
+      byBackend.put(
+          own.get(0).backend(),
+          own.stream()
+              .map(Design::minInSync)
+              .distinct()
+              .sorted()
+              .map(String::valueOf)
+              .collect(Collectors.joining(" or ")));
+    }
+    boolean hasLoneCopies =
+        summary.shows(Topic.TOLERANCE) && designs.stream().anyMatch(one -> one.minInSync() == 1);
+    return sentences(
+        Stream.of(
+            Set.copyOf(byBackend.values()).size() > 1
+                ? byBackend.entrySet().stream()
+                    .map(one -> one.getKey() + " " + one.getValue())
+                    .collect(Collectors.joining(", ", "Min ISR differs: ", "."))
+                : "",
+            hasLoneCopies
+                ? "At min ISR 1, the last replica accepts writes that have no other copy."
+                : ""));
+  }
+
+  private boolean canQueue() {
+    return summary.shows(Kind.QUEUED_LATENCY)
+        || (summary.shows(Kind.LATENCY) && !new ConditionsText(data).linkDelay().isEmpty());
+  }
+
+  /** The limits on messages in flight, which decide a latency once requests wait for each other. */
+  private String windows() {
+    boolean isPipelined =
+        stated(ParityItem.IN_FLIGHT, "kafka").filter(limit -> !limit.equals("1")).isPresent();
+    return sentences(
+        Stream.of(
+            row(ParityItem.REPLICATION_WINDOW)
+                .filter(row -> !row.isEqual())
+                .filter(row -> canQueue() || summary.shows(Topic.THROUGHPUT_BY_REPLICAS))
+                .map(
+                    row ->
+                        "The replication window, a setting that limits the messages in flight per follower, differs: "
+                            + row.values()
+                            + ".")
+                .orElse(""),
+            canQueue() && isPipelined
+                ? "A Kafka broker handles a producer's requests one at a time, so over slow links or at high rates, Kafka's latency includes that queue."
+                : ""));
+  }
+
+  /** What rvi changes in other people's products, even if the user sets nothing. */
+  private String products() {
+    List<String> products = having(Cell.Trait.EXTERNAL).toList();
+    boolean showsLatency = summary.shows(Kind.LATENCY, Kind.QUEUED_LATENCY);
+    boolean showsStalls =
+        summary.shows(Kind.STALL)
+            || summary.shows(Topic.DEPLOYMENT_ZONE_LOSS, Topic.DEPLOYMENT_NODE_KILL);
+    boolean hasPlainRatis =
+        data.backends().containsAll(List.of("raft", "ratis"))
+            && !hasJmhSettings()
+            && new SettingPhrases(data.conditions(), data.backends()).of("ratis").isEmpty();
+    String unmatched =
+        data.parity().stream()
+            .filter(row -> row.isProductsLimit() && decides(row))
+            .map(row -> row.key() + " " + row.withExceptions())
+            .collect(Collectors.joining(", "));
+    return sentences(
+        Stream.of(
+            showsLatency && products.contains("kafka")
+                ? "Kafka ran with "
+                    + ConditionsText.join(
+                        stated(ParityItem.LINGER, "kafka").map(time -> "linger " + time).orElse(""),
+                        stated(ParityItem.IN_FLIGHT, "kafka")
+                            .map(limit -> "requests in flight limited to " + limit)
+                            .orElse(""),
+                        stated("collector", "kafka")
+                            .orElse("")
+                            .replace("-XX:+UseSerialGC", "the serial garbage collector"))
+                    + "."
+                : "",
+            hasPlainRatis ? "ratis has mostly default settings, whereas raft has tuned ones." : "",
+            showsStalls
+                ? about(
+                    products.stream().filter(name -> !data.has(name, Cell.Trait.FIXED_DETECTION)),
+                    "Unless the conditions list them, the timeouts and backoffs of %s are rvi's, not the product's defaults.")
+                : "",
+            unmatched.isEmpty()
+                ? ""
+                : "Not every product can match the settings " + unmatched + ".",
+            about(
+                having(Cell.Trait.KEY_VALUE_STORE),
+                "These key-value stores were used as a log: %s."),
+            about(
+                having(Cell.Trait.NOTICES_KILLS),
+                "A kill closes connections, which %s can notice without a timer."),
+            about(
+                having(Cell.Trait.FIXED_DETECTION),
+                "The detection time of %s is fixed, so its stalls are not comparable.")));
+  }
+
+  /**
+   * Whether a difference can decide a figure and is stated nowhere else. No table stalls a disk,
+   * and where leaders are matters only with several partitions.
+   */
+  private boolean decides(ParityRow row) {
+    Set<ParityItem> others =
+        EnumSet.of(ParityItem.FLUSH, ParityItem.FAILURE_DETECTION, ParityItem.STALL_MAX);
+    if (new ConditionsText(data).workload().isEmpty()) {
+      others.addAll(List.of(ParityItem.LEADER_PLACEMENT, ParityItem.LEADER_BALANCE));
+    }
+    return Stream.of(ParityItem.values())
+        .anyMatch(item -> item.key().equals(row.key()) && !others.contains(item));
+  }
+
+  private String services() {
+    boolean hasFailures =
+        summary.readings().isEmpty()
+            || summary.readings().stream()
+                .anyMatch(one -> !data.meanings().basis(one.figure()).has(Basis.Trait.SPEED));
+    return data.services().isEmpty()
+        ? ""
+        : "Replica counts exclude "
+            + data.services()
+            + (hasFailures ? ", which stayed up unless stated otherwise." : ".");
+  }
+
+  private String zones() {
+    if (!summary.shows(Topic.DEPLOYMENT_ZONE_LOSS)) {
+      return "";
+    }
+    boolean lostOneNode =
+        data.cells().stream().anyMatch(cell -> !data.rules().losesWholeZone(cell.replicas()));
+    return "A zone loss pauses rvi's own ZooKeeper server in that zone, but no controller or external ZooKeeper."
+        + (data.rules().separatesDeploymentFailures()
+                && data.cells().stream().noneMatch(cell -> cell.topology() == Topology.EMBEDDED)
+            ? " Failures hit nodes that ran without the optimizing compiler."
+            : "")
+        + (lostOneNode
+            ? " Each node had a zone of its own, so a zone loss took only one replica."
+            : "");
+  }
+
+  /** What each backend is, such as {@code raft is Ratis 3.3.0, modified by rvi, on gRPC}. */
+  String implementations() {
+    if (row(ParityItem.IMPLEMENTATION).isEmpty()) {
+      // The first bundles state only the transport.
+      return row(ParityItem.TRANSPORT).map(row -> "Transports: " + row.values() + ".").orElse("");
+    }
+    return sentences(
+        data.parity().stream()
+            .flatMap(row -> row.implementations().entrySet().stream())
+            .map(
+                one ->
+                    one.getKey()
+                        + " is "
+                        + Implementations.name(one.getKey(), one.getValue())
+                        + "."));
+  }
+
+  private Optional<ParityRow> row(ParityItem item) {
+    return data.parity().stream().filter(row -> row.key().equals(item.key())).findFirst();
+  }
+
+  private Optional<String> stated(ParityItem item, String backend) {
+    return stated(item.key(), backend);
+  }
+
+  private Optional<String> stated(String key, String backend) {
+    return data.parity().stream()
+        .filter(row -> row.key().equals(key))
+        .flatMap(row -> Stream.ofNullable(row.byBackend().get(backend)))
+        .findFirst();
+  }
+
+  private Stream<String> having(Cell.Trait trait) {
+    return data.backends().stream().filter(name -> data.has(name, trait));
+  }
+
+  private static String about(Stream<String> backends, String sentence) {
+    String names = Sentence.names(backends);
+    return names.isEmpty() ? "" : sentence.replace("%s", names);
+  }
+
+  /** Those that are not empty, as one paragraph. */
+  static String sentences(Stream<String> all) {
+    return all.filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+  }
+}

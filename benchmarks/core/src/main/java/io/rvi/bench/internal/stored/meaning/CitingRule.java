@@ -1,0 +1,56 @@
+package io.rvi.bench.internal.stored.meaning;
+
+import io.rvi.bench.experiment.DurabilityEvent;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.result.CitedFigure;
+import java.util.Set;
+
+/**
+ * Which figures may be cited, in runs and under JMH alike. A count needs only one trial. A time
+ * needs five measurements, on at least two clusters.
+ */
+public final class CitingRule {
+  /** The fewest repetitions, forks or trials behind a citable time. */
+  public static final int MEASUREMENTS_MIN = 5;
+
+  /** Trials on one cluster share its luck, such as where its leader and its threads landed. */
+  private static final int CLUSTERS_MIN = 2;
+
+  /** The units of times, and of the rates and ratios that follow from them. */
+  private static final Set<String> TIMES = Set.of("ns", "us", "ms", "s", "records/s", "ops/s", "x");
+
+  private CitingRule() {}
+
+  /** Whether a sample is large enough to cite a time, and to give it an interval. */
+  public static boolean isEnough(long measurements, long clusters) {
+    return measurements >= MEASUREMENTS_MIN && clusters >= CLUSTERS_MIN;
+  }
+
+  /** Whether a figure is a time, a rate or a ratio of those, as opposed to a count. */
+  public static boolean isTime(CitedFigure figure) {
+    return figure.value() != null && TIMES.contains(figure.unit());
+  }
+
+  /**
+   * Whether a figure is a time with too small a sample. The rule leaves out existing clusters, of
+   * which there is only one each.
+   */
+  public static boolean isPreview(CitedFigure figure, Basis basis) {
+    Sample sample = basis.sample();
+    if (sample == null || !isTime(figure) || figure.id().experiment().equals("attach")) {
+      return false;
+    }
+    // A baseline has no cluster, but each of its repetitions starts afresh.
+    return !isEnough(sample.size(), sample.clusters() == 0 ? sample.size() : sample.clusters());
+  }
+
+  /**
+   * Whether a figure comes from a method that later runs replaced. Until rules version 14, a
+   * follower's power loss raced with the leader's crash, so chance decided what was lost.
+   */
+  public static boolean isSuperseded(CitedFigure figure, Rules rules) {
+    return !rules.ordersFailures()
+        && figure.id().experiment().equals("durability")
+        && figure.id().metric().startsWith(DurabilityEvent.ACKER_WITH_LAGGARDS.label() + ".");
+  }
+}

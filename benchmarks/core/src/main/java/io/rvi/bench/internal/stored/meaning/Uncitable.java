@@ -1,0 +1,31 @@
+package io.rvi.bench.internal.stored.meaning;
+
+/** Why a figure must not be cited, the gravest reason first. */
+public enum Uncitable {
+  INVALID_RUN("invalid run", "the run is invalid"),
+  SUPERSEDED(
+      "superseded by the run power-loss",
+      "superseded by the published run power-loss, because chance decided the order of these failures"),
+  PREVIEW("preview", "a preview, with fewer than five measurements or only one cluster"),
+  ONE_JVM("ONE JVM", "all nodes shared one JVM with the client (ONE JVM)"),
+  COLD_JVMS("cold JVMs", "measured on cold JVMs"),
+  UNVERIFIED_WARM_UP("unverified warm-up", "measured after an unverified warm-up");
+
+  private final String label;
+  private final String explanation;
+
+  Uncitable(String label, String explanation) {
+    this.label = label;
+    this.explanation = explanation;
+  }
+
+  /** A short phrase for a citation or a chart. */
+  public String label() {
+    return label;
+  }
+
+  /** A phrase for a footnote. */
+  public String explanation() {
+    return explanation;
+  }
+}

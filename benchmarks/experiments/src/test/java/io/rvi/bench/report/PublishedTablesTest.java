@@ -1,0 +1,106 @@
+package io.rvi.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.documents.report.FirstScreen;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.FigureBasis;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a reader of a pasted table must be told, so as not to draw a conclusion that is wrong. */
+final class PublishedTablesTest {
+  private static final String DESIGNS = "20261230T062655Z-fd431d2f";
+  private static final String RATIS = "20261230T113431Z-e9a96d9b";
+  private static final String RATIS_SETTINGS = "20270101T004551Z-385bd3f5";
+  private static final String NETWORK = "20261230T092018Z-1ff1ca29";
+  private static final String JMH_LATENCY = "20261230T135718Z-61dee558";
+  private static final String JMH_FAILURES = "20261230T135159Z-61d5a8ac";
+  private static final String POWER_LOSS = "20261231T231118Z-aedca3a7";
+  private static final String RESTARTS = "20261231T232713Z-2d34be9a";
+
+  @Test
+  void shouldTellTheTwoRunsOfRatisApart() throws IOException {
+    assertThat(quotation(RATIS))
+        .contains("ratis has mostly default settings")
+        .doesNotContain("Set for");
+    assertThat(quotation(RATIS_SETTINGS))
+        .contains(
+            "Set for ratis: raft.server.log.log-metadata.enabled=false",
+            "retrycache.expirytime=5s.")
+        .contains("waiting for all, relative to a majority | 1.00 x")
+        .doesNotContain("default settings");
+  }
+
+  @Test
+  void shouldShowTheProtocolAloneAndTheTransportEverywhere() throws IOException {
+    FirstScreen first =
+        new FirstScreen(List.of(), StoredReport.summary(SharedRuns.committed(JMH_LATENCY)));
+
+    assertThat(first.quotation(""))
+        .containsPattern("0.410 ms \\(waiting for all, [^|]*\\| 0.361 ms \\(waiting for a majority")
+        .contains("modified by rvi, on gRPC")
+        .doesNotContain("†");
+    assertThat(String.join(" ", TextRenderer.render(first.terminal(), 80)).replaceAll(" +", " "))
+        .contains("Protocol alone", "0.410 ms 0.361 ms", "on gRPC")
+        .contains("waits for all beside isr and for a majority beside raft");
+  }
+
+  @Test
+  void shouldNameTheSettingsThatDecideALatencyOverLongLinks() throws IOException {
+    assertThat(quotation(NETWORK))
+        .contains("isr 1, kafka not stated, raft 8", "requests in flight limited to 5")
+        .contains(
+            "Kafka's latency includes that queue", "25.6 ms (waiting for all", "chosen jitter");
+  }
+
+  @Test
+  void shouldMarkOnlyThePowerLossesThatALaterRunSuperseded() throws IOException {
+    assertThat(quotation(DESIGNS).lines().filter(line -> line.contains("†")))
+        .satisfiesExactly(
+            row -> assertThat(row).contains("Records lost when", "3425 of 10638†"),
+            footnote ->
+                assertThat(footnote).contains("superseded by the published run power-loss"));
+    assertThat(caveats(DESIGNS, "durability/kafka-n3-m2-none-1024/acker-with-laggards.lost"))
+        .contains("superseded by the run power-loss (do not cite)");
+    assertThat(quotation(POWER_LOSS)).contains("simulated write-back every 2s").doesNotContain("†");
+  }
+
+  @Test
+  void shouldApplyOneRuleToTheStallsOfRunsAndOfJmh() throws IOException {
+    assertThat(quotation(JMH_FAILURES))
+        .contains(
+            "| Crashes survived | 1 | 0 | 0 |", "| 736 ms† | 733 ms† | 2 trials on 2 clusters")
+        .contains("No gap without a failure was measured");
+    assertThat(caveats(JMH_FAILURES, "jmh/raft-n3-none-1024/FailuresTolerated.outage"))
+        .containsExactly("preview (do not cite)");
+    assertThat(quotation(RESTARTS))
+        .contains("579 ms†", "475 ms (360 to 593)", "| Longest gap without a failure | 14.2 ms (");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 2, true", "4, 4, false", "30, 1, false"})
+  void shouldNeedFiveMeasurementsOnTwoClusters(int measurements, int clusters, boolean isEnough) {
+    assertThat(CitingRule.isEnough(measurements, clusters)).isEqualTo(isEnough);
+  }
+
+  private static String quotation(String id) throws IOException {
+    return new FirstScreen(List.of(), StoredReport.summary(SharedRuns.committed(id))).quotation("");
+  }
+
+  private static List<String> caveats(String id, String figure) throws IOException {
+    Bundle bundle = SharedRuns.committed(id);
+    return new FigureBasis(bundle)
+        .caveats(
+            bundle.figures().stream()
+                .filter(one -> one.id().toString().equals(figure))
+                .findAny()
+                .orElseThrow());
+  }
+}

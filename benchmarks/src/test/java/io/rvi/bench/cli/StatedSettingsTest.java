@@ -1,0 +1,202 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rvi.bench.config.Assignment;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.Origin;
+import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.config.RunKeys;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.ReportData;
+import io.rvi.bench.internal.documents.report.FirstScreen;
+import io.rvi.bench.internal.engine.ConfigJson;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.lab.Lab;
+import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.testing.Checkout;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** No key of a run can change a figure without the table saying so. */
+final class StatedSettingsTest {
+  /** A published run with latencies and stalls, whose settings these tests replace. */
+  private static final String DESIGNS = "20261230T062655Z-fd431d2f";
+
+  private static final List<String> EVERYTHING =
+      List.of(
+          "preset=standard",
+          "replicas=3,5",
+          "backend=isr,raft,ratis",
+          "experiment=latency,tolerance,outage,slow,rate,durability,detection,deployment,distance");
+
+  /** Keys that only add or remove rows, columns or trials, each with a value that does so. */
+  private static final List<String> SELECTING =
+      List.of(
+          "backend=isr,raft",
+          "replicas=3",
+          "flush=none",
+          "flushReplicas=3",
+          "experiment=latency,tolerance",
+          "repetitions=3",
+          "latencyReplicas=3",
+          "latencyRepetitions=6",
+          "highRatePerSecond=900",
+          "crashes=false",
+          "minInSync=2",
+          "colocatedReplicas=none",
+          "outageTrials=7",
+          "outageTrialsElsewhere=7",
+          "outageReplicas=5",
+          "outageFlush=every",
+          "outageEvents=leader-kill",
+          "outageEventsElsewhere=leader-kill",
+          "outageMinorEvents=leader-stop",
+          "slowDelays=7ms",
+          "slowPause=70ms",
+          "slowReplicas=5",
+          "slowMatchedWindows=true",
+          "rateReplicas=5",
+          "durabilityTrials=7",
+          "durabilityReplicas=5",
+          "durabilityFlush=none",
+          "durabilityEvents=leader",
+          "detectionTimes=700ms",
+          "detectionPauses=7",
+          "detectionKills=7",
+          "deployments=raft/group",
+          "deploymentTrials=7",
+          "roundTrips=7ms",
+          "distanceFollower=7ms",
+          "distanceMatchedWindows=true",
+          "jmh=true");
+
+  /**
+   * Tables take these from the trials and cells, which {@link #shouldStateTheLoadAsMeasured} shows.
+   */
+  private static final Set<String> AS_MEASURED =
+      Set.of("recordBytes", "ratePerSecond", "outageRatePerSecond", "isr.min.insync.replicas");
+
+  /** These act only through other keys, or permit what those do. */
+  private static final Set<String> INDIRECT = Set.of("preset", "allow");
+
+  @Test
+  void shouldStateEveryKeyThatCanAffectAFigure() throws IOException {
+    ReportData run = StoredReport.summary(Bundle.open(Checkout.RESULTS.resolve(DESIGNS)));
+    RunConfig config = read(List.of());
+    String before = table(run, config, config.assignments());
+    List<String> selecting = SELECTING.stream().map(text -> text.split("=", 2)[0]).toList();
+    List<String> silent = new ArrayList<>();
+
+    for (Assignment key : config.assignments()) {
+      List<Assignment> changed = new ArrayList<>(config.assignments());
+      changed.set(changed.indexOf(key), changed(key));
+      if (table(run, config, changed).equals(before)) {
+        silent.add(key.key());
+      }
+    }
+
+    // A path says where the machine and its disk are, which the conditions describe instead.
+    assertThat(silent)
+        .filteredOn(key -> !RunKeys.isPath(key) && !key.equals("topology"))
+        .filteredOn(key -> !AS_MEASURED.contains(key) && !INDIRECT.contains(key))
+        .isSubsetOf(selecting);
+    assertThat(config.assignments().size() - silent.size()).isGreaterThan(80);
+  }
+
+  @Test
+  void shouldLeaveOutOnlyKeysThatChangeNoLoadAndNoNode() {
+    RunConfig usual = read(List.of());
+    Plan plan = PlanDraft.plan(usual).plan();
+
+    for (String text : SELECTING) {
+      RunConfig config = read(List.of(text));
+      Plan other = PlanDraft.plan(config).plan();
+
+      assertThat(other.shape()).as(text).isEqualTo(plan.shape());
+      assertThat(config.heapBytes()).as(text).isEqualTo(usual.heapBytes());
+      for (String backend : config.grid().backends()) {
+        assertThat(config.settingsOf(backend).given())
+            .as(text)
+            .isEqualTo(usual.settingsOf(backend).given());
+      }
+    }
+  }
+
+  @Test
+  void shouldStateTheLoadAsMeasured() throws IOException {
+    ReportData run = StoredReport.summary(Bundle.open(Checkout.RESULTS.resolve(DESIGNS)));
+    RunConfig embedded =
+        read(List.of("topology=embedded", "backend=isr,raft", "experiment=latency"));
+
+    assertThat(new FirstScreen(List.of(), run).quotation(""))
+        .contains(
+            "1024 B records",
+            "Median latency (100 appends/s)",
+            "failures under 100 appends/s",
+            "isr, min ISR 2")
+        .doesNotContain("one JVM");
+    assertThat(table(run, embedded, embedded.assignments())).contains("all nodes in one JVM");
+  }
+
+  private static Assignment changed(Assignment key) {
+    String value =
+        switch (key.text()) {
+          case "true" -> "false";
+          case "false" -> "true";
+          case "0" -> "1";
+          default -> key.text().matches("\\d+m?s") ? "17ms" : "17";
+        };
+    return new Assignment(key.key(), value, new Origin(Origin.Kind.FILE, "mine.yaml"), "");
+  }
+
+  private static RunConfig read(List<String> more) {
+    List<String> keys = Stream.concat(EVERYTHING.stream(), more.stream()).toList();
+    return new RunConfigReader(Lab.backends()).read(new ConfigSources(null, Map.of(), keys));
+  }
+
+  /** What {@code cite} would print if the run had stored these settings. */
+  private static String table(ReportData run, RunConfig config, List<Assignment> settings) {
+    Conditions conditions =
+        Conditions.of(run.conditions().standing(), ConfigJson.writePublic(settings), "{}");
+    List<Cell> cells =
+        run.cells().stream()
+            .map(
+                cell ->
+                    new Cell(
+                        cell.backend(),
+                        cell.replicas(),
+                        cell.flush(),
+                        cell.recordBytes(),
+                        config.topology(),
+                        cell.settings(),
+                        cell.crashes(),
+                        cell.declaration()))
+            .toList();
+    ReportData data =
+        new ReportData(
+            run.table(),
+            run.book(),
+            run.meanings(),
+            run.qualifiers(),
+            "",
+            conditions,
+            List.of(),
+            List.of(),
+            List.of(),
+            run.rules(),
+            run.declarations(),
+            cells,
+            List.of());
+    return new FirstScreen(List.of(), data).quotation("");
+  }
+}
