@@ -46,6 +46,7 @@ import org.openjdk.jmh.annotations.Warmup;
  *       was broken or could not be checked
  *   <li>{@code outage} and {@code followerOutage}: how long writes stall after a leader crash and
  *       after a follower crash, respectively
+ *   <li>{@code healthyGap}: the longest gap between acknowledgements before the first crash
  * </ul>
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar FailuresTolerated -p

@@ -139,7 +139,7 @@ final class JmhBundleTest {
                 + first.read("config/jmh.json")
                 + first.read("config/command.txt"))
         .doesNotContain(temp.toString());
-    assertThat(first.reasons()).contains("PREVIEW, fewer than 3 forks");
+    assertThat(first.reasons()).contains("PREVIEW, fewer than 5 forks");
   }
 
   @Test

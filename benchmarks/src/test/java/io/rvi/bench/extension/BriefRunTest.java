@@ -102,6 +102,8 @@ final class BriefRunTest {
         .allSatisfy(crash -> assertThat(crash.audit().atRisk()).isPositive())
         .allSatisfy(
             crash -> assertThat(crash.follower() != null).isEqualTo(crash.writesResume() > 0))
+        .allSatisfy(
+            crash -> assertThat(crash.healthyGapNs() != null).isEqualTo(crash.writesResume() > 0))
         .extracting(crash -> crash.kills().size())
         .containsExactlyInAnyOrder(1, 1, 2, 2, 3, 3, 5, 5);
     assertMedianOfThreeStalls(bundle);
@@ -117,6 +119,10 @@ final class BriefRunTest {
         .containsOnlyOnce("Median latency (")
         .containsPattern("Next, for disk losses.* run --preset quick .*-P backend=boastful,memory");
     String key = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
+    assertThat(rvi.run(0, "cite " + key))
+        .containsPattern("\\| Longest gap without a failure \\| 3 \\| [\\d.]+ ms\\S*† \\|")
+        .contains(
+            "| Protocol alone", "crashes simulated by nodes halted in one JVM", "† Not citable");
     assertThat(rvi.run(0, "cite " + key + "#outage/" + CELL + "/leader-kill"))
         .contains("nodes halted in one JVM", "preset brief")
         .doesNotContain("by other figures");

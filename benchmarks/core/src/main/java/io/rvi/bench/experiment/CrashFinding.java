@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param earlier trials that were undecided or contradicted theory, each on a cluster of its own,
  *     which this one repeats; null if there were none
  * @param leaders leaders that were killed and restored before the other kills; null if none were
+ * @param healthyGapNs the longest gap between acknowledgements before the first kill; null if the
+ *     trial timed no stall, and before rules 16
  */
 public record CrashFinding(
     List<Kill> kills,
@@ -39,12 +41,45 @@ public record CrashFinding(
     @Nullable Double ratePerSecond,
     @Nullable String undecided,
     @Nullable List<CrashFinding> earlier,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Kill> leaders) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Kill> leaders,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long healthyGapNs) {
   public CrashFinding {
     kills = List.copyOf(kills);
     crowds = crowds == null ? null : List.copyOf(crowds);
     earlier = earlier == null ? null : List.copyOf(earlier);
     leaders = leaders == null || leaders.isEmpty() ? null : List.copyOf(leaders);
+  }
+
+  /** A trial that did not time the gap without a fault. */
+  public CrashFinding(
+      List<Kill> kills,
+      AckAudit audit,
+      OutcomeCounts counts,
+      long restartedAfterMs,
+      @Nullable CrashVariant variant,
+      @Nullable Long seed,
+      @Nullable List<Crowd> crowds,
+      @Nullable Refusal refusal,
+      @Nullable Kill follower,
+      @Nullable Double ratePerSecond,
+      @Nullable String undecided,
+      @Nullable List<CrashFinding> earlier,
+      @Nullable List<Kill> leaders) {
+    this(
+        kills,
+        audit,
+        counts,
+        restartedAfterMs,
+        variant,
+        seed,
+        crowds,
+        refusal,
+        follower,
+        ratePerSecond,
+        undecided,
+        earlier,
+        leaders,
+        null);
   }
 
   /** A trial that restored no leader. */

@@ -49,7 +49,7 @@ public record Plan(
    * The rules of new runs; docs/reference/compatibility.md lists what each version changed. A
    * bundle is always derived under the rules it was recorded with.
    */
-  public static final int RULES = 15;
+  public static final int RULES = 16;
 
   /** One trial of an experiment that has no {@link Step} type of its own. */
   public record Extra(String experiment, Cell cell, int fork) {}

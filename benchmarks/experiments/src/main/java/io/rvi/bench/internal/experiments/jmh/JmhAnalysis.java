@@ -10,6 +10,7 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.internal.stored.plan.Predictions;
@@ -128,9 +129,9 @@ public final class JmhAnalysis implements ExperimentAnalysis {
         score.main().equals(MainFigure.LOST) && Figures.value(score.cited()) > 0,
         Severity.UNSAFE,
         new Warning(Mark.PROMISE_BROKEN));
-    if (kind.isUnderLoad() && score.entry().forks() < JmhEntry.FORKS_FOR_INTERVAL) {
+    if (kind.isUnderLoad() && score.entry().forks() < CitingRule.MEASUREMENTS_MIN) {
       String text =
-          DecisionTable.PREVIEW + ", fewer than " + JmhEntry.FORKS_FOR_INTERVAL + " forks";
+          DecisionTable.PREVIEW + ", fewer than " + CitingRule.MEASUREMENTS_MIN + " forks";
       verdict.add(new Problem(Severity.DEGRADED, Problem.Scope.LOADS, null, text, text));
     }
   }

@@ -18,6 +18,7 @@ import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.internal.figures.PairedRatio;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
@@ -148,6 +149,7 @@ public final class TrialScores {
     addRecords("atRisk", audits, AckAudit::atRisk);
     addStall("outage", crash.kills().isEmpty() ? null : crash.kills().get(0));
     addStall("followerOutage", crash.follower());
+    put("healthyGap", Figures.ms(crash.healthyGapNs()), "ms");
   }
 
   private void addAudits(List<AckAudit> audits) {

@@ -57,6 +57,7 @@ public record CrashTrial(
   }
 
   private record Kills(
+      HealthyGap healthy,
       List<RestoredCrash> leaders,
       RestoredCrash follower,
       KillSequence sequence,
@@ -66,12 +67,14 @@ public record CrashTrial(
       throws TrialException, InterruptedException, StartException {
     Kills kills =
         new Kills(
+            new HealthyGap(scene),
             Stream.generate(() -> new RestoredCrash(scene, true)).limit(restoredLeaders).toList(),
             new RestoredCrash(scene, false),
             new KillSequence(scene, variant == CrashVariant.IN_TURN_LEADER_FIRST),
             new SimultaneousKills(scene, variant == CrashVariant.AT_ONCE_WITH_LEADER));
     boolean isWhole = true;
     if (!machines.hostZooKeeper() && RestoredCrash.precedes(variant, cell)) {
+      isWhole = kills.healthy().run();
       for (RestoredCrash leader : kills.leaders()) {
         isWhole = isWhole && leader.run();
       }
@@ -114,7 +117,8 @@ public record CrashTrial(
             shape.ratePerSecond(),
             scene.undecided(),
             null,
-            kills.leaders().stream().flatMap(one -> one.finding(operations).stream()).toList());
+            kills.leaders().stream().flatMap(one -> one.finding(operations).stream()).toList(),
+            kills.healthy().lengthNs(operations));
     return new Result(finding, ended);
   }
 

@@ -70,7 +70,8 @@ final class RepeatedCrashes {
         last.ratePerSecond(),
         undecided(last),
         trials.size() == 1 ? null : trials.subList(0, trials.size() - 1),
-        last.leaders());
+        last.leaders(),
+        last.healthyGapNs());
   }
 
   private @Nullable String undecided(CrashFinding last) {

@@ -7,6 +7,7 @@ import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.DecisionTable.Tolerance;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.figures.CellFilter;
 import io.rvi.bench.internal.figures.CrashCounts;
 import io.rvi.bench.internal.figures.LoadFigures;
@@ -164,21 +165,38 @@ public final class ToleranceFigures {
     return "writes did not resume by themselves";
   }
 
-  /** The median stall after the follower kills of a cell's crash trials; empty without any. */
-  static Optional<DescribedFigure> followerStall(RunData run, Cell cell) {
-    List<Long> stalls =
-        CellFilter.found(run.findings(), cell, CellFinding::crash).stream()
-            .flatMap(trial -> Stream.ofNullable(trial.follower()))
-            .flatMap(kill -> Stream.ofNullable(kill.outageNs()))
-            .toList();
-    return stalls.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            crashes(cell.name(), stalls.size())
-                .statistic(
-                    Figures.cite(
-                        "outage/" + cell.name() + "/follower-kill",
-                        new LoadFigures(run.plan()).median(stalls, ns -> ns / 1e6, "ms")),
-                    "Median of the longest gap in writes after a crash trial's follower kill."));
+  /** The median gaps of a cell's crash trials without a fault and after a follower's kill. */
+  static List<DescribedFigure> gaps(RunData run, Cell cell) {
+    List<CrashFinding> trials = CellFilter.found(run.findings(), cell, CellFinding::crash);
+    return Stream.of(
+            median(
+                run,
+                cell,
+                OutageEvent.NONE,
+                trials.stream().flatMap(trial -> Stream.ofNullable(trial.healthyGapNs())).toList(),
+                "Median of the longest gap in writes before a crash trial's first kill."),
+            median(
+                run,
+                cell,
+                OutageEvent.FOLLOWER_KILL,
+                trials.stream()
+                    .flatMap(trial -> Stream.ofNullable(trial.follower()))
+                    .flatMap(kill -> Stream.ofNullable(kill.outageNs()))
+                    .toList(),
+                "Median of the longest gap in writes after a crash trial's follower kill."))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<DescribedFigure> median(
+      RunData run, Cell cell, OutageEvent event, List<Long> gapsNs, String meaning) {
+    if (gapsNs.isEmpty()) {
+      return Optional.empty();
+    }
+    Figure median = new LoadFigures(run.plan()).median(gapsNs, ns -> ns / 1e6, "ms");
+    return Optional.of(
+        crashes(cell.name(), gapsNs.size())
+            .statistic(
+                Figures.cite("outage/" + cell.name() + "/" + event.label(), median), meaning));
   }
 }

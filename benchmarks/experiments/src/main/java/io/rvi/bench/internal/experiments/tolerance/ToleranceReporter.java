@@ -29,9 +29,7 @@ public final class ToleranceReporter implements ExperimentReport {
     List<DescribedFigure> figures = new ArrayList<>();
     run.table().rows().forEach(row -> figures.addAll(ToleranceFigures.of(row)));
     figures.addAll(ColocatedColumns.figures(run));
-    run.plan()
-        .cells()
-        .forEach(cell -> ToleranceFigures.followerStall(run, cell).ifPresent(figures::add));
+    run.plan().cells().forEach(cell -> figures.addAll(ToleranceFigures.gaps(run, cell)));
     return figures;
   }
 
