@@ -83,9 +83,9 @@ final class BriefRunTest {
         .filteredOn(figure -> figure.value() != null)
         .map(figure -> figure.id().toString())
         .contains(
-            "ratio/memory-n3-none-100/p50.against-boastful",
-            "ratio/memory-n3-none-4096/p50.against-boastful",
-            "ratio/memory-n3-none-4096/p50.against-baseline");
+            "ratio/memory-n3-none-100/p50.against-boastful.within-run",
+            "ratio/memory-n3-none-4096/p50.against-boastful.within-run",
+            "ratio/memory-n3-none-4096/p50.against-baseline.within-run");
     assertThat(output).containsPattern("memory, 100 B +memory, 4096 B");
   }
 
