@@ -97,7 +97,7 @@ final class PlanCommand implements Callable<Integer> {
     if (obstacle.isEmpty()) {
       terminal.print(
           run.plan().differences().isEmpty()
-              ? "Its results can be cited if it ends as VALID."
+              ? "Its results can be cited if it ends as VALID, except times from fewer than five trials."
               : "Its results can be cited only with the differences between the backends' settings.");
       return;
     }
