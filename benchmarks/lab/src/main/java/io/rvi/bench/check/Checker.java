@@ -54,7 +54,8 @@ public final class Checker {
   }
 
   private Verdict check() throws IOException {
-    if (!visit(this::collect)) {
+    boolean isComplete = visit(this::collect);
+    if (!isComplete) {
       remarks.add("the history was cut short: events after its last are missing");
     }
     CommittedRecords placements = new CommittedRecords(appends, violations);
@@ -71,7 +72,7 @@ public final class Checker {
           });
     }
     OrderRules.check(appends, placements, violations);
-    scanRules.conclude();
+    scanRules.conclude(isComplete);
     return verdict(scanRules.unavailable());
   }
 

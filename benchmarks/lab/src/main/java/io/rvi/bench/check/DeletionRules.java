@@ -2,15 +2,20 @@ package io.rvi.bench.check;
 
 import io.rvi.bench.check.HistoryEvent.Deleted;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Decides how much of a deleted prefix retention explains. Every doubt counts in the backend's
  * favour, so a deletion that is rejected here certainly broke the policy.
  */
 final class DeletionRules {
-  /** Nodes judge ages by wall clocks, which may differ between hosts. */
-  private static final long CLOCK_SKEW_MS = 1_000;
+  /** An upper bound on the headers that a backend stores with a record in a batch of its own. */
+  private static final int FRAMING_BYTES = 256;
+
+  /** The first copy of a batch, and one resend without a pause. */
+  private static final int PROMPT_COPIES = 2;
+
+  /** The shortest pause of the Raft client between repeated resends. */
+  private static final long RESEND_PAUSE_NS = 5_000_000;
 
   private final Appends appends;
   private final CommittedRecords placements;
@@ -44,32 +49,39 @@ final class DeletionRules {
       long newest = placements.at(offset);
       if (newest >= 0) {
         long sentNs = appends.sentNs(newest);
-        long ageMs = TimeUnit.NANOSECONDS.toMillis(deleted.seenNs() - sentNs);
-        return (policy.ageMs() > 0 && ageMs + CLOCK_SKEW_MS > policy.ageMs())
-            || mayBeFull(deleted, start, sentNs);
+        return policy.mayDelete(deleted.seenNs() - sentNs, laterBytes(deleted, start, sentNs));
       }
     }
     return start == 0 || !policy.keepsAll();
   }
 
   /**
-   * Counts the records that remain, and every append that was still in flight when the newest
-   * deleted record was sent, because a replica may have stored it afterwards whatever its outcome.
+   * Returns the most space that the rest of the log can have taken. It counts the records that
+   * remain, and every append that was still in flight when the newest deleted record was sent,
+   * because a replica may have stored it afterwards. Both backends report an append as not
+   * committed only if no replica has stored it.
    */
-  private boolean mayBeFull(Deleted deleted, int start, long newestSentNs) {
-    List<Integer> sizes = deleted.recordBytes();
-    long[] records = new long[1];
-    long[] bytes = new long[1];
-    for (AppendOutcome outcome : AppendOutcome.values()) {
+  private double laterBytes(Deleted deleted, int start, long newestSentNs) {
+    double[] bytes = new double[1];
+    for (AppendOutcome outcome : List.of(AppendOutcome.COMMITTED, AppendOutcome.UNKNOWN)) {
       appends.forEach(
           outcome,
           id -> {
-            if (appends.offset(id) >= start || appends.endedNs(id) >= newestSentNs) {
-              records[0]++;
-              bytes[0] += sizes.get(Math.min(Appends.producer(id), sizes.size() - 1));
+            if (appends.sentNs(id) <= deleted.seenNs()
+                && (appends.offset(id) >= start || appends.endedNs(id) >= newestSentNs)) {
+              bytes[0] += storedBytes(deleted, id);
             }
           });
     }
-    return deleted.policy().mayBeFilledBy(records[0], bytes[0]);
+    return bytes[0];
+  }
+
+  /** Raft logs every resend and discards it only when applying it, so a slow append takes more. */
+  private double storedBytes(Deleted deleted, long id) {
+    List<Integer> sizes = deleted.recordBytes();
+    int payload = sizes.get(Math.min(Appends.producer(id), sizes.size() - 1));
+    long inFlightNs = Math.min(appends.endedNs(id), deleted.seenNs()) - appends.sentNs(id);
+    long copies = PROMPT_COPIES + inFlightNs / RESEND_PAUSE_NS;
+    return (double) copies * (payload + FRAMING_BYTES);
   }
 }

@@ -146,7 +146,7 @@ final class EventDecoder {
     int scan = (int) number();
     long startOffset = number();
     long seenNs = time();
-    RetentionPolicy policy = new RetentionPolicy(number(), number());
+    RetentionPolicy policy = new RetentionPolicy(number(), number(), number());
     List<Integer> recordBytes = new ArrayList<>();
     for (int left = length(); left > 0; left--) {
       recordBytes.add((int) number());

@@ -155,6 +155,7 @@ final class EventEncoder {
     time(deleted.seenNs());
     number(deleted.policy().bytes());
     number(deleted.policy().ageMs());
+    number(deleted.policy().ageMsMin());
     number(deleted.recordBytes().size());
     for (int bytes : deleted.recordBytes()) {
       number(bytes);

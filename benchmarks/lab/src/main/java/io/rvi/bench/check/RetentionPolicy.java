@@ -1,38 +1,47 @@
 package io.rvi.bench.check;
 
+import io.rvi.spi.CommonSettings;
 import io.rvi.spi.LogBackend;
+import io.rvi.spi.Setting;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What a replica must keep of each partition. It may delete a record that exceeds either limit.
  *
  * @param bytes the value of {@value #BYTES_KEY}, or 0 for no limit
  * @param ageMs the value of {@value #AGE_KEY}, or 0 for no limit
+ * @param ageMsMin the age up to which a record is exempt from the size limit, because its producer
+ *     may still retry it
  */
-public record RetentionPolicy(long bytes, long ageMs) {
+public record RetentionPolicy(long bytes, long ageMs, long ageMsMin) {
+  /** The policy of a log without limits. */
+  public static final RetentionPolicy KEEP_ALL = new RetentionPolicy(0, 0, 0);
+
   /** The setting that limits the size of a log. */
   public static final String BYTES_KEY = "log.retention.bytes";
 
   /** The setting that limits the age of a log. */
   public static final String AGE_KEY = "log.retention.ms";
 
-  /** An upper bound on the headers that a backend stores with a record in a batch of its own. */
-  private static final int FRAMING_BYTES = 256;
-
-  /** Raft stores a batch again if the client resends it to a new leader. */
-  private static final int COPIES = 2;
+  /** Nodes judge ages by wall clocks, which may differ between hosts. */
+  private static final long CLOCK_SKEW_MS = 1_000;
 
   /** The policy under a backend's settings; empty if the backend has neither key. */
   public static Optional<RetentionPolicy> of(LogBackend backend, Map<String, String> settings) {
     Optional<Long> bytes = value(backend, settings, BYTES_KEY, Number.class).map(Number::longValue);
     Optional<Long> ageMs =
         value(backend, settings, AGE_KEY, Duration.class).map(Duration::toMillis);
-    return bytes.isEmpty() && ageMs.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new RetentionPolicy(Math.max(0, bytes.orElse(0L)), Math.max(0, ageMs.orElse(0L))));
+    if (bytes.isEmpty() && ageMs.isEmpty()) {
+      return Optional.empty();
+    }
+    Setting<Duration> key = CommonSettings.REQUEST_DEADLINE;
+    Duration deadline = key.parse(settings.getOrDefault(key.key(), key.defaultText()));
+    return Optional.of(
+        new RetentionPolicy(
+            Math.max(0, bytes.orElse(0L)), Math.max(0, ageMs.orElse(0L)), 2 * deadline.toMillis()));
   }
 
   private static <T> Optional<T> value(
@@ -51,12 +60,14 @@ public record RetentionPolicy(long bytes, long ageMs) {
   }
 
   /**
-   * Whether the size limit can explain the deletion of a record that this many records follow. A
-   * client cannot see their size on disk, so the answer assumes the most that they can take.
+   * Whether a replica may have deleted a record. Both arguments are upper bounds.
    *
-   * @param payloadBytes the total size of their payloads
+   * @param ageNs the record's age at the deletion
+   * @param laterBytes the size of the log after the record, or infinity if nothing bounds it
    */
-  public boolean mayBeFilledBy(long records, long payloadBytes) {
-    return bytes > 0 && COPIES * (payloadBytes + records * FRAMING_BYTES) >= bytes;
+  public boolean mayDelete(long ageNs, double laterBytes) {
+    long apparentMs = TimeUnit.NANOSECONDS.toMillis(ageNs) + CLOCK_SKEW_MS;
+    return (ageMs > 0 && apparentMs > ageMs)
+        || (bytes > 0 && laterBytes >= bytes && apparentMs > ageMsMin);
   }
 }

@@ -159,13 +159,20 @@ final class ScanRules {
     }
   }
 
-  /** Decides which acknowledged records are lost. Call this after the last event. */
-  void conclude() {
+  /**
+   * Decides which acknowledged records are lost. Call this after the last event.
+   *
+   * @param isComplete false if the history was cut short, and may therefore lack appends
+   */
+  void conclude(boolean isComplete) {
     for (Scan scan : open.values()) {
       remarks.add(scan.name() + " was not finished: the history ends before");
     }
     boolean allDisks = !about.replicas().isEmpty() && disksRead.containsAll(about.replicas());
     deletions.forEach(this::judge);
+    if (isComplete) {
+      UnseenOffsets.check(appends, placements, anyStart, violations);
+    }
     appends.forEach(AppendOutcome.COMMITTED, id -> judge(id, allDisks));
     if (expired > 0) {
       remarks.add(

@@ -15,8 +15,8 @@ public record Violation(Kind kind, String text) {
     /** Replicas or readers disagree about which record is at an offset. */
     DIVERGED,
     /**
-     * An offset that retention must keep has no record, or an offset is higher than the number of
-     * appends allows.
+     * An offset that retention must keep has no record, no append accounts for a deleted offset, or
+     * an offset is higher than the number of appends allows.
      */
     HOLE,
     /**

@@ -2,13 +2,17 @@ package io.rvi.bench.load;
 
 import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
+import io.rvi.api.LogException;
 import io.rvi.api.ReplicatedLog;
 import io.rvi.bench.lab.internal.host.TimedWaits;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer that follows a log in its own thread, and reports when it has read each record. Reads
@@ -28,6 +32,11 @@ public final class Tail implements AutoCloseable {
   private final Thread thread = new Thread(this::follow, "load-tail");
   // The next offset to read. It never decreases.
   private volatile long next;
+  // The latest skip. It is set before next passes the skipped records.
+  private volatile @Nullable Skip skip;
+
+  /** The consumer found that the records below {@code start} were deleted. */
+  private record Skip(long start, LogException cause) {}
 
   /** Starts a consumer at an offset, which must not exceed the high watermark. */
   public Tail(ReplicatedLog log, long fromOffset) {
@@ -38,12 +47,15 @@ public final class Tail implements AutoCloseable {
   }
 
   /**
-   * A future that is complete once a record has been read. It never completes if the consumer is
-   * closed first.
+   * A future that is complete once a record has been read. It fails with {@link
+   * ErrorCode#OFFSET_OUT_OF_RANGE} if the consumer has found the record deleted, and never
+   * completes if the consumer is closed first.
    */
   public CompletableFuture<Void> read(long offset) {
     if (offset < next) {
-      return CompletableFuture.completedFuture(null);
+      CompletableFuture<Void> passed = new CompletableFuture<>();
+      complete(offset, passed);
+      return passed;
     }
     CompletableFuture<Void> seen = awaited.computeIfAbsent(offset, o -> new CompletableFuture<>());
     // The record may have been read between the check above and the registration.
@@ -56,7 +68,7 @@ public final class Tail implements AutoCloseable {
   private void follow() {
     while (!Thread.currentThread().isInterrupted()) {
       try {
-        Batch batch = log.read(next, BYTES_MAX, Consistency.COMMITTED).get();
+        Batch batch = readOrSkip();
         next = batch.nextOffset();
         tell(next);
         if (batch.records().isEmpty()) {
@@ -71,10 +83,35 @@ public final class Tail implements AutoCloseable {
     }
   }
 
+  private Batch readOrSkip() throws ExecutionException, InterruptedException {
+    try {
+      return log.read(next, BYTES_MAX, Consistency.COMMITTED).get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof LogException failure
+          && failure.code() == ErrorCode.OFFSET_OUT_OF_RANGE) {
+        long start = log.startOffset().get();
+        if (start > next) {
+          skip = new Skip(start, failure);
+          return new Batch(start, List.of(), start);
+        }
+      }
+      throw e;
+    }
+  }
+
   private void tell(long before) {
     for (Map.Entry<Long, CompletableFuture<Void>> entry : awaited.headMap(before).entrySet()) {
       awaited.remove(entry.getKey());
-      entry.getValue().complete(null);
+      complete(entry.getKey(), entry.getValue());
+    }
+  }
+
+  private void complete(long offset, CompletableFuture<Void> seen) {
+    Skip latest = skip;
+    if (latest != null && offset < latest.start()) {
+      seen.completeExceptionally(latest.cause());
+    } else {
+      seen.complete(null);
     }
   }
 

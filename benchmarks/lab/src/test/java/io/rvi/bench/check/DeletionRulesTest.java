@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.check.Violation.Kind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +21,7 @@ final class DeletionRulesTest {
   private static final long END_NS = 4 * MINUTE_NS;
 
   /** Keeps two records, or three with the one that was in flight when the last was deleted. */
-  private static final RetentionPolicy SMALL = new RetentionPolicy(4_000, 0);
+  private static final RetentionPolicy SMALL = new RetentionPolicy(4_000, 0, 0);
 
   @TempDir Path directory = Path.of("");
 
@@ -33,7 +37,7 @@ final class DeletionRulesTest {
   @ParameterizedTest
   @CsvSource({"4000, 0", "0, 170000", "1000000, 170000", "4000, 600000"})
   void shouldAcceptWhatEitherLimitAllowsAndSaySo(long bytes, long ageMs) throws IOException {
-    RetentionPolicy policy = new RetentionPolicy(bytes, ageMs);
+    RetentionPolicy policy = new RetentionPolicy(bytes, ageMs, 0);
 
     Verdict verdict = four().retained("reader", policy, END_NS, 2, "a2 a3").judge(directory);
 
@@ -44,11 +48,103 @@ final class DeletionRulesTest {
   @ParameterizedTest
   @CsvSource({"0, 0, 3", "1000000, 0, 3", "6000, 0, 1", "0, 600000, 3", "0, 200000, 2"})
   void shouldCountWhatHadToBeKeptAsLost(long bytes, long ageMs, long lost) throws IOException {
-    RetentionPolicy policy = new RetentionPolicy(bytes, ageMs);
+    RetentionPolicy policy = new RetentionPolicy(bytes, ageMs, 0);
 
     Verdict verdict = four().retained("reader", policy, END_NS, 3, "a3").judge(directory);
 
     assertThat(verdict.violations()).isEqualTo(Map.of(Kind.LOST, lost, Kind.HOLE, 1L));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"180000, 0", "182000, 1", "242000, 2"})
+  void shouldExemptYoungRecordsFromTheSizeLimit(long ageMsMin, long lost) throws IOException {
+    RetentionPolicy policy = new RetentionPolicy(1, 0, ageMsMin);
+
+    Verdict verdict = four().retained("reader", policy, END_NS, 2, "a2 a3").judge(directory);
+
+    assertThat(verdict.lost()).isEqualTo(lost);
+  }
+
+  @Test
+  void shouldCountOnlyAppendsThatCanHaveTakenSpace() throws IOException {
+    RetentionPolicy policy = new RetentionPolicy(8_000, 0, 0);
+    Map<Kind, Long> tooMuch = Map.of(Kind.HOLE, 1L);
+
+    assertThat(onDisk(four().unknown("b0", END_NS - 2, END_NS - 1), policy)).isEmpty();
+    assertThat(onDisk(four().denied("b0", END_NS - 2, END_NS - 1), policy)).isEqualTo(tooMuch);
+    assertThat(onDisk(four().unknown("b0", END_NS + 1, END_NS + 2), policy)).isEqualTo(tooMuch);
+  }
+
+  @Test
+  void shouldAllowForTheResendsOfASlowAppend() throws IOException {
+    RetentionPolicy policy = new RetentionPolicy(100_000, 0, 0);
+    long sentNs = END_NS - 1_000_000_000;
+
+    assertThat(onDisk(four().unknown("b0", sentNs, END_NS), policy)).isEmpty();
+    assertThat(onDisk(four().unknown("b0", sentNs, sentNs + 1), policy)).containsKey(Kind.HOLE);
+  }
+
+  private Map<Kind, Long> onDisk(Story story, RetentionPolicy policy) throws IOException {
+    return story.retained("n1", policy, END_NS, 2, "a2 a3").judge(directory).violations();
+  }
+
+  /** Nobody saw the deleted offsets 1 and 2. Refused appends make the offsets look possible. */
+  private static Story withUnseenOffsets() {
+    return new Story()
+        .acked("a0", 10, 11, 0)
+        .acked("a1", 20, 30, 3)
+        .acked("a2", 40, 41, 4)
+        .denied("d0", 1, 2)
+        .denied("d1", 1, 2)
+        .retained("reader", new RetentionPolicy(1, 0, 0), END_NS, 4, "a2");
+  }
+
+  @Test
+  void shouldFindADuplicateThatWasDeletedUnseen() throws IOException {
+    Verdict verdict = withUnseenOffsets().unknown("b0", 12, 13).judge(directory);
+
+    assertThat(verdict.violations()).isEqualTo(Map.of(Kind.HOLE, 1L));
+    assertThat(verdict.examples().get(0).text()).contains("deleted offset 2", "twice");
+  }
+
+  @Test
+  void shouldAcceptUnseenOffsetsThatUnknownAppendsExplain() throws IOException {
+    Story story = withUnseenOffsets().unknown("b0", 1, 2).unknown("b1", 29, HistoryEvent.NEVER_NS);
+
+    assertThat(story.judge(directory).status()).isEqualTo(Verdict.Status.SAFE);
+  }
+
+  @Test
+  void shouldNotExplainAnOffsetByAnAppendThatCannotBeThere() throws IOException {
+    Story sentTooLate = withUnseenOffsets().unknown("b0", 12, 13).unknown("c0", 31, 32);
+    Story seenElsewhere = withUnseenOffsets().unknown("b0", 12, 13).read(0, 14, 15, 2, 1, "b0");
+    Story overtaken =
+        withUnseenOffsets().unknown("b0", 12, 13).unknown("b1", 12, 13).acked("b2", 14, 15, 1);
+
+    for (Story story : List.of(sentTooLate, seenElsewhere, overtaken)) {
+      assertThat(story.judge(directory).violations()).isEqualTo(Map.of(Kind.HOLE, 1L));
+    }
+  }
+
+  @Test
+  void shouldNotAccountForOffsetsInAHistoryThatWasCutShort() throws IOException {
+    Story story = withUnseenOffsets();
+    // The cut must fall after the scan.
+    for (long i = 0; i < 1_000; i++) {
+      story.readFailed(0, i * i, i * i * i);
+    }
+    assertThat(story.judge(directory).violations()).containsEntry(Kind.HOLE, 2L);
+    Path file;
+    try (Stream<Path> files = Files.list(directory)) {
+      file = files.findFirst().orElseThrow();
+    }
+    byte[] whole = Files.readAllBytes(file);
+    Files.write(file, Arrays.copyOf(whole, whole.length - 100));
+
+    Verdict verdict = Checker.check(file);
+
+    assertThat(verdict.violations()).isEmpty();
+    assertThat(verdict.remarks()).anyMatch(remark -> remark.contains("retention deleted"));
   }
 
   @Test

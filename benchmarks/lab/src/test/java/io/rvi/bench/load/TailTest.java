@@ -1,11 +1,15 @@
 package io.rvi.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rvi.api.Appended;
 import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
+import io.rvi.api.ErrorCode;
+import io.rvi.api.LogException;
 import io.rvi.api.LogRecord;
+import io.rvi.api.NotCommittedException;
 import io.rvi.api.ReplicatedLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,9 +20,13 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 final class TailTest {
+  private static final LogException DELETED =
+      new NotCommittedException(ErrorCode.OFFSET_OUT_OF_RANGE, "deleted");
+
   /** A log whose record count the test controls. */
   private static final class CountedLog implements ReplicatedLog {
     private volatile long highWatermark;
+    private volatile long start;
 
     @Override
     public String topic() {
@@ -38,6 +46,9 @@ final class TailTest {
     @Override
     public CompletableFuture<Batch> read(long fromOffset, int maxBytes, Consistency consistency) {
       long end = highWatermark;
+      if (fromOffset < start) {
+        return CompletableFuture.failedFuture(DELETED);
+      }
       List<LogRecord> records = new ArrayList<>();
       for (long offset = fromOffset; offset < end; offset++) {
         records.add(new LogRecord(offset, new byte[0]));
@@ -48,6 +59,11 @@ final class TailTest {
     @Override
     public CompletableFuture<Long> highWatermark(Consistency consistency) {
       return CompletableFuture.completedFuture(highWatermark);
+    }
+
+    @Override
+    public CompletableFuture<Long> startOffset() {
+      return CompletableFuture.completedFuture(start);
     }
   }
 
@@ -65,6 +81,22 @@ final class TailTest {
       log.highWatermark = 6;
       notYet.get(10, TimeUnit.SECONDS);
       assertThat(tail.read(3)).isDone();
+    }
+  }
+
+  @Test
+  void shouldSkipDeletedRecordsAndFailTheirReads() throws Exception {
+    try (Tail tail = new Tail(log, 0)) {
+      CompletableFuture<Void> deleted = tail.read(2);
+      CompletableFuture<Void> kept = tail.read(3);
+
+      log.start = 3;
+      log.highWatermark = 4;
+
+      kept.get(10, TimeUnit.SECONDS);
+      assertThatThrownBy(deleted::join).hasCause(DELETED);
+      assertThatThrownBy(tail.read(1)::join).hasCause(DELETED);
+      assertThat(tail.read(3)).isCompleted();
     }
   }
 

@@ -3,7 +3,6 @@ package io.rvi.bench.internal.engine;
 import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.internal.engine.PlannedLoad.Phase;
 import io.rvi.bench.lab.Lab;
-import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
@@ -30,14 +29,12 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
   }
 
   private double retainedSeconds(double ratePerSecond) {
-    RetentionPolicy policy = policy().orElse(new RetentionPolicy(0, 0));
+    RetentionPolicy policy = policy().orElse(RetentionPolicy.KEEP_ALL);
     double bytesPerSecond = ratePerSecond * load.cells().get(0).recordBytes();
     double seconds = policy.ageMs() > 0 ? policy.ageMs() / 1e3 : Double.POSITIVE_INFINITY;
     if (policy.bytes() > 0) {
-      // The size limit spares the records that a producer may still retry.
-      double retried = 2 * settings.get(CommonSettings.REQUEST_DEADLINE).toMillis() / 1e3;
       double filling = (double) policy.bytes() * partitions / bytesPerSecond;
-      seconds = Math.min(seconds, Math.max(retried, filling));
+      seconds = Math.min(seconds, Math.max(policy.ageMsMin() / 1e3, filling));
     }
     return seconds + SEGMENT_BYTES / bytesPerSecond;
   }

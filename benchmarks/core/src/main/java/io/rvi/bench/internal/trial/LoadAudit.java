@@ -44,6 +44,7 @@ public final class LoadAudit {
   private final Extent extent;
   private final long seed;
   private final AckedOffsets acks;
+  private final long beganNs = System.nanoTime();
   private final Set<String> dropouts = new LinkedHashSet<>();
   private final List<String> repeated = new ArrayList<>();
 
@@ -131,7 +132,7 @@ public final class LoadAudit {
    * nodes' network code, which would show in the next one.
    */
   public LoadFinding.Audit readBack() throws InterruptedException {
-    ReadBack reader = new ReadBack(cluster, clients::stamped, PATIENCE);
+    ReadBack reader = new ReadBack(cluster, clients::stamped, beganNs, PATIENCE);
     Random random = new Random(seed);
     for (ReplicatedLog log : clients.partitions()) {
       List<Ack> all = acks.of(log.partition());

@@ -4,7 +4,6 @@ import io.rvi.api.Batch;
 import io.rvi.api.Consistency;
 import io.rvi.api.LogRecord;
 import io.rvi.api.ReplicatedLog;
-import io.rvi.bench.check.RetentionPolicy;
 import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.TrialException;
 import io.rvi.bench.internal.trial.AckedOffsets.Ack;
@@ -32,6 +31,7 @@ final class ReadBack {
 
   private final Cluster cluster;
   private final LongFunction<byte[]> records;
+  private final long beganNs;
   private final Duration patience;
   private long giveUpNs;
   private long intact;
@@ -45,11 +45,13 @@ final class ReadBack {
    * Prepares one read-back.
    *
    * @param records gives the payload that was appended with a stamp
+   * @param beganNs a value of {@link System#nanoTime} from before the first record was sent
    * @param patience how long reads may make no progress before the rest is left unread
    */
-  ReadBack(Cluster cluster, LongFunction<byte[]> records, Duration patience) {
+  ReadBack(Cluster cluster, LongFunction<byte[]> records, long beganNs, Duration patience) {
     this.cluster = cluster;
     this.records = records;
+    this.beganNs = beganNs;
     this.patience = patience;
     this.giveUpNs = System.nanoTime() + patience.toNanos();
   }
@@ -131,7 +133,7 @@ final class ReadBack {
     long start = BoundedWait.result(log.startOffset(), patience, "asking for the log's start");
     if (offset < start) {
       int deleted = (int) acks.stream().takeWhile(ack -> ack.offset() < start).count();
-      if (mayDeleteBefore(log, start, acks.get(0))) {
+      if (mayHaveExpired()) {
         expired += deleted;
       } else {
         lose(deleted, place(log, offset) + " was deleted, though retention had to keep more");
@@ -145,19 +147,15 @@ final class ReadBack {
     return 0;
   }
 
-  /** Acknowledgements carry no time, so a limit on the age explains any deletion. */
-  private boolean mayDeleteBefore(ReplicatedLog log, long start, Ack sample)
-      throws TrialException, InterruptedException {
-    RetentionPolicy policy = CheckedLoad.retention(cluster).orElse(null);
-    if (policy == null || policy.ageMs() > 0) {
-      return true;
-    }
-    long end =
-        BoundedWait.result(
-            log.highWatermark(CheckedLoad.strongestRead(cluster)),
-            patience,
-            "asking for the log's end");
-    return policy.mayBeFilledBy(end - start, (end - start) * records.apply(sample.stamp()).length);
+  /**
+   * No record is older than the load. The records that remain say nothing about the log's size,
+   * because Raft also logs every resent batch.
+   */
+  private boolean mayHaveExpired() {
+    long ageNs = System.nanoTime() - beganNs;
+    return CheckedLoad.retention(cluster)
+        .map(policy -> policy.mayDelete(ageNs, Double.POSITIVE_INFINITY))
+        .orElse(true);
   }
 
   /** Without linearizable reads, only all replicas together can rule a record out. */

@@ -107,9 +107,17 @@ final class LoadAuditTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0B, 1", "1GiB, 1", "100B, 0"})
-  void shouldCallARecordLostThatRetentionHadToKeep(String retention, long lost) throws Exception {
-    Map<String, String> settings = Map.of("log.retention.bytes", retention);
+  @CsvSource({
+    "log.retention.bytes, 0B, 3, 1",
+    "log.retention.bytes, 100B, 1, 1",
+    "log.retention.bytes, 100B, 3, 0",
+    "log.retention.bytes, 1MiB, 3, 0",
+    "log.retention.ms, 14400000, 3, 1",
+    "log.retention.ms, 14400000, 5, 0"
+  })
+  void shouldCallARecordLostThatRetentionHadToKeep(String key, String limit, int hours, long lost)
+      throws Exception {
+    Map<String, String> settings = Map.of(key, limit, "request.deadline", "3600s");
     Cluster cluster = lab.start(ClusterSpec.of("isr", 1, Topology.EMBEDDED).withSettings(settings));
     LogClient client = cluster.connect("load", Map.of());
     Topics.create(client, "t", 1);
@@ -118,8 +126,12 @@ final class LoadAuditTest {
     log.append(new byte[1]).join();
     Reads deleted = new Reads(log, 1, offset -> completedFuture(new Batch(offset, List.of(), 2)));
 
-    Records records = read(cluster, deleted, 0, PATIENCE);
+    long beganNs = System.nanoTime() - Duration.ofHours(hours).toNanos();
+    ReadBack reader = new ReadBack(cluster, stamp -> new byte[1], beganNs, PATIENCE);
 
+    reader.check(deleted, List.of(new Ack(0, 0)));
+
+    Records records = reader.result();
     assertThat(records).isEqualTo(new Records(0, lost, 1 - lost, 0, records.detail()));
   }
 
@@ -142,7 +154,7 @@ final class LoadAuditTest {
 
   private static Records read(Cluster cluster, ReplicatedLog log, long offset, Duration patience)
       throws InterruptedException {
-    ReadBack reader = new ReadBack(cluster, stamp -> new byte[1], patience);
+    ReadBack reader = new ReadBack(cluster, stamp -> new byte[1], System.nanoTime(), patience);
     reader.check(log, List.of(new Ack(offset, 0)));
     return reader.result();
   }

@@ -132,7 +132,7 @@ final class DiskCheck {
   private double replicaBytes(Plan plan, Cell cell) {
     Shape shape = plan.shape();
     long millis = shape.warmUp().plus(shape.measured()).toMillis();
-    RetentionPolicy policy = retention(cell.backend()).orElse(new RetentionPolicy(0, 0));
+    RetentionPolicy policy = retention(cell.backend()).orElse(RetentionPolicy.KEEP_ALL);
     if (policy.ageMs() > 0) {
       millis = Math.min(millis, policy.ageMs());
     }

@@ -75,7 +75,7 @@ final class RetentionAuditTest {
       }
       history.close();
       Audits.forEachAppend(file, other::record);
-      Optional<RetentionPolicy> larger = Optional.of(new RetentionPolicy(1 << 20, 0));
+      Optional<RetentionPolicy> larger = Optional.of(new RetentionPolicy(1 << 30, 0, 0));
       try (OfflineLog disk = cluster.backend().readOffline(cluster.dataDir(node), "t", 0)) {
         new LogScan(other, HistoryClock::nowNs, larger, List.of(RECORD_BYTES)).offline("n1", disk);
       }

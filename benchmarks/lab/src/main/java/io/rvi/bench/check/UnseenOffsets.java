@@ -1,0 +1,86 @@
+package io.rvi.bench.check;
+
+import io.rvi.bench.check.Violation.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+
+/**
+ * Accounts for the deleted offsets at which nobody saw a record. Each must have held a different
+ * append with an unknown outcome that was seen nowhere else. Otherwise the log stored a retry
+ * twice, or stored a record that it had refused.
+ *
+ * <p>A history with many faults has many unknown appends that were never stored, and their mere
+ * number would excuse any duplicate. Each one therefore excuses only an offset at which {@link
+ * OrderRules} would have accepted it.
+ */
+final class UnseenOffsets {
+  private final Appends appends;
+  private final CommittedRecords placements;
+  private final List<Range> candidates = new ArrayList<>();
+
+  /** The id at which the last search for a producer's next record with an offset stopped. */
+  private long successor = -1;
+
+  /** The offsets that an append can have taken; {@code to} is exclusive. */
+  private record Range(long from, long to) {}
+
+  private UnseenOffsets(Appends appends, CommittedRecords placements) {
+    this.appends = appends;
+    this.placements = placements;
+  }
+
+  /** Checks the offsets below {@code start}. The history must hold every append. */
+  static void check(Appends appends, CommittedRecords placements, long start, Violations found) {
+    if (start > 0) {
+      UnseenOffsets unseen = new UnseenOffsets(appends, placements);
+      appends.forEach(AppendOutcome.UNKNOWN, unseen::consider);
+      unseen.match(start, found);
+    }
+  }
+
+  /** Must be called with ascending ids. */
+  private void consider(long id) {
+    if (appends.offset(id) >= 0) {
+      return;
+    }
+    successor = Math.max(successor, id);
+    while (exists(successor) && appends.offset(successor) < 0) {
+      successor++;
+    }
+    long to = exists(successor) ? appends.offset(successor) : Long.MAX_VALUE;
+    candidates.add(new Range(placements.knownBefore(appends.sentNs(id)), to));
+  }
+
+  private boolean exists(long id) {
+    return appends.has(Appends.producer(id), Appends.sequence(id));
+  }
+
+  /** Gives each offset the candidate whose range ends first, which explains the most offsets. */
+  private void match(long start, Violations found) {
+    candidates.sort(Comparator.comparingLong(Range::from));
+    PriorityQueue<Long> ends = new PriorityQueue<>();
+    int next = 0;
+    for (int offset = 0; offset < start; offset++) {
+      if (placements.at(offset) >= 0) {
+        continue;
+      }
+      while (next < candidates.size() && candidates.get(next).from() <= offset) {
+        ends.add(candidates.get(next++).to());
+      }
+      while (!ends.isEmpty() && ends.element() <= offset) {
+        ends.remove();
+      }
+      if (ends.poll() == null) {
+        int unexplained = offset;
+        found.add(
+            Kind.HOLE,
+            () ->
+                "no append accounts for the deleted offset "
+                    + unexplained
+                    + ", so the log stored a record twice or stored one that it had refused");
+      }
+    }
+  }
+}
