@@ -20,11 +20,10 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 final class TailTest {
-  private static final LogException DELETED =
-      new NotCommittedException(ErrorCode.OFFSET_OUT_OF_RANGE, "deleted");
-
   /** A log whose record count the test controls. */
   private static final class CountedLog implements ReplicatedLog {
+    private final LogException outOfRange =
+        new NotCommittedException(ErrorCode.OFFSET_OUT_OF_RANGE, "deleted");
     private volatile long highWatermark;
     private volatile long start;
 
@@ -47,7 +46,7 @@ final class TailTest {
     public CompletableFuture<Batch> read(long fromOffset, int maxBytes, Consistency consistency) {
       long end = highWatermark;
       if (fromOffset < start) {
-        return CompletableFuture.failedFuture(DELETED);
+        return CompletableFuture.failedFuture(outOfRange);
       }
       List<LogRecord> records = new ArrayList<>();
       for (long offset = fromOffset; offset < end; offset++) {
@@ -94,8 +93,8 @@ final class TailTest {
       log.highWatermark = 4;
 
       kept.get(10, TimeUnit.SECONDS);
-      assertThatThrownBy(deleted::join).hasCause(DELETED);
-      assertThatThrownBy(tail.read(1)::join).hasCause(DELETED);
+      assertThatThrownBy(deleted::join).hasCause(log.outOfRange);
+      assertThatThrownBy(tail.read(1)::join).hasCause(log.outOfRange);
       assertThat(tail.read(3)).isCompleted();
     }
   }

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** The ages that the checker and the read-back of a load require of a deleted record. */
 final class RetentionPolicyTest {
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})
