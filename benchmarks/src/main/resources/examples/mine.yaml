@@ -4,5 +4,5 @@
 backend: [isr, raft]           # swap backends here
 replicas: [3, 5]
 recordBytes: 4KiB
-isr.min.insync.replicas: 2
-flush: group                   # with fsync; none is without
+min.insync.replicas: 2         # of every ISR backend; a list compares values
+flush: each                    # with fsync; none is without

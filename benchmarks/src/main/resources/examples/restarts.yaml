@@ -5,8 +5,7 @@ backend: isr, raft, kafka
 experiment: outage, detection
 replicas: 3
 flush: none
-isr.min.insync.replicas: 2
-kafka.min.insync.replicas: 2
+min.insync.replicas: 2
 outageRatePerSecond: 100
 outageEvents: none, leader-stop, rolling-restart
 # A third as many rolling restarts are enough for a median with a range.

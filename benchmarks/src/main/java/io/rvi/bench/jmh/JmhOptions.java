@@ -233,10 +233,9 @@ final class JmhOptions extends CommandLineOptions {
    */
   void rewrite(String name, UnaryOperator<String> normalize) {
     if (!explicit(name).isEmpty()) {
+      List<String> typed = explicit(name).stream().map(normalize).distinct().toList();
       List<String> before = configured.getOrDefault(name, List.of());
-      String prefix = before.isEmpty() ? "" : before.get(0) + ClusterParams.SETTING_END;
-      configured.put(
-          name, explicit(name).stream().map(normalize).map(prefix::concat).distinct().toList());
+      configured.put(name, before.isEmpty() ? typed : SettingsParameter.cross(before, typed));
     }
   }
 

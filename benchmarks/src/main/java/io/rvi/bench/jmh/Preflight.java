@@ -9,6 +9,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.internal.engine.HostRoles;
+import io.rvi.bench.internal.engine.UnequalSettings;
 import io.rvi.bench.internal.experiments.jmh.Combination;
 import io.rvi.bench.internal.experiments.outage.OutageAnalysis;
 import io.rvi.bench.internal.input.Problems;
@@ -70,6 +71,11 @@ final class Preflight {
     preflight.checkOpenLoop();
     preflight.checkWorkload();
     preflight.problems.throwIfAny();
+    preflight.warnings.addAll(
+        UnequalSettings.notes(
+            Combinations.of(options, selection).stream()
+                .flatMap(one -> one.cells().stream())
+                .toList()));
     HeapCheck.warning(options, selection).ifPresent(preflight.warnings::add);
     if (options.ignoresJvmOptions()) {
       preflight.warnings.add("-jvm and -jvmArgs have no effect with -f 0, which runs in this JVM");

@@ -8,6 +8,7 @@ import io.rvi.spi.LogBackend;
 import io.rvi.spi.SettingException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,6 +34,25 @@ final class SettingsParameter {
     this.selected = selected;
     this.problems = problems;
     this.warnings = warnings;
+  }
+
+  /**
+   * Appends each typed value to each configured one. A typed min ISR overrides a configured sweep,
+   * whose steps then mean the same and are kept once.
+   */
+  static List<String> cross(List<String> configured, List<String> typed) {
+    Map<List<Object>, String> byMeaning = new LinkedHashMap<>();
+    for (String before : configured) {
+      for (String after : typed) {
+        String both = before + ClusterParams.SETTING_END + after;
+        List<Map<String, String>> meaning =
+            Lab.backends().stream()
+                .map(backend -> ClusterParams.settingsOf(backend.name(), both))
+                .toList();
+        byMeaning.putIfAbsent(List.of(after, meaning), both);
+      }
+    }
+    return List.copyOf(byMeaning.values());
   }
 
   String normalize(String text) {

@@ -30,10 +30,7 @@ final class OwnQuestionTest {
   void shouldMeasureOnlyTheUsersDesigns(String preset) {
     assertThat(cells(plan("--verbose --preset " + preset + " " + MINE)))
         .containsOnly(
-            "isr-n3-m2-group-4096",
-            "isr-n5-m2-group-4096",
-            "raft-n3-group-4096",
-            "raft-n5-group-4096");
+            "isr-n3-m2-each-4096", "isr-n5-m2-each-4096", "raft-n3-each-4096", "raft-n5-each-4096");
   }
 
   @ParameterizedTest

@@ -89,17 +89,17 @@ final class ReferencePlanTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "experiment=latency | linkDelay=1ms | etcd skips latency with linkDelay",
-        "experiment=outage | outageEvents=leader-isolated | etcd skips leader-isolated",
+        "experiment=latency | linkDelay=1ms | etcd cannot run latency with linkDelay",
+        "experiment=outage | outageEvents=leader-isolated | etcd cannot run leader-isolated",
         "experiment=outage | outageEvents=zookeeper-quorum-lost | etcd skips zookeeper-quorum-lost",
-        "experiment=slow | slowPause=0ms | etcd skips delayed and cut links",
-        "experiment=deployment | seed=1 | etcd skips deployment",
+        "experiment=slow | slowPause=0ms | etcd cannot run delayed and cut links",
+        "experiment=deployment | seed=1 | etcd cannot run deployment",
       })
-  void shouldSkipWhatNeedsLinksOrZooKeeper(String experiment, String property, String note) {
-    assertThat(plan(ExitCode.FINE, "backend=isr,etcd", "replicas=3", experiment, property))
-        .contains("isr-n3")
-        .doesNotContain("etcd-n3");
-    assertThat(shell.errors()).contains(note);
+  void shouldRefuseANamedBackendThatLacksLinksOrZooKeeper(
+      String experiment, String property, String reason) {
+    plan(ExitCode.CONFIGURATION, "backend=isr,etcd", "replicas=3", experiment, property);
+
+    assertThat(shell.errors()).contains(reason, "remove etcd").hasLineCount(1);
   }
 
   @Test

@@ -54,6 +54,28 @@ final class JmhOptionsTest {
   }
 
   @Test
+  void shouldSweepAListedMinIsrUnlessAParameterSetsIt() throws Exception {
+    String yaml = "backend: isr, kafka, raft\nmin.insync.replicas: [3, 2]";
+    String both = "isr:min.insync.replicas=%1$d;kafka:min.insync.replicas=%1$d";
+
+    assertThat(options(yaml, Map.of(), "-f 1").getParameter("settings").get())
+        .containsExactly(both.formatted(2), both.formatted(3));
+    assertThat(options(yaml, Map.of(), "-p settings=linger=1ms").getParameter("settings").get())
+        .containsExactly(both.formatted(2) + ";linger=1ms", both.formatted(3) + ";linger=1ms");
+    JmhOptions single = options(yaml, Map.of(), "-p settings=min.insync.replicas=1");
+    assertThat(single.getParameter("settings").get()).hasSize(1);
+    assertThat(settings(single, "kafka")).isEqualTo(Map.of("min.insync.replicas", "1"));
+    assertThat(warnings).noneMatch(warning -> warning.contains("differ"));
+  }
+
+  @Test
+  void shouldWarnIfTheBackendsDifferInMinIsr() throws Exception {
+    options("backend: isr, kafka\nisr.min.insync.replicas: 2", Map.of(), "-f 1");
+
+    assertThat(warnings).singleElement().asString().contains("(isr 2, kafka 1)");
+  }
+
+  @Test
   void shouldPassNativeKeysOnlyToTheirBackend() throws Exception {
     JmhOptions options =
         options(

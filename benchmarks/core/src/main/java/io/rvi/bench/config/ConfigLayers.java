@@ -7,6 +7,7 @@ import io.rvi.bench.config.internal.GivenValues.Sourced;
 import io.rvi.bench.config.internal.HostKeys;
 import io.rvi.bench.config.internal.Input;
 import io.rvi.bench.config.internal.KeyNames;
+import io.rvi.bench.config.internal.MinInSyncSweep;
 import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.config.internal.SharedKeys;
 import io.rvi.bench.config.internal.UserPaths;
@@ -106,7 +107,7 @@ final class ConfigLayers implements HostKeys.Values {
     }
     loadBackends(inputs, problems);
     available = List.copyOf(BackendPath.addTo(builtIn));
-    names.add("", SharedKeys.of(available));
+    names.add("", accepted(SharedKeys.of(available)));
     addKeys(available, selected(inputs));
     // A backend's block whose keys are all commented out.
     inputs.removeIf(
@@ -170,7 +171,8 @@ final class ConfigLayers implements HostKeys.Values {
     if (own != null && own.origin().kind().compareTo(value.origin().kind()) >= 0) {
       return;
     }
-    Setting<?> setting = SharedKeys.declared(backend, sharedKey).orElseThrow();
+    Setting<?> setting =
+        MinInSyncSweep.accepted(SharedKeys.declared(backend, sharedKey).orElseThrow());
     try {
       given.put(key, new Sourced(setting.normalize(value.text()), value.origin()));
     } catch (SettingException e) {
@@ -259,8 +261,9 @@ final class ConfigLayers implements HostKeys.Values {
   int usersMinInSync(List<String> selected) {
     return selected.stream()
         .map(backend -> given.get(backend + "." + Cell.MIN_IN_SYNC))
-        .filter(own -> own != null && own.origin().isUsers() && own.text().matches("\\d{1,9}"))
-        .mapToInt(own -> Integer.parseInt(own.text()))
+        .filter(own -> own != null && own.origin().isUsers())
+        .flatMap(own -> MinInSyncSweep.values(own.text()).stream())
+        .mapToInt(Integer::intValue)
         .max()
         .orElse(0);
   }
@@ -283,10 +286,10 @@ final class ConfigLayers implements HostKeys.Values {
       if (backend instanceof ServerBackend && !selected.contains(backend.name())) {
         yielding.add(backend);
       } else {
-        names.add(backend.name() + ".", withoutFlush(backend.settings()));
+        names.add(backend.name() + ".", accepted(backend.settings()));
       }
     }
-    yielding.forEach(one -> names.addYielding(one.name() + ".", withoutFlush(one.settings())));
+    yielding.forEach(one -> names.addYielding(one.name() + ".", accepted(one.settings())));
   }
 
   /** Looks ahead at the backends of the run. Invalid values are reported with all other keys. */
@@ -337,6 +340,10 @@ final class ConfigLayers implements HostKeys.Values {
   /** The keys, variables and workload fields that do not take effect as written. */
   List<Deviation> deviations() {
     return deviations;
+  }
+
+  private static List<Setting<?>> accepted(List<Setting<?>> settings) {
+    return withoutFlush(settings).stream().<Setting<?>>map(MinInSyncSweep::accepted).toList();
   }
 
   private static List<Setting<?>> withoutFlush(List<Setting<?>> settings) {
@@ -425,8 +432,28 @@ final class ConfigLayers implements HostKeys.Values {
     return origin(setting.key()).isUsers();
   }
 
-  /** The texts that were set for one backend: those common to all, then its own. */
+  /** The texts that were set for one backend, with the lowest min ISR of a sweep. */
   Map<String, String> textsOf(String backend) {
+    return sweepOf(backend).get(0);
+  }
+
+  /** The texts that were set for one backend, once for each min ISR in ascending order. */
+  List<Map<String, String>> sweepOf(String backend) {
+    Map<String, String> texts = givenTo(backend);
+    String minInSync = texts.get(Cell.MIN_IN_SYNC);
+    if (minInSync == null) {
+      return List.of(texts);
+    }
+    List<Map<String, String>> sweep = new ArrayList<>();
+    for (int value : MinInSyncSweep.values(minInSync)) {
+      texts.put(Cell.MIN_IN_SYNC, Integer.toString(value));
+      sweep.add(new TreeMap<>(texts));
+    }
+    return sweep;
+  }
+
+  /** The texts common to all backends, then the backend's own. */
+  private Map<String, String> givenTo(String backend) {
     Map<String, String> texts = new TreeMap<>();
     names
         .all()

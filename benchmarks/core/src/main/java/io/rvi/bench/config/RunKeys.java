@@ -39,7 +39,7 @@ public final class RunKeys {
               + " standard, full, parity, kafka-defaults, ratis-defaults, three-zones, distance,"
               + " reference, designs or designs-network.");
 
-  static final Setting<List<String>> BACKEND =
+  public static final Setting<List<String>> BACKEND =
       new Setting<>(
           "backend",
           KeyChecks.listOf(SettingType.NAME),

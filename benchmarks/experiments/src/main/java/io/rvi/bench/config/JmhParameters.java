@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -232,17 +233,29 @@ public final class JmhParameters {
         : explicit.apply("backend").stream().map(SettingType.NAME::parse).toList();
   }
 
-  /** JMH crosses all parameters, so a single value carries the settings of every backend. */
+  /**
+   * JMH crosses all parameters, so each value carries the settings of every backend. A sweep of min
+   * ISR gives several values, in which a backend with fewer steps repeats its last.
+   */
   private void mapSettings() {
     ConfigLayers.COMMON.forEach(setting -> used.add(setting.key()));
+    backends().forEach(backend -> used.addAll(layers.keysOf(backend)));
+    int steps = backends().stream().mapToInt(one -> layers.sweepOf(one).size()).max().orElse(1);
+    List<String> texts = IntStream.range(0, steps).mapToObj(this::settingsAt).toList();
+    if (!texts.get(0).isEmpty()) {
+      values.put("settings", texts);
+    }
+  }
+
+  private String settingsAt(int step) {
     List<String> settings = new ArrayList<>();
     for (String backend : backends()) {
-      used.addAll(layers.keysOf(backend));
-      layers.textsOf(backend).forEach((key, text) -> settings.add(setting(backend, key, text)));
+      List<Map<String, String>> sweep = layers.sweepOf(backend);
+      sweep
+          .get(Math.min(step, sweep.size() - 1))
+          .forEach((key, text) -> settings.add(setting(backend, key, text)));
     }
-    if (!settings.isEmpty()) {
-      values.put("settings", List.of(String.join(";", settings)));
-    }
+    return String.join(";", settings);
   }
 
   private static String setting(String backend, String key, String text) {

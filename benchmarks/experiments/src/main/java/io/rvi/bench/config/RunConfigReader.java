@@ -240,7 +240,9 @@ public final class RunConfigReader {
     for (LogBackend backend : selected(config.grid())) {
       String name = backend.name();
       try {
-        checkClusters(config, backend, config.settingsOf(name));
+        for (Map<String, String> texts : layers.sweepOf(name)) {
+          checkClusters(config, backend, Settings.resolve(backend.settings(), texts));
+        }
       } catch (SettingException e) {
         String own = name + "." + e.key();
         boolean shared = layers.origin(e.key()).isUsers() && !layers.origin(own).isUsers();

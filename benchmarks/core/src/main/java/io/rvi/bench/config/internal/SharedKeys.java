@@ -1,6 +1,7 @@
 package io.rvi.bench.config.internal;
 
 import io.rvi.bench.check.RetentionPolicy;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.Setting;
 import java.util.Collection;
@@ -13,7 +14,7 @@ import java.util.Optional;
  */
 public final class SharedKeys {
   private static final List<String> KEYS =
-      List.of(RetentionPolicy.BYTES_KEY, RetentionPolicy.AGE_KEY);
+      List.of(Cell.MIN_IN_SYNC, RetentionPolicy.BYTES_KEY, RetentionPolicy.AGE_KEY);
 
   private SharedKeys() {}
 

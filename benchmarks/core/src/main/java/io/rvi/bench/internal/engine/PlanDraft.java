@@ -4,7 +4,9 @@ import io.rvi.api.Flush;
 import io.rvi.bench.config.Grid;
 import io.rvi.bench.config.LoadShape;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.RunKeys;
 import io.rvi.bench.config.internal.FlushChoices;
+import io.rvi.bench.config.internal.MinInSyncSweep;
 import io.rvi.bench.config.internal.WorkloadKeys;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.LoadScope;
@@ -15,12 +17,14 @@ import io.rvi.bench.experiment.internal.cell.BackendSupport;
 import io.rvi.bench.experiment.internal.cell.LabZooKeeper;
 import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.analysis.Planner;
+import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.lab.Lab;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Feature;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -43,6 +48,7 @@ public final class PlanDraft {
   private final Map<List<Plan.Extra>, Task> extras = new LinkedHashMap<>();
   private final Map<String, String> files = new TreeMap<>();
   private final Set<String> notes = new LinkedHashSet<>();
+  private final Map<String, Set<String>> skipped = new HashMap<>();
   private final Set<String> needVolumes = new LinkedHashSet<>();
   private Plan.Trials trials = new Plan.Trials(null, null, null, null);
   private @Nullable Function<List<Cell>, Optional<LoadScope>> scope;
@@ -101,7 +107,10 @@ public final class PlanDraft {
   public boolean skips(
       String backend, String work, Function<BackendSupport, Optional<String>> reason) {
     Optional<String> why = reason.apply(BackendSupport.of(backend));
-    why.ifPresent(text -> note(backend + " skips " + work + ": " + text));
+    if (why.isPresent()) {
+      note(backend + " skips " + work + ": " + why.get());
+      skipped.computeIfAbsent(backend, any -> new LinkedHashSet<>()).add(work + ": " + why.get());
+    }
     return why.isPresent();
   }
 
@@ -177,18 +186,42 @@ public final class PlanDraft {
     return List.copyOf(byName.values());
   }
 
-  /** A cell for each value of key {@code minInSync}; just the configured one where none applies. */
+  /** The cell of a point, once for each value that the user listed for its min ISR. */
+  public List<Cell> swept(Grid.Point point) {
+    List<Integer> values = sweep(point.backend());
+    return values.isEmpty() ? List.of(cell(point, Map.of())) : atMinInSync(point, values);
+  }
+
+  /** Empty unless the backend's min ISR is a list. */
+  private List<Integer> sweep(String backend) {
+    return config.assignments().stream()
+        .filter(one -> one.key().equals(backend + "." + Cell.MIN_IN_SYNC))
+        .map(one -> MinInSyncSweep.values(one.text()))
+        .filter(values -> values.size() > 1)
+        .findAny()
+        .orElse(List.of());
+  }
+
+  private List<Cell> atMinInSync(Grid.Point point, Collection<Integer> values) {
+    return values.stream()
+        .map(one -> cell(point, Map.of(Cell.MIN_IN_SYNC, one.toString())))
+        .toList();
+  }
+
+  /** The {@link #swept} cells, or one for each value of key {@code minInSync} and of a sweep. */
   public List<Cell> variants(Grid.Point point) {
-    List<Integer> values = config.experiments().minInSyncAt(point.replicas());
+    Set<Integer> values = new TreeSet<>(config.experiments().minInSyncAt(point.replicas()));
     boolean hasKey =
         Lab.backend(point.backend()).settings().stream()
             .anyMatch(setting -> setting.key().equals(Cell.MIN_IN_SYNC));
     // The user's value for this backend wins over a preset's list.
     boolean isOverridden =
         isUsers(point.backend() + "." + Cell.MIN_IN_SYNC) && !isUsers("minInSync");
-    return hasKey && !isOverridden && !values.isEmpty()
-        ? values.stream().map(one -> cell(point, Map.of(Cell.MIN_IN_SYNC, one.toString()))).toList()
-        : List.of(cell(point, Map.of()));
+    if (!hasKey || isOverridden || values.isEmpty()) {
+      return swept(point);
+    }
+    values.addAll(sweep(point.backend()));
+    return atMinInSync(point, values);
   }
 
   private boolean isUsers(String key) {
@@ -302,13 +335,59 @@ public final class PlanDraft {
     if (plan.steps().isEmpty() && extras.isEmpty() && !notes.isEmpty()) {
       throw config.refusal(Experiments.KEY, "nothing to run; " + String.join("; ", notes));
     }
+    List<Trial> ordered = inOrder(plan);
+    List<Cell> cells =
+        Stream.concat(grid().stream(), ordered.stream().flatMap(one -> one.cells().stream()))
+            .distinct()
+            .toList();
+    requireNamedBackends(cells);
+    noteUnswept(ordered);
+    notes.addAll(UnequalSettings.notes(cells));
     return new PlannedRun(
         config,
         plan.withPredictions(Analyses.predictions(plan)),
-        inOrder(plan),
+        ordered,
         files,
         notes,
         needVolumes);
+  }
+
+  /** A preset's backend may be left out with a note, but not one that the user asked about. */
+  private void requireNamedBackends(List<Cell> cells) {
+    if (cells.isEmpty() || !config.origin(RunKeys.BACKEND).isUsers()) {
+      return;
+    }
+    for (String backend : config.grid().backends()) {
+      if (cells.stream().noneMatch(cell -> cell.backend().equals(backend))) {
+        String why =
+            skipped.containsKey(backend)
+                ? String.join("; nor ", skipped.get(backend))
+                : "any part of this plan: " + String.join("; ", notes);
+        throw config.refusal(
+            RunKeys.BACKEND, backend + " cannot run " + why + "; or else remove " + backend);
+      }
+    }
+  }
+
+  /** Some experiments compare one design of each backend. */
+  private void noteUnswept(List<Trial> ordered) {
+    for (List<Trial> own : Groups.by(ordered, Trial::experiment)) {
+      List<Cell> cells = own.stream().flatMap(one -> one.cells().stream()).toList();
+      for (List<Cell> same : Groups.by(cells, Cell::backend)) {
+        Cell first = same.get(0);
+        if (own.get(0).step() == null
+            && !sweep(first.backend()).isEmpty()
+            && same.stream().allMatch(cell -> cell.minInSync() == first.minInSync())) {
+          note(
+              "%s measures %s only at %s=%d; run it again for another value"
+                  .formatted(
+                      own.get(0).experiment(),
+                      first.backend(),
+                      Cell.MIN_IN_SYNC,
+                      first.minInSync()));
+        }
+      }
+    }
   }
 
   /**

@@ -42,7 +42,6 @@ import io.rvi.spi.SettingType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -266,7 +265,7 @@ public final class LatencyExperiment implements Experiment {
     for (Grid.Point point : draft.points()) {
       if (config.load().linkDelay().isEmpty()
           || !draft.skips(point.backend(), "latency with linkDelay", Feature.LINK_FAULTS)) {
-        draft.grid(point, List.of(draft.cell(point, Map.of())));
+        draft.grid(point, draft.swept(point));
       }
     }
     List<String> backends = draft.grid().stream().map(Cell::backend).toList();

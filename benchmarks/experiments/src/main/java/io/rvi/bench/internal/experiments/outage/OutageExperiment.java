@@ -195,7 +195,7 @@ public final class OutageExperiment implements Experiment {
       if (isWanted && trials > 0) {
         Cell configured = draft.cell(point, Map.of());
         List<OutageEvent> wanted = isMain ? events : elsewhere;
-        List<Cell> designs = isMain ? draft.designs(configured) : List.of(configured);
+        List<Cell> designs = isMain ? draft.designs(configured) : draft.swept(point);
         for (Cell cell : draft.atEverySize(designs)) {
           if (hasAny(draft, cell, wanted)) {
             scopes.add(scope(cell, trials, isMain && minor.isEmpty() ? null : wanted));
@@ -205,7 +205,7 @@ public final class OutageExperiment implements Experiment {
           }
         }
         if (isMain && hasAny(draft, configured, minor)) {
-          for (Cell cell : draft.atEverySize(List.of(configured))) {
+          for (Cell cell : draft.atEverySize(draft.swept(point))) {
             scopes.add(scope(cell, MINOR_TRIALS, minor));
           }
         }

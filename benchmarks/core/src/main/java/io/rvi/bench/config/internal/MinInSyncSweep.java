@@ -1,0 +1,38 @@
+package io.rvi.bench.config.internal;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.spi.Setting;
+import io.rvi.spi.SettingType;
+import java.util.List;
+
+/**
+ * Lets a configuration list several values of {@code min.insync.replicas}, although a backend takes
+ * one. Each cell gets one of them.
+ */
+public final class MinInSyncSweep {
+  private MinInSyncSweep() {}
+
+  /** A backend's setting as a configuration accepts it. */
+  public static Setting<?> accepted(Setting<?> setting) {
+    return setting.key().equals(Cell.MIN_IN_SYNC) ? listOf(setting) : setting;
+  }
+
+  private static <T> Setting<List<T>> listOf(Setting<T> single) {
+    return new Setting<>(
+        single.key(),
+        KeyChecks.listOf(single.type()),
+        single.defaultText(),
+        single.meaning(),
+        values ->
+            values.stream()
+                .map(single.check())
+                .filter(complaint -> !complaint.isEmpty())
+                .findFirst()
+                .orElseGet(() -> KeyChecks.validateList(values)));
+  }
+
+  /** The values of an accepted text, ascending. */
+  public static List<Integer> values(String text) {
+    return KeyChecks.listOf(SettingType.INT).parse(text).stream().sorted().toList();
+  }
+}

@@ -1,0 +1,107 @@
+package io.rvi.bench.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rvi.bench.config.ConfigException;
+import io.rvi.bench.config.ConfigSources;
+import io.rvi.bench.config.RunConfigReader;
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.engine.PlanDraft;
+import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.lab.Lab;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Adding a backend to the README's file changes nothing else, or rvi says what it changes. */
+final class SwappedBackendTest {
+  private static final Path MINE = Path.of("src/main/resources/examples/mine.yaml");
+
+  @Test
+  void shouldAskKafkaTheSameQuestion() {
+    PlannedRun run = plan("replicas=3");
+
+    assertThat(cells(run))
+        .containsOnly("isr-n3-m2-each-4096", "kafka-n3-m2-each-4096", "raft-n3-each-4096");
+    assertThat(run.notes()).noneMatch(note -> note.contains("differ"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "flush=group, kafka cannot run flush=group, use flush none or each",
+    "topology=embedded, kafka cannot run topology=embedded, use topology=processes"
+  })
+  void shouldRefuseANamedBackendThatCannotRun(String property, String reason, String remedy) {
+    assertThatThrownBy(() -> plan(property))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll(reason, remedy, "remove kafka");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "kafka.min.insync.replicas=1 | differ in min.insync.replicas (isr 2, kafka 1)",
+        "isr.min.insync.replicas=2,3 | differ in min.insync.replicas (isr 2 and 3, kafka 2)",
+        "log.retention.bytes=1GiB    | log.retention.bytes does not apply to kafka"
+      })
+  void shouldSayInWhatTheBackendsDiffer(String property, String note) {
+    assertThat(plan(property).notes()).anyMatch(one -> one.contains(note));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"latency", "tolerance", "outage", "slow", "rate", "durability"})
+  void shouldMeasureEachListedMinIsr(String experiment) {
+    PlannedRun run =
+        plan(
+            "preset=standard",
+            "experiment=" + experiment,
+            "replicas=3",
+            "durabilityFlush=each",
+            "min.insync.replicas=3,2");
+
+    assertThat(cells(run))
+        .containsOnly(
+            "isr-n3-m2-each-4096",
+            "isr-n3-m3-each-4096",
+            "kafka-n3-m2-each-4096",
+            "kafka-n3-m3-each-4096",
+            "raft-n3-each-4096");
+    assertThat(run.notes()).noneMatch(note -> note.contains("only at"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deployment", "distance", "detection"})
+  void shouldSayWhichExperimentsMeasureOneMinIsr(String experiment) {
+    assertThat(plan("backend=isr", "experiment=" + experiment, "min.insync.replicas=2,3").notes())
+        .anyMatch(note -> note.startsWith(experiment + " measures isr only at"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"2,4 | 4 exceeds replicas 3", "2,2 | duplicate", "2,0 | must be 1 to", "2, | whole"})
+  void shouldRefuseAListWithAnImpossibleValue(String list, String complaint) {
+    assertThatThrownBy(() -> plan("min.insync.replicas=" + list))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("min.insync.replicas", complaint);
+  }
+
+  /** A later property overrides an earlier one. */
+  private static PlannedRun plan(String... properties) {
+    List<String> all = new ArrayList<>(List.of("preset=brief", "backend=isr,raft,kafka"));
+    all.addAll(List.of(properties));
+    return PlanDraft.plan(
+        new RunConfigReader(Lab.backends()).read(new ConfigSources(MINE, Map.of(), all)));
+  }
+
+  private static List<String> cells(PlannedRun run) {
+    return run.trials().stream().flatMap(trial -> trial.cells().stream()).map(Cell::name).toList();
+  }
+}
