@@ -22,6 +22,18 @@ final class SharedKeysTest {
   @TempDir Path temp;
 
   @Test
+  void shouldGiveRetentionToBothBackends() throws IOException {
+    RunConfig config = read("log.retention.bytes: 64MiB\nlog.retention.hours: 2");
+
+    for (String backend : List.of("isr", "raft")) {
+      assertThat(config.settingsOf(backend).given())
+          .containsEntry(BYTES, "64MiB")
+          .containsEntry("log.retention.ms", "2h");
+    }
+    assertThat(notes).isEmpty();
+  }
+
+  @Test
   void shouldPreferABackendsOwnKeyUnlessItsSourceIsWeaker() throws IOException {
     String file = "isr.log.retention.bytes: 1GiB\nlog.retention.bytes: 2GiB";
 

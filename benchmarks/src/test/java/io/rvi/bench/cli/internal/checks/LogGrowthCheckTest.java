@@ -52,6 +52,29 @@ final class LogGrowthCheckTest {
     assertThat(check(MILLION + " " + keys).heap(GIB)).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"log.retention.bytes=64MiB", "log.retention.ms=2min"})
+  void shouldAcceptALoadWhoseRetainedPartFits(String retention) {
+    LogGrowthCheck check = check(MILLION + " " + retention);
+
+    assertThat(check.heap(GIB)).isEmpty();
+    assertThat(check.disk(GIB / 4)).isEmpty();
+  }
+
+  /** 900 MiB and a segment of 16 MiB are 937,984 records. */
+  @Test
+  void shouldNameTheRetentionKey() {
+    LogGrowthCheck check = check(MILLION + " log.retention.bytes=900MiB");
+
+    assertThat(check.heap(GIB).orElseThrow().text())
+        .contains("937,984 entries", "lower log.retention.bytes");
+    assertThat(check.disk(GIB).orElseThrow().text())
+        .contains("about 2748 MiB", "lower log.retention.bytes");
+    assertThat(check(MILLION).heap(GIB).orElseThrow().text()).contains("set log.retention.bytes");
+    assertThat(check(MILLION + " backend=ratis flush=group").heap(GIB).orElseThrow().text())
+        .doesNotContain("retention");
+  }
+
   @Test
   void shouldCountEveryEmbeddedReplicaAgainstTheOwnHeap() {
     LogGrowthCheck check = check(MILLION + " topology=embedded");

@@ -40,7 +40,7 @@ final class RetentionAuditTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @CsvSource("isr, log.segment.bytes")
+  @CsvSource({"isr, log.segment.bytes", "raft, raft.server.log.segment.size.max"})
   void shouldAcceptADeletionOnlyUnderAPolicyThatAllowsIt(String backend, String segmentKey)
       throws Exception {
     // The nodes spare records for twice their own deadline.
