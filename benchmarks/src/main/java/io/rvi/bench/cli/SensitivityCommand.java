@@ -11,6 +11,7 @@ import io.rvi.bench.config.internal.OneJvm;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.figures.DecisionTables;
 import io.rvi.bench.lab.internal.fleet.Fleet;
@@ -125,11 +126,19 @@ final class SensitivityCommand implements Callable<Integer> {
       throw new ConfigException(
           variation + ": cannot vary in one process; use rvi run and rvi compare");
     }
-    Collection<Cell> measured = DecisionTables.tabled(PlanDraft.plan(config).plan());
+    Collection<Cell> measured = DecisionTables.tabled(plan(variation, config));
     if (measured.stream().map(Cell::backend).distinct().count() < 2) {
       throw new ConfigException(variation + ": one backend skips this experiment; see rvi plan");
     }
     return config;
+  }
+
+  private static Plan plan(String variation, RunConfig config) {
+    try {
+      return PlanDraft.plan(config).plan();
+    } catch (ConfigException e) {
+      throw ConfigException.of(e.problems().stream().map(one -> variation + ": " + one).toList());
+    }
   }
 
   /** A context that discards standard output. Each run's decision table is still in its bundle. */

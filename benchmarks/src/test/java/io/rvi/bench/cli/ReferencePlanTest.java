@@ -102,6 +102,24 @@ final class ReferencePlanTest {
     assertThat(shell.errors()).contains(reason, "remove etcd").hasLineCount(1);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "experiment=latency | linkDelay=1ms | etcd skips latency with linkDelay",
+        "experiment=outage | outageEvents=leader-isolated | etcd skips leader-isolated",
+        "experiment=outage | outageEvents=zookeeper-quorum-lost | etcd skips zookeeper-quorum-lost",
+        "experiment=slow | slowPause=0ms | etcd skips delayed and cut links",
+        "experiment=deployment | seed=1 | etcd skips deployment",
+      })
+  void shouldSkipAPresetsBackendThatLacksLinksOrZooKeeper(
+      String experiment, String property, String note) {
+    assertThat(plan(ExitCode.FINE, "preset=reference", experiment, property))
+        .contains("isr-n3")
+        .doesNotContain("etcd-n3");
+    assertThat(shell.errors()).contains(note);
+  }
+
   @Test
   void shouldOnlyPauseAFollowerWhoseLinksCannotBeDelayed() {
     Plan plan = planned("backend=etcd", "experiment=slow", "linkCut=1s");
