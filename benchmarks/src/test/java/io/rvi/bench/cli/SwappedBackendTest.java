@@ -3,12 +3,14 @@ package io.rvi.bench.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.PlannedRun;
+import io.rvi.bench.internal.stored.Deviations;
 import io.rvi.bench.lab.Lab;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +32,38 @@ final class SwappedBackendTest {
     assertThat(cells(run))
         .containsOnly("isr-n3-m2-each-4096", "kafka-n3-m2-each-4096", "raft-n3-each-4096");
     assertThat(run.notes()).noneMatch(note -> note.contains("differ"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"brief", "quick"})
+  void shouldSayThatKafkaTakesAPreviewOfTheOthersOutOfOneJvm(String preset) {
+    Shell shell = new Shell();
+
+    shell.run(ExitCode.FINE, "plan", "--preset", preset, "-Pbackend=isr,raft,kafka");
+
+    assertThat(shell.errors())
+        .contains(
+            "kafka cannot run in the client's JVM",
+            "every backend runs as separate processes and crashes are kills");
+  }
+
+  @Test
+  void shouldStoreThatChangeOnlyIfKafkaCausedIt() {
+    assertThat(plan().deviations().settings())
+        .extracting(Deviations.Unhonoured::key)
+        .containsExactly("latencyInOneJvm");
+    for (String property :
+        List.of(
+            "backend=isr,raft,ratis",
+            "backend=kafka",
+            "topology=processes",
+            "latencyInOneJvm=false",
+            "experiment=outage",
+            "preset=standard")) {
+      assertThat(plan(property).deviations().settings())
+          .as(property)
+          .noneMatch(one -> one.reason().contains("separate processes"));
+    }
   }
 
   @ParameterizedTest

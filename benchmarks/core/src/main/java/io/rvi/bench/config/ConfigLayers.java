@@ -69,6 +69,7 @@ final class ConfigLayers implements HostKeys.Values {
   private final Set<String> backends = new TreeSet<>();
   private final Map<String, Sourced> given = new LinkedHashMap<>();
   private final List<Deviation> deviations = new ArrayList<>();
+  private final List<Deviation> lostShortcuts = new ArrayList<>();
   private final List<LogBackend> available;
   private final String home;
 
@@ -217,12 +218,12 @@ final class ConfigLayers implements HostKeys.Values {
       Preset preset, boolean isRun, Collection<LogBackend> all) {
     Map<String, String> texts = new TreeMap<>(preset.texts());
 
-    if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(all, FIRST_LOOK_NODES)) {
+    if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(preset, all, FIRST_LOOK_NODES)) {
       texts.putAll(Preset.firstLook());
     }
     boolean wantsProcesses =
         isUsers(RunKeys.TOPOLOGY) && value(RunKeys.TOPOLOGY) == Topology.PROCESSES;
-    if (preset == Preset.BRIEF && !(isRun && !wantsProcesses && fitsOneJvm(all, BRIEF_NODES))) {
+    if (preset == Preset.BRIEF && !(isRun && !wantsProcesses && fitsOneJvm(preset, all, BRIEF_NODES))) {
       // Separate processes need more CPU time for each append, and minutes to warm up.
       texts.remove(OneJvm.KEY.key());
       for (Setting<?> key : List.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP_MAX)) {
@@ -240,13 +241,36 @@ final class ConfigLayers implements HostKeys.Values {
     return texts;
   }
 
-  private boolean fitsOneJvm(Collection<LogBackend> all, int nodes) {
-    return Runtime.getRuntime().maxMemory() >= nodes * MemoryBudget.EMBEDDED_NODE_BYTES
-        && !value(RunKeys.TOPOLOGY).isRemote()
-        && !FsyncDelay.delays(value(FsyncDelay.KEY))
-        && all.stream()
+  /** Also records the {@link #lostShortcuts}. */
+  private boolean fitsOneJvm(Preset preset, Collection<LogBackend> all, int nodes) {
+    if (Runtime.getRuntime().maxMemory() < nodes * MemoryBudget.EMBEDDED_NODE_BYTES
+        || value(RunKeys.TOPOLOGY).isRemote()
+        || FsyncDelay.delays(value(FsyncDelay.KEY))) {
+      return false;
+    }
+    List<String> apart =
+        all.stream()
             .filter(one -> value(RunKeys.BACKEND).contains(one.name()))
-            .allMatch(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isEmpty());
+            .filter(one -> new BackendSupport(one).lacks(Topology.EMBEDDED).isPresent())
+            .map(LogBackend::name)
+            .toList();
+    boolean affectsOthers = !apart.isEmpty() && !apart.containsAll(value(RunKeys.BACKEND));
+    if (affectsOthers && !isUsers(OneJvm.KEY) && !isUsers(RunKeys.TOPOLOGY)) {
+      String reason =
+          String.join(" and ", apart)
+              + " cannot run in the client's JVM, so every backend runs as separate processes and"
+              + " crashes are kills; this takes longer, and the times differ from those of a"
+              + " preview in one JVM";
+      Origin origin = new Origin(Kind.PRESET, preset.label());
+      lostShortcuts.add(
+          new Deviation(OneJvm.KEY.key(), origin, Deviations.Kind.UNSUPPORTED, reason));
+    }
+    return apart.isEmpty();
+  }
+
+  /** Says so if one backend changes how a preview of latency measures the others. */
+  List<Deviation> lostShortcuts() {
+    return lostShortcuts;
   }
 
   /**

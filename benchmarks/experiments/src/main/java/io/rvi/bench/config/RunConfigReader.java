@@ -80,13 +80,17 @@ public final class RunConfigReader {
       ReleasedFields.followGrid(layers, grid.replicas());
     }
     deviations.addAll(UnusedKeys.of(layers, selected(grid)));
+    ExperimentChoice experiments = ReleasedFields.experiments(layers, grid.replicas());
+    if (experiments.has(ExperimentKind.LATENCY)) {
+      deviations.addAll(layers.lostShortcuts());
+    }
     RunConfig config =
         new RunConfig(
             layers.value(RunKeys.PRESET),
             grid,
             allowed(layers),
             ReleasedFields.load(layers),
-            ReleasedFields.experiments(layers, grid.replicas()),
+            experiments,
             layers.value(RunKeys.TOPOLOGY),
             layers.value(RunKeys.ZOOKEEPER),
             (int) Math.min(Integer.MAX_VALUE, layers.value(RunKeys.NODE_HEAP)),
