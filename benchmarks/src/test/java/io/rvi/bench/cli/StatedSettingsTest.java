@@ -148,6 +148,15 @@ final class StatedSettingsTest {
     assertThat(table(run, embedded, embedded.assignments())).contains("all nodes in one JVM");
   }
 
+  @Test
+  void shouldNotClaimThatLinksWereDelayedForEveryRow() throws IOException {
+    ReportData run = StoredReport.summary(Bundle.open(Checkout.RESULTS.resolve(DESIGNS)));
+    RunConfig config = read(List.of("linkDelay=2ms"));
+
+    assertThat(table(run, config, config.assignments()))
+        .contains("links delayed by 2ms each way (only in the latency and deployment experiments)");
+  }
+
   private static Assignment changed(Assignment key) {
     String value =
         switch (key.text()) {

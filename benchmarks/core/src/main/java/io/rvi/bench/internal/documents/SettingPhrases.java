@@ -106,7 +106,8 @@ public final class SettingPhrases {
   private record Phrase(When when, String words, String neutral, List<String> experiments) {}
 
   static {
-    add("linkDelay", When.SET, "links delayed by # each way", "0ms", "latency", "deployment");
+    String delay = "links delayed by # each way (only in the latency and deployment experiments)";
+    add("linkDelay", When.SET, delay, "0ms", "latency", "deployment");
     add("arrivals", When.SET, "# arrivals", "constant", "latency");
     add("duration", When.ALWAYS, "loads measured for #", "", "latency", "deployment", "distance");
     add("warmup", When.SET_BY_USER, "# of unmeasured load", "", LOADS);
