@@ -24,10 +24,13 @@ record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
    */
   private static final int RESTORED_LEADERS = 2;
 
-  private static final double SECONDS = 20;
+  private static final double SECONDS = 21;
 
-  /** Each of five kills is detected, and a stop is watched for five detection times. */
-  private static final int DETECTIONS = 10;
+  /**
+   * The healthy cluster is watched for two detection times, each of five kills is detected, and a
+   * stop is watched for five.
+   */
+  private static final int DETECTIONS = 12;
 
   Task task() {
     double extra = cells.stream().mapToDouble(Estimates::extraDetection).max().orElse(0);

@@ -2,18 +2,15 @@ package io.rvi.bench.internal.experiments.tolerance;
 
 import io.rvi.bench.load.OperationLog;
 import io.rvi.bench.load.Outage;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Watches the load before the first kill. A healthy cluster has gaps between acknowledgements too,
- * and a reader needs them to tell whether a short stall is one at all.
+ * and a reader needs them to tell whether a short stall is one at all. The longest gap grows with
+ * the time watched, so that time is the same as after a follower's crash.
  */
 final class HealthyGap {
-  /** As long as a follower's crash is watched at the default detection time. */
-  private static final Duration WATCHED = Duration.ofMillis(1_200);
-
   private final CrashedCluster scene;
   private long fromNs;
   private long untilNs;
@@ -28,7 +25,7 @@ final class HealthyGap {
       return false;
     }
     fromNs = scene.nowNs();
-    TimeUnit.NANOSECONDS.sleep(WATCHED.toNanos());
+    TimeUnit.NANOSECONDS.sleep(RestoredCrash.watched(scene.cell).toNanos());
     untilNs = scene.nowNs();
     return true;
   }

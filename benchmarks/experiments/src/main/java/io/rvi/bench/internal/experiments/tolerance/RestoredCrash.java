@@ -10,6 +10,7 @@ import io.rvi.bench.experiment.internal.cell.CellSettings;
 import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.load.OperationLog;
 import io.rvi.spi.StartException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,11 @@ final class RestoredCrash {
         && (theory == Tolerance.NO_THEORY ? cell.replicas() >= 3 : theory > 0);
   }
 
+  /** How long a follower's crash is watched. Its stall may only begin when it is detected. */
+  static Duration watched(Cell cell) {
+    return CellSettings.failureDetection(cell).multipliedBy(2);
+  }
+
   /**
    * Returns whether the cluster is whole again. If writes stopped, it has shown that it tolerates
    * no crash, and needs no further kills.
@@ -52,9 +58,7 @@ final class RestoredCrash {
       return false;
     }
     if (!ofLeader) {
-      // A follower's stall may only begin when its crash is detected.
-      long detectionNs = CellSettings.failureDetection(scene.cell).toNanos();
-      TimeUnit.NANOSECONDS.sleep(crash.atNs() + 2 * detectionNs - scene.nowNs());
+      TimeUnit.NANOSECONDS.sleep(crash.atNs() + watched(scene.cell).toNanos() - scene.nowNs());
     }
     // A new leader has ended the stall with its first acknowledgement.
     boolean isReady = ofLeader || scene.awaitReady().isPresent();

@@ -259,9 +259,14 @@ public final class ToleranceExperiment implements Experiment {
         + 2 * Estimates.READ_BACK_S
         + crash(shape, cell, Predictions.tolerance(cell).writesResume())
         + (RestoredCrash.precedes(Variants.crash(fork, cell), cell)
-            ? 2 * KILL_S + Estimates.restart(cell)
+            ? healthyGapAndFollowerCrash(cell)
             : 0)
         + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, steps) : 0);
+  }
+
+  /** Each is watched equally long, and the kill is followed by a restart. */
+  private static double healthyGapAndFollowerCrash(Cell cell) {
+    return 2 * Estimates.seconds(RestoredCrash.watched(cell)) + KILL_S + Estimates.restart(cell);
   }
 
   /** A rate that suits warm nodes in one JVM would overload cold processes, or many clusters. */

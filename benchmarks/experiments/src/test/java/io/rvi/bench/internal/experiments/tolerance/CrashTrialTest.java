@@ -31,6 +31,11 @@ class CrashTrialTest {
 
   private CrashFinding crash(int replicas, String replication, CrashVariant variant)
       throws Exception {
+    return crash(replicas, replication, variant, "100ms");
+  }
+
+  private CrashFinding crash(
+      int replicas, String replication, CrashVariant variant, String detection) throws Exception {
     Cell cell =
         new Cell(
             "memory",
@@ -38,7 +43,7 @@ class CrashTrialTest {
             Flush.NONE,
             64,
             Topology.EMBEDDED,
-            Map.of("memory.replication", replication, "failureDetection", "100ms"),
+            Map.of("memory.replication", replication, "failureDetection", detection),
             true);
     try (Lab lab = Lab.open(directory.resolve("lab"));
         Cluster cluster = lab.start(CellCluster.spec(cell))) {
@@ -73,6 +78,15 @@ class CrashTrialTest {
       assertThat(finding.kills().get(0).leader()).isFalse();
       assertThat(finding.kills()).allSatisfy(kill -> assertThat(kill.proof()).isNotEmpty());
     }
+  }
+
+  @Test
+  void shouldWatchTheHealthyClusterForTwiceTheDetectionTime() throws Exception {
+    CrashFinding finding = crash(2, "in-sync", CrashVariant.IN_TURN_LEADER_FIRST, "1200ms");
+
+    // The follower's crash is the first, and a slow machine can only delay it.
+    assertThat(Objects.requireNonNull(finding.follower()).atMs()).isGreaterThanOrEqualTo(2_400);
+    assertThat(finding.healthyGapNs()).isPositive();
   }
 
   @Test
