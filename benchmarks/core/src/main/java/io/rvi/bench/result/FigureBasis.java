@@ -1,11 +1,12 @@
 package io.rvi.bench.result;
 
+import io.rvi.bench.internal.stored.Implementations;
 import io.rvi.bench.internal.stored.MeaningFiles;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.legacy.LegacyBases;
+import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
-import io.rvi.bench.internal.stored.meaning.Implementations;
 import io.rvi.bench.internal.stored.meaning.Meanings;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
@@ -112,7 +113,7 @@ public final class FigureBasis {
   public List<String> caveats(CitedFigure figure) throws BundleException {
     List<String> caveats = new ArrayList<>();
     Basis basis = meanings.basis(figure);
-    if (CitingRule.isSuperseded(figure, rules)) {
+    if (LegacyQualifiers.isSuperseded(figure, rules)) {
       caveats.add(Uncitable.SUPERSEDED.label() + " (do not cite)");
     }
     if (CitingRule.isPreview(figure, basis) && !meanings.isInPreview(figure)) {

@@ -6,6 +6,7 @@ import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.legacy.LegacyQualifiers;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Problem;
@@ -77,7 +78,7 @@ public record Caveats(ReportData data) {
     if (isInvalid()) {
       reasons.add(Uncitable.INVALID_RUN);
     }
-    if (CitingRule.isSuperseded(figure, data.rules())) {
+    if (LegacyQualifiers.isSuperseded(figure, data.rules())) {
       reasons.add(Uncitable.SUPERSEDED);
     }
     if (CitingRule.isPreview(figure, data.meanings().basis(figure))) {

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.stored.legacy;
 
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import java.util.Comparator;
@@ -57,6 +58,16 @@ public final class LegacyQualifiers {
                 Stream.of(Mark.values()).filter(mark -> text.split(":", 2)[0].equals(mark.label())))
         .distinct()
         .toList();
+  }
+
+  /**
+   * Whether a figure comes from a method that later runs replaced. Until rules version 14, a
+   * follower's power loss raced with the leader's crash, so chance decided what was lost.
+   */
+  public static boolean isSuperseded(CitedFigure figure, Rules rules) {
+    return !rules.ordersFailures()
+        && figure.id().experiment().equals("durability")
+        && figure.id().metric().startsWith("acker-with-laggards.");
   }
 
   /** The marks and numbers that a sentence quotes, in order. */

@@ -27,7 +27,15 @@ public final class LegacyWording {
   private static final Pattern METHOD = Pattern.compile(": (the (mean|least|total) [^.]*)\\.$");
   private static final Pattern LENGTH = Pattern.compile("^seconds=(\\d+)$");
 
+  /** How our Raft described itself while gRPC was its only transport. */
+  private static final Pattern BEFORE_TCP = Pattern.compile("^Ratis [\\d.]+, modified by rvi$");
+
   private LegacyWording() {}
+
+  /** The name of a backend's implementation, with the transport that earlier releases left out. */
+  public static String implementation(String stored) {
+    return BEFORE_TCP.matcher(stored).replaceFirst("$0, on gRPC");
+  }
 
   /** The same basis in today's words. */
   public static Basis of(Basis stored) {

@@ -1,7 +1,5 @@
 package io.rvi.bench.internal.stored.meaning;
 
-import io.rvi.bench.experiment.DurabilityEvent;
-import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.result.CitedFigure;
 import java.util.Set;
 
@@ -42,15 +40,5 @@ public final class CitingRule {
     }
     // A baseline has no cluster, but each of its repetitions starts afresh.
     return !isEnough(sample.size(), sample.clusters() == 0 ? sample.size() : sample.clusters());
-  }
-
-  /**
-   * Whether a figure comes from a method that later runs replaced. Until rules version 14, a
-   * follower's power loss raced with the leader's crash, so chance decided what was lost.
-   */
-  public static boolean isSuperseded(CitedFigure figure, Rules rules) {
-    return !rules.ordersFailures()
-        && figure.id().experiment().equals("durability")
-        && figure.id().metric().startsWith(DurabilityEvent.ACKER_WITH_LAGGARDS.label() + ".");
   }
 }

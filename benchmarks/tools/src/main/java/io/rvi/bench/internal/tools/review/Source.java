@@ -8,7 +8,7 @@ import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.meaning.Implementations;
+import io.rvi.bench.internal.stored.Implementations;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.report.Conditions;
