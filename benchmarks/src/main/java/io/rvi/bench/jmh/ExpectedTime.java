@@ -73,8 +73,11 @@ final class ExpectedTime {
     return runs * (one.forks() + options.getWarmupForkCount().orElse(0));
   }
 
-  /** The seconds of JMH's own warm-up, in a benchmark whose iterations have a fixed length. */
+  /** The seconds of JMH's own warm-up; 0 unless the iterations have a fixed length. */
   static double warmUpIterations(JmhOptions options, BenchmarkListEntry entry) {
+    if (!options.isTimed(entry)) {
+      return 0;
+    }
     return options.getWarmupIterations().orElse(entry.getWarmupIterations().orElse(0))
         * seconds(
             options.getWarmupTime().orElse(entry.getWarmupTime().orElse(Defaults.WARMUP_TIME)));
@@ -91,7 +94,7 @@ final class ExpectedTime {
               cell,
               new WarmUpLimits(Duration.ZERO, Duration.ofSeconds(number(one, "warmUpMaxSeconds"))))
           + warmUpIterations(options, entry)
-          + measured
+          + (options.isTimed(entry) ? measured : 0)
               * seconds(
                   options
                       .getMeasurementTime()

@@ -43,7 +43,7 @@ final class Habits {
     if (!one.params().containsKey(parameter) || limit == JmhWarmUp.AUTOMATIC) {
       return Optional.empty();
     }
-    double seconds = limit + (isTrial ? 0 : ExpectedTime.warmUpIterations(options, entry));
+    double seconds = limit + ExpectedTime.warmUpIterations(options, entry);
     WarmUpLimits automatic = JmhWarmUp.limits(JmhWarmUp.AUTOMATIC);
     return one.cells().stream().allMatch(cell -> seconds >= ExpectedTime.warmUp(cell, automatic))
         ? Optional.empty()

@@ -29,6 +29,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.ProfilerConfig;
@@ -152,7 +154,7 @@ final class JmhOptions extends CommandLineOptions {
             Lab.backends(),
             new ConfigSources(file, environment, keys),
             this::explicit,
-            new JmhRequest(new Selection(this).benchmarks(), typedCounts()));
+            new JmhRequest(new Selection(this).benchmarks(this), typedCounts()));
     iterations = parameters.iterations();
     home = UserPaths.home(environment);
     hasFile = file != null;
@@ -183,6 +185,12 @@ final class JmhOptions extends CommandLineOptions {
         .filter(option -> option.getValue().hasValue())
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
+  }
+
+  /** Whether a benchmark's iterations last a fixed time. With {@code -bm ss}, each is one call. */
+  boolean isTimed(BenchmarkListEntry entry) {
+    return entry.getMode() != Mode.SingleShotTime
+        && !Set.copyOf(getBenchModes()).equals(Set.of(Mode.SingleShotTime));
   }
 
   /** Whether the command line has {@code -wi} or {@code -w}. */

@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
@@ -89,7 +88,7 @@ final class Selection {
   }
 
   /** The selected benchmarks, as a configuration needs to know them. */
-  List<JmhRequest.Benchmark> benchmarks() {
+  List<JmhRequest.Benchmark> benchmarks(JmhOptions options) {
     Map<String, String> experiments = experiments();
     return entries().stream()
         .map(
@@ -98,7 +97,7 @@ final class Selection {
                     name(entry),
                     experiments.getOrDefault(name(entry), ""),
                     entry.getParams().orElse(Map.of()).keySet(),
-                    entry.getMode() != Mode.SingleShotTime,
+                    options.isTimed(entry),
                     entry.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS),
                     entry.getWarmupIterations().orElse(Defaults.WARMUP_ITERATIONS)))
         .toList();

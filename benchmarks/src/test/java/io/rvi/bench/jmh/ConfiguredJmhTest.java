@@ -198,6 +198,8 @@ final class ConfiguredJmhTest {
           duration: 10s;warmup: 6s             | Append                   | -i 5 -wi 3 -r 2000ms -w 2000ms | 0
           duration: 10s;warmup: 6s             | AppendLatency -i 1 -wi 1 | -i 1 -wi 1                     | 0
           warmupMax: 1min;repetitions: 5       | ReadLatency              | -f 5                           | 60
+          warmupMax: 1min;repetitions: 5       | ReadLatency -bm ss       | -bm ss -f 5                    | 60
+          duration: 10s                        | AppendLatency -bm avgt   | -bm avgt -r 2000ms             | 480
           warmupMax: 1min                      | ReadLatency -w 1s        | -w 1s                          | 0
           repetitions: 2;latencyRepetitions: 5 | ReadLatency              | -f 5                           | 480
           repetitions: 2;latencyRepetitions: 5 | ReadLatency Failover     | -f 2                           | 480
@@ -238,6 +240,7 @@ final class ConfiguredJmhTest {
           """
           duration: 2s;warmup: 1s     | FailuresTolerated LatencyByReplicas | not used by FailuresTolerated: warmup, duration
           ratePerSecond: 40           | AppendLatency                       | not used by AppendLatency: ratePerSecond
+          duration: 2s;warmup: 1s     | AppendLatency -bm ss                | not used by AppendLatency: warmup, duration
           warmupMax: 1min             | OpenLoopLatency                     | not used by OpenLoopLatency: warmupMax
           duration: 1500ms            | OpenLoopLatency                     | rounded up to 2s
           duration: 9s                | Append OpenLoopLatency              | not used by AppendLatency, AppendThroughput

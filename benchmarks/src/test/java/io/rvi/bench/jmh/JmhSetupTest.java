@@ -151,6 +151,7 @@ final class JmhSetupTest {
   @ParameterizedTest
   @CsvSource({
     "AppendLatency -f 1 -wi 1 -i 2, cold JVMs: a warm-up of 2 s .* Remove -wi and -w .*",
+    "AppendLatency -bm ss -wi 1000, cold JVMs: a warm-up of 0 s .*",
     "AppendLatency -p warmUpMaxSeconds=1, cold JVMs.* Remove -p warmUpMaxSeconds .*",
     "LatencyByReplicas -p warmUpSeconds=2, cold JVMs.* Set -p warmUpSeconds=-1 .*",
     "OpenLoopLatency -wi 1, -wi discards whole trials.*",

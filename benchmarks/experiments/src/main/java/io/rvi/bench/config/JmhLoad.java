@@ -124,8 +124,10 @@ final class JmhLoad {
         note(
             RunKeys.WARMUP, Kind.UNUSED, "not used, because warmupMax makes the warm-up automatic");
       }
-      noteUnused(RunKeys.WARMUP_MAX, Benchmark::isTimed);
-      if (hasTimed() && !isOverridden(RunKeys.WARMUP_MAX, "-wi", "-w")) {
+      Predicate<Benchmark> takesLimit = one -> one.parameters().contains(WARM_UP_MAX);
+      noteUnused(RunKeys.WARMUP_MAX, takesLimit);
+      if (request.benchmarks().stream().anyMatch(takesLimit)
+          && !isOverridden(RunKeys.WARMUP_MAX, "-wi", "-w")) {
         setSeconds(WARM_UP_MAX, RunKeys.WARMUP_MAX, limit);
       }
       return null;

@@ -18,7 +18,8 @@ public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
    * A selected benchmark, with the iteration counts that it declares.
    *
    * @param experiment the experiment of a run that it corresponds to
-   * @param isTimed whether its iterations last a fixed time, instead of each being a whole trial
+   * @param isTimed whether its iterations last a fixed time, instead of each being a whole trial or
+   *     a single operation
    */
   public record Benchmark(
       String name,
