@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.figures.CrashCounts;
 import io.rvi.bench.internal.figures.FewRepetitions;
+import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.stats.Mark;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -48,6 +49,23 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
                 primary.path("rawDataHistogram").valueStream())
             .filter(fork -> fork.size() >= iterations)
             .count();
+  }
+
+  /** Such as {@code measured in 5 iterations of 2 s}; empty if iterations have no fixed length. */
+  String iterations() {
+    if (json.path("mode").asString("").equals("ss")) {
+      return "";
+    }
+    String measured = "measured in " + iterations("measurement", "iteration");
+    return json.path("warmupIterations").asInt(0) == 0
+        ? measured
+        : measured + " after " + iterations("warmup", "warm-up iteration");
+  }
+
+  private String iterations(String phase, String noun) {
+    return Figures.count(json.path(phase + "Iterations").asInt(0), noun, noun + "s")
+        + " of "
+        + json.path(phase + "Time").asString("");
   }
 
   /** The trials in each iteration of a single-shot benchmark, which JMH averages. */

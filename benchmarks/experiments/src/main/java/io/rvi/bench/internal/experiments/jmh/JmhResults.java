@@ -205,6 +205,7 @@ public final class JmhResults {
     for (Combination one : planned) {
       List<String> words = new ArrayList<>(List.of(ParameterWords.load(one)));
       words.addAll(ParameterWords.conditions(one, changed));
+      entriesOf(one).stream().map(JmhEntry::iterations).distinct().forEach(words::add);
       words.add(one.params().getOrDefault("settings", ""));
       words.add(
           one.cells().get(0).topology() == Topology.EMBEDDED

@@ -152,6 +152,29 @@ final class JmhResultsTest {
         .noneMatch(file -> file.contains("fsyncDelay"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "avgt | 3 | , measured in 5 iterations of 400 ms after 3 warm-up iterations of 2 s.",
+        "avgt | 0 | , measured in 5 iterations of 400 ms.",
+        "ss   | 3 | ."
+      })
+  void shouldStateTheIterationsThatJmhTimed(String mode, int warmUps, String ending)
+      throws IOException {
+    ObjectNode entry =
+        timed(mode, "us/op", 5)
+            .put("measurementIterations", 5)
+            .put("measurementTime", "400 ms")
+            .put("warmupIterations", warmUps)
+            .put("warmupTime", "2 s");
+
+    assertThat(
+            TextRenderer.render(
+                new JmhReporter().tables(store(plan(APPENDS), entry)).get(0).blocks(), 200))
+        .contains("AppendLatency: closed loop" + ending);
+  }
+
   @Test
   void shouldSummarizeTheLossesOfAllTrials() {
     assertThat(table(FAILURES, Map.of("lost", List.of(3.0, 4.0))))
