@@ -35,6 +35,15 @@ final class Habits {
     return List.copyOf(warnings);
   }
 
+  /** Whether any warm-up is too short, which makes the command's latencies and rates uncitable. */
+  static boolean measuresColdJvms(JmhOptions options, Selection selection) {
+    return selection.entries().stream()
+        .anyMatch(
+            entry ->
+                Combinations.of(options, entry).stream()
+                    .anyMatch(one -> coldJvms(options, entry, one).isPresent()));
+  }
+
   private static Optional<String> coldJvms(
       JmhOptions options, BenchmarkListEntry entry, Combination one) {
     boolean isTrial = entry.getMode() == Mode.SingleShotTime;

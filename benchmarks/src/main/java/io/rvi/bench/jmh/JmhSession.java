@@ -344,7 +344,8 @@ final class JmhSession {
 
   private List<String> summary(Collection<RunResult> results, boolean isSound) {
     List<String> changed = Combinations.changedParameters(options, selection);
-    return TextRenderer.render(parse(results).summary(changed, isSound), terminal.columns());
+    boolean isCold = Habits.measuresColdJvms(options, selection);
+    return TextRenderer.render(parse(results).summary(changed, isCold, isSound), terminal.columns());
   }
 
   private void show(List<String> summary) {

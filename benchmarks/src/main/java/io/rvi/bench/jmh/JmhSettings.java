@@ -64,7 +64,8 @@ final class JmhSettings {
             combinations,
             given.cited(),
             Combinations.changedParameters(options, selection),
-            FsyncDelay.delays(options.fsyncDelay()) ? options.fsyncDelay() : "");
+            FsyncDelay.delays(options.fsyncDelay()) ? options.fsyncDelay() : "",
+            Habits.measuresColdJvms(options, selection));
     for (Combination one : combinations) {
       one.params().forEach((name, value) -> values.merge(name, List.of(value), JmhSettings::union));
     }

@@ -165,6 +165,8 @@ final class JmhSetupTest {
 
     assertThat(String.join("\n", Habits.warnings(options, new Selection(options))))
         .matches(warning);
+    assertThat(Habits.measuresColdJvms(options, new Selection(options)))
+        .isEqualTo(warning.startsWith("cold JVMs"));
   }
 
   @ParameterizedTest

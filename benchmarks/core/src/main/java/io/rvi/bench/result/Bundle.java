@@ -1,6 +1,7 @@
 package io.rvi.bench.result;
 
 import io.rvi.bench.internal.stored.Integrity;
+import io.rvi.bench.internal.stored.RunFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -156,15 +157,16 @@ public final class Bundle {
   }
 
   /**
-   * Whether its nodes ran without the C2 compiler, which no warm-up makes up for. Reports use the
-   * same rule. False if the settings are missing or damaged, which {@link #verify} reports.
+   * Whether its nodes ran without the C2 compiler, which no warm-up makes up for, or JMH warmed
+   * them too briefly. Reports use the same rule. False if the settings are missing or damaged, which {@link #verify} reports.
    */
   public boolean hasColdJvms() throws BundleException {
     try {
       return Json.parse(read("config/resolved.json"))
           .at("/optimizingCompiler/value")
           .asString("")
-          .equals("false");
+          .equals("false")
+          || (has(RunFiles.JMH_PLAN) && Json.parse(read(RunFiles.JMH_PLAN)).path("coldJvms").asBoolean(false));
     } catch (BundleException e) {
       if (!e.isDamaged()) {
         throw e;

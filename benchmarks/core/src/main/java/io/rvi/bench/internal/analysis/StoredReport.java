@@ -85,7 +85,7 @@ public final class StoredReport {
     // Fault schedules, timelines, JMH and experiments without a metric show their sections.
     return bundle.has(RunFiles.FAULT_TRIALS)
             || bundle.has(RunFiles.ATTACH)
-            || bundle.has("config/jmh.json")
+            || bundle.has(RunFiles.JMH_PLAN)
             || Summary.of(data).table().isEmpty()
         ? data(bundle)
         : data;

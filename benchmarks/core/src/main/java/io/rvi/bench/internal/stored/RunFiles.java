@@ -16,6 +16,9 @@ public final class RunFiles {
   /** The path of the plan in a bundle. */
   public static final String PLAN = "plan.json";
 
+  /** What a JMH command was asked to run. Only its bundle has this file. */
+  public static final String JMH_PLAN = "config/jmh.json";
+
   /** The path of the findings in a bundle. */
   public static final String FINDINGS = "raw/findings.json";
 

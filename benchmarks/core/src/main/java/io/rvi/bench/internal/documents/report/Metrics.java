@@ -468,7 +468,16 @@ public final class Metrics {
         one -> !Set.of("LatencyByReplicas", "FailuresTolerated").contains(one.level());
     row(LOST + " in #", "jmh/*.lost").lostRecords();
     row("Operations failed in #", "jmh/*.failed").count().warnIf(one -> one.value() > 0);
-    row("#: stall", "jmh/*.outage").summary(Kind.STALL).everySize().onlyIf(isOther);
+    Predicate<Reading> isControl =
+        one -> List.of(one.variant().split("\\.", -1)).contains("event=" + OutageEvent.NONE.name());
+    row("#: longest gap without a failure", "jmh/*.outage")
+        .summary(Kind.CONTROL)
+        .everySize()
+        .onlyIf(isControl);
+    row("#: stall", "jmh/*.outage")
+        .summary(Kind.STALL)
+        .everySize()
+        .onlyIf(isOther.and(isControl.negate()));
     row("#: median latency", "jmh/*.p50")
         .underLoad()
         .summary(Kind.LATENCY)

@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.Caveats;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.internal.stored.plan.Floors;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,16 +39,9 @@ final class Readings {
   /** By {@code experiment/metric}. */
   private final Map<String, Map<Design, CitedFigure>> measured = new LinkedHashMap<>();
 
-  /** Readings of figures that are in no bundle, and of which these have too small a sample. */
-  Readings(List<Design> designs, FigureIndex figures, Predicate<CitedFigure> hasSmallSample) {
-    this(
-        designs,
-        figures,
-        null,
-        figure ->
-            CitingRule.isTime(figure) && hasSmallSample.test(figure)
-                ? Set.of(Uncitable.PREVIEW)
-                : Set.of());
+  /** Readings of figures that are in no bundle, with the reasons not to cite each. */
+  Readings(List<Design> designs, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
+    this(designs, figures, null, reasons);
   }
 
   /** Without designs, the figures are of existing clusters. Without a bundle, there is no data. */

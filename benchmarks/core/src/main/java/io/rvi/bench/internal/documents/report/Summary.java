@@ -13,10 +13,14 @@ import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
+import io.rvi.bench.lab.Topology;
 import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,25 +60,37 @@ public final class Summary {
 
   /** The summary of figures that are in no bundle yet. It names no loads or samples. */
   public static Summary of(List<Cell> cells, List<CitedFigure> figures) {
-    return of(cells, new FigureIndex(figures), Summary::hasFewMeasurements);
+    Set<String> inOneJvm =
+        cells.stream()
+            .filter(cell -> cell.topology() == Topology.EMBEDDED)
+            .map(Cell::name)
+            .collect(Collectors.toSet());
+    return of(cells, new FigureIndex(figures), figure -> against(figure, inOneJvm));
   }
 
-  /** The same for a caller that knows which samples are too small for {@link CitingRule}. */
+  /** The same for a caller that knows why each figure must not be cited. */
   public static Summary of(
-      List<Cell> cells, FigureIndex figures, Predicate<CitedFigure> hasSmallSample) {
+      List<Cell> cells, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
     List<Design> designs = cells.stream().map(Design::of).toList();
-    return new Summary(new Readings(designs, figures, hasSmallSample), SIZES_MAX);
+    return new Summary(new Readings(designs, figures, reasons), SIZES_MAX);
   }
 
   /** The same for the rows of a stored table. */
   public static Summary of(DecisionTable table, List<CitedFigure> figures) {
     List<Design> designs = table.rows().stream().map(row -> Design.of(row, false)).toList();
     return new Summary(
-        new Readings(designs, new FigureIndex(figures), Summary::hasFewMeasurements), Integer.MAX_VALUE);
+        new Readings(designs, new FigureIndex(figures), figure -> against(figure, Set.of())), Integer.MAX_VALUE);
   }
 
-  private static boolean hasFewMeasurements(CitedFigure figure) {
-    return figure.forks() < CitingRule.MEASUREMENTS_MIN;
+  private static Set<Uncitable> against(CitedFigure figure, Set<String> cellsInOneJvm) {
+    Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
+    if (CitingRule.isTime(figure) && figure.forks() < CitingRule.MEASUREMENTS_MIN) {
+      reasons.add(Uncitable.PREVIEW);
+    }
+    if (CitingRule.isTime(figure) && cellsInOneJvm.contains(figure.id().cell())) {
+      reasons.add(Uncitable.ONE_JVM);
+    }
+    return reasons;
   }
 
   /** The same with every replica count. */

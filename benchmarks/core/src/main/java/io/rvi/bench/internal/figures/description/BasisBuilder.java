@@ -7,10 +7,12 @@ import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Measurement.Condition;
 import io.rvi.bench.internal.stored.Deviations;
+import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.Json;
@@ -39,6 +41,7 @@ public final class BasisBuilder {
   private final Map<String, Cell> cells = new HashMap<>();
   private final JsonNode parity;
   private final Deviations deviations;
+  private final boolean lacksC2;
   private final boolean isCold;
   private final String simulatedDisk;
   private final boolean sharesKernel;
@@ -53,8 +56,9 @@ public final class BasisBuilder {
     simulatedDisk =
         Figures.simulatedDisk(read(Conditions.CONFIG_PATH).at("/fsyncDelay/value").asString(""));
     deviations = run.read(Deviations.PATH, Deviations.class).orElse(Deviations.NONE);
-    isCold =
+    lacksC2 =
         read(Conditions.CONFIG_PATH).at("/optimizingCompiler/value").asString("").equals("false");
+    isCold = lacksC2 || read(RunFiles.JMH_PLAN).path("coldJvms").asBoolean(false);
     sharesKernel = !read(Conditions.ENV_PATH).at("/hosts/sharedKernels").isEmpty();
     zones = new HostZones(read(Conditions.ENV_PATH).path("hosts"));
     javaReleases =
@@ -65,7 +69,7 @@ public final class BasisBuilder {
     return run.read(path, JsonNode.class).orElseGet(Json::object);
   }
 
-  /** Whether the nodes ran without the optimizing compiler. */
+  /** Whether the nodes ran without the optimizing compiler, or JMH warmed them too briefly. */
   public boolean isCold() {
     return isCold;
   }
@@ -85,9 +89,7 @@ public final class BasisBuilder {
               case MEASURED -> isMeasured;
               case UNDER_LOAD -> how.traits.contains(trait) || isHaltedTime;
               case SPEED ->
-                  how.traits.contains(trait)
-                      && isMeasured
-                      && SPEEDS.contains(described.figure().unit());
+                  how.traits.contains(trait) && isMeasured && isSpeed(described.figure().unit());
               case OWN_MARKS ->
                   (how.traits.contains(trait) || isHaltedTime) && run.plan().marksFigures();
             };
@@ -119,6 +121,11 @@ public final class BasisBuilder {
             List.copyOf(how.cells),
             how.part,
             Stream.of(Basis.Trait.values()).filter(has).toList()));
+  }
+
+  private boolean isSpeed(String unit) {
+    return SPEEDS.contains(unit)
+        || (unit.equals("ops/s") && Rules.of(run.plan()).treatsJmhThroughputAsSpeed());
   }
 
   private boolean isHalted(Measurement how) {
@@ -172,7 +179,7 @@ public final class BasisBuilder {
           how.conditions.contains(Condition.FAILURE_DETECTION) && !detection.isEmpty()
               ? "failure detection " + detection
               : "");
-      conditions.add(isCold ? "C2 off" : "");
+      conditions.add(lacksC2 ? "C2 off" : "");
       conditions.add(
           switch (how.conditions.contains(Condition.GRID_LOAD) && Pairing.isInOneJvm(run.plan())
               ? Topology.EMBEDDED

@@ -10,7 +10,8 @@ import java.util.TreeMap;
  * these, so the words are free to change.
  *
  * @param preview whether the loads were repeated too rarely for intervals
- * @param coldJvms whether the nodes ran without the optimizing compiler
+ * @param coldJvms whether the nodes ran without the optimizing compiler, or JMH warmed them too
+ *     briefly
  * @param interruptions how often the run was resumed
  * @param marks of each row of the decision table that has any, by cell name
  * @param pooled the operations behind each pooled percentile, by figure id

@@ -156,6 +156,11 @@ public record Rules(int version) {
     return version >= 14;
   }
 
+  /** Whether the operations per second that JMH counts get the caveats of other speeds. */
+  public boolean treatsJmhThroughputAsSpeed() {
+    return version >= 16;
+  }
+
   /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */
   public boolean observesRecovery() {
     return version >= 11;

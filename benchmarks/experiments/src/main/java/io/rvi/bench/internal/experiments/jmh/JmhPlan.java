@@ -4,6 +4,7 @@ import io.rvi.bench.internal.figures.RunData;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a JMH command was asked to run. A bundle stores it, so that missing results show.
@@ -11,13 +12,15 @@ import java.util.Objects;
  * @param conditions the options that a citation names, such as {@code -t 4}; none in version 1
  * @param changedParameters the parameters that differ from their defaults; none in version 1
  * @param fsyncDelay the simulated delay of each fsync; empty if there is none, and before version 4
+ * @param coldJvms whether a warm-up was too short for its cluster; absent before version 4
  */
 public record JmhPlan(
     int version,
     List<Combination> combinations,
     List<String> conditions,
     List<String> changedParameters,
-    String fsyncDelay) {
+    String fsyncDelay,
+    @Nullable Boolean coldJvms) {
 
   public static final int VERSION = 4;
 
@@ -47,7 +50,7 @@ public record JmhPlan(
         JmhPlan.class,
         (plan, findings) ->
             run.read("config/" + FILE, JmhPlan.class)
-                .orElseGet(() -> new JmhPlan(VERSION, List.of(), List.of(), List.of(), "")));
+                .orElseGet(() -> new JmhPlan(VERSION, List.of(), List.of(), List.of(), "", false)));
   }
 
   /** In version 1, figures have the units in which JMH printed them. */

@@ -5,11 +5,12 @@ import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
-import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.internal.judgements.RunVerdict;
+import io.rvi.bench.internal.stored.meaning.Uncitable;
 import io.rvi.bench.lab.Topology;
-import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.result.Validity;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -177,20 +178,21 @@ public final class JmhResults {
    * The table, its notes and any lost records, for a command without a complete bundle.
    *
    * @param changed see {@link JmhPlan#changedParameters}
+   * @param isCold see {@link JmhPlan#coldJvms}
    * @param isSound see {@link Summary#warnings}
    */
-  public List<Block> summary(List<String> changed, boolean isSound) {
-    Set<CitedFigure> smallSamples =
-        scores().stream()
-            .filter(one -> !CitingRule.isEnough(one.figure().forks(), one.entry().forks()))
-            .map(Score::cited)
-            .collect(Collectors.toSet());
+  public List<Block> summary(List<String> changed, boolean isCold, boolean isSound) {
+    RunVerdict verdict = new RunVerdict();
+    JmhAnalysis.judge(this, Losses.NONE, verdict);
+    boolean isInvalid = verdict.validity() == Validity.INVALID;
+    Map<FigureId, Set<Uncitable>> reasons = new HashMap<>();
+    scores().forEach(score -> reasons.put(score.cited().id(), score.against(isInvalid, isCold)));
     Summary summary =
         Summary.of(
                 planned.stream().flatMap(one -> one.cells().stream()).toList(),
                 new FigureIndex(scores().stream().map(Score::cited).toList())
                     .withVariants(variantsInWords()),
-                smallSamples::contains)
+                figure -> reasons.getOrDefault(figure.id(), Set.of()))
             .ofEverySize();
     List<Block> blocks = new ArrayList<>(summary.table());
     blocks.addAll(notes(changed));

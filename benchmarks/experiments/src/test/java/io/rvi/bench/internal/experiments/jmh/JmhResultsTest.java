@@ -132,7 +132,7 @@ final class JmhResultsTest {
   }
 
   private static List<String> rows(JmhResults results) {
-    return TextRenderer.render(results.summary(List.of(), true), 200).stream()
+    return TextRenderer.render(results.summary(List.of(), false, true), 200).stream()
         .filter(line -> line.contains("median latency"))
         .map(line -> line.strip().replaceFirst(" {2,}.*", ""))
         .toList();
@@ -146,7 +146,7 @@ final class JmhResultsTest {
     assertThat(new JmhReporter().files(store(plan.toString(), entry)).values())
         .map(file -> Json.parse(file).at("/0/params/fsyncDelay").asString())
         .containsExactly("5ms", "5ms");
-    plan.put("version", 3).remove("fsyncDelay");
+    plan.put("version", 3).remove(List.of("fsyncDelay", "coldJvms"));
     assertThat(new JmhReporter().files(store(plan.toString(), entry)).values())
         .hasSize(2)
         .noneMatch(file -> file.contains("fsyncDelay"));
@@ -235,6 +235,50 @@ final class JmhResultsTest {
         .hasSize(2)
         .doesNotHaveDuplicates()
         .allMatch(metric -> metric.startsWith("Failover.outage.event=LEADER_KILL.settings="));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, †", "2, ''"})
+  void shouldCiteFailoverFromTwoForksBesideItsGapWithoutAFailure(int forks, String sign) {
+    List<Combination> both =
+        Stream.of("NONE", "LEADER_KILL")
+            .map(
+                event ->
+                    new Combination(
+                        "io.rvi.Failover.event", Map.of("event", event), List.of(ISR), forks))
+            .toList();
+    ArrayNode json = Json.object().arrayNode();
+    for (Combination one : both) {
+      ObjectNode entry = entry(one, Map.of("outage", Collections.nCopies(forks, 600.0)));
+      for (JsonNode fork : entry.at("/secondaryMetrics/outage/rawData")) {
+        Collections.nCopies(9, 600.0).forEach(((ArrayNode) fork)::add);
+      }
+      json.add(entry);
+    }
+
+    assertThat(lines(new JmhResults(both, json), false))
+        .containsSubsequence(
+            "Failover: longest gap without a failure (event=NONE)|600 ms" + sign,
+            "Failover: stall (event=LEADER_KILL)|600 ms" + sign)
+        .noneMatch(line -> line.contains("No gap without a failure"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PROCESSES, 5, false, ''",
+    "EMBEDDED, 5, false, all nodes shared one JVM with the client (ONE JVM)",
+    "PROCESSES, 5, true, measured on cold JVMs",
+    "PROCESSES, 6, false, the run is invalid"
+  })
+  void shouldApplyTheWholeCitingRuleWithoutABundle(
+      Topology topology, int planned, boolean isCold, String reason) {
+    Cell cell = new Cell("isr", 3, Flush.NONE, 1024, topology, Map.of(), false);
+    Combination load =
+        new Combination("io.rvi.OpenLoopLatency.trial", Map.of(), List.of(cell), planned);
+
+    assertThat(lines(results(load, Map.of("p50", Collections.nCopies(5, 1.0))), isCold))
+        .filteredOn(line -> line.startsWith("†"))
+        .isEqualTo(reason.isEmpty() ? List.of() : List.of("† Not citable: " + reason + "."));
   }
 
   @Test
@@ -376,7 +420,7 @@ final class JmhResultsTest {
 
   private static String plan(Combination combination) {
     return RunFiles.write(
-        new JmhPlan(JmhPlan.VERSION, List.of(combination), List.of(), List.of(), ""));
+        new JmhPlan(JmhPlan.VERSION, List.of(combination), List.of(), List.of(), "", false));
   }
 
   private RunData store(String asked, ObjectNode entry) throws IOException {
@@ -390,9 +434,11 @@ final class JmhResultsTest {
   }
 
   private static List<String> table(Combination combination, Map<String, List<Double>> secondary) {
-    return TextRenderer.render(
-            results(combination, secondary).summary(List.of("consumers"), true), 200)
-        .stream()
+    return lines(results(combination, secondary), false);
+  }
+
+  private static List<String> lines(JmhResults results, boolean isCold) {
+    return TextRenderer.render(results.summary(List.of("consumers"), isCold, true), 200).stream()
         .map(line -> line.strip().replaceAll(" {2,}", "|"))
         .toList();
   }
