@@ -345,7 +345,8 @@ final class JmhSession {
   private List<String> summary(Collection<RunResult> results, boolean isSound) {
     List<String> changed = Combinations.changedParameters(options, selection);
     boolean isCold = Habits.measuresColdJvms(options, selection);
-    return TextRenderer.render(parse(results).summary(changed, isCold, isSound), terminal.columns());
+    return TextRenderer.render(
+        parse(results).summary(changed, isCold, isSound), terminal.columns());
   }
 
   private void show(List<String> summary) {

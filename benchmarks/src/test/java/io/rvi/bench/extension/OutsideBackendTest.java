@@ -121,7 +121,8 @@ final class OutsideBackendTest {
 
     // The invalid last variation keeps clusters from starting if a refusal is missed.
     assertThat(rvi.run(3, command + " --vary experiment=rate --vary replicas=0"))
-        .containsSubsequence("experiment=rate: ", "declared cannot run rate: its client is throttled");
+        .containsSubsequence(
+            "experiment=rate: ", "declared cannot run rate: its client is throttled");
     assertThat(rvi.run(3, command + " --vary backendPath=lib/outside.jar --vary replicas=0"))
         .contains("cannot vary in one process");
     assertThat(temp.resolve("results")).doesNotExist();

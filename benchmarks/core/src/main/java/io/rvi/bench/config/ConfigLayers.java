@@ -218,12 +218,16 @@ final class ConfigLayers implements HostKeys.Values {
       Preset preset, boolean isRun, Collection<LogBackend> all) {
     Map<String, String> texts = new TreeMap<>(preset.texts());
 
-    if (preset == Preset.QUICK && isRun && isFirstLook() && fitsOneJvm(preset, all, FIRST_LOOK_NODES)) {
+    if (preset == Preset.QUICK
+        && isRun
+        && isFirstLook()
+        && fitsOneJvm(preset, all, FIRST_LOOK_NODES)) {
       texts.putAll(Preset.firstLook());
     }
     boolean wantsProcesses =
         isUsers(RunKeys.TOPOLOGY) && value(RunKeys.TOPOLOGY) == Topology.PROCESSES;
-    if (preset == Preset.BRIEF && !(isRun && !wantsProcesses && fitsOneJvm(preset, all, BRIEF_NODES))) {
+    if (preset == Preset.BRIEF
+        && !(isRun && !wantsProcesses && fitsOneJvm(preset, all, BRIEF_NODES))) {
       // Separate processes need more CPU time for each append, and minutes to warm up.
       texts.remove(OneJvm.KEY.key());
       for (Setting<?> key : List.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP_MAX)) {

@@ -158,15 +158,17 @@ public final class Bundle {
 
   /**
    * Whether its nodes ran without the C2 compiler, which no warm-up makes up for, or JMH warmed
-   * them too briefly. Reports use the same rule. False if the settings are missing or damaged, which {@link #verify} reports.
+   * them too briefly. Reports use the same rule. False if the settings are missing or damaged,
+   * which {@link #verify} reports.
    */
   public boolean hasColdJvms() throws BundleException {
     try {
       return Json.parse(read("config/resolved.json"))
-          .at("/optimizingCompiler/value")
-          .asString("")
-          .equals("false")
-          || (has(RunFiles.JMH_PLAN) && Json.parse(read(RunFiles.JMH_PLAN)).path("coldJvms").asBoolean(false));
+              .at("/optimizingCompiler/value")
+              .asString("")
+              .equals("false")
+          || (has(RunFiles.JMH_PLAN)
+              && Json.parse(read(RunFiles.JMH_PLAN)).path("coldJvms").asBoolean(false));
     } catch (BundleException e) {
       if (!e.isDamaged()) {
         throw e;

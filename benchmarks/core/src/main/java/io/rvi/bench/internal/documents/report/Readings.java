@@ -40,7 +40,8 @@ final class Readings {
   private final Map<String, Map<Design, CitedFigure>> measured = new LinkedHashMap<>();
 
   /** Readings of figures that are in no bundle, with the reasons not to cite each. */
-  Readings(List<Design> designs, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
+  Readings(
+      List<Design> designs, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
     this(designs, figures, null, reasons);
   }
 

@@ -79,7 +79,8 @@ public final class Summary {
   public static Summary of(DecisionTable table, List<CitedFigure> figures) {
     List<Design> designs = table.rows().stream().map(row -> Design.of(row, false)).toList();
     return new Summary(
-        new Readings(designs, new FigureIndex(figures), figure -> against(figure, Set.of())), Integer.MAX_VALUE);
+        new Readings(designs, new FigureIndex(figures), figure -> against(figure, Set.of())),
+        Integer.MAX_VALUE);
   }
 
   private static Set<Uncitable> against(CitedFigure figure, Set<String> cellsInOneJvm) {
