@@ -116,17 +116,17 @@ final class JmhBundleTest {
 
   @Test
   void shouldStateAShortWarmUpAndMarkItsThroughputAsCold() throws IOException {
-    Path file = Files.writeString(temp.resolve("run.yaml"), "duration: 1200ms\nwarmup: 100ms");
+    Path file = Files.writeString(temp.resolve("run.yaml"), "duration: 1s\nwarmup: 150ms");
 
-    Typed run = jmh("AppendThroughput -p backend=memory -p replicas=1 -f 0 -c " + file);
+    Typed run = jmh("AppendLatency -bm thrpt -p backend=memory -p replicas=1 -f 0 -c " + file);
     Bundle bundle = bundle(run);
 
     assertThat(run.err()).contains("cold JVMs: a warm-up of");
     assertThat(bundle.hasColdJvms()).isTrue();
     assertThat(succeed("cite", bundle.directory().toString()))
-        .contains("measured in 3 iterations of 400 ms after 2 warm-up iterations of 50 ms")
+        .contains("measured in 5 iterations of 200 ms after 3 warm-up iterations of 50 ms")
         .containsPattern("† Not citable: .*measured on cold JVMs");
-    String id = "#jmh/memory-n1-none-1024/AppendThroughput.throughput";
+    String id = "#jmh/memory-n1-none-1024/AppendLatency.throughput";
     assertThat(succeed("cite", BundleText.key(bundle) + id))
         .contains("cold JVMs")
         .doesNotContain("C2 off");

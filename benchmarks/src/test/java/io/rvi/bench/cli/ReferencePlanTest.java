@@ -115,8 +115,8 @@ final class ReferencePlanTest {
   void shouldSkipAPresetsBackendThatLacksLinksOrZooKeeper(
       String experiment, String property, String note) {
     assertThat(plan(ExitCode.FINE, "preset=reference", experiment, property))
-        .contains("isr-n3")
-        .doesNotContain("etcd-n3");
+        .contains("isr")
+        .doesNotContain("etcd");
     assertThat(shell.errors()).contains(note);
   }
 

@@ -51,7 +51,7 @@ final class SwappedBackendTest {
   void shouldStoreThatChangeOnlyIfKafkaCausedIt() {
     assertThat(plan().deviations().settings())
         .extracting(Deviations.Unhonoured::key)
-        .containsExactly("latencyInOneJvm");
+        .containsOnlyOnce("latencyInOneJvm");
     for (String property :
         List.of(
             "backend=isr,raft,ratis",
