@@ -54,7 +54,7 @@ final class SwappedBackendTest {
         .containsOnlyOnce("latencyInOneJvm");
     for (String property :
         List.of(
-            "backend=isr,raft,ratis",
+            "backend=isr,raft",
             "backend=kafka",
             "topology=processes",
             "latencyInOneJvm=false",
