@@ -29,6 +29,7 @@
       <directory>../results</directory><outputDirectory>published</outputDirectory>
       <includes>
         <include>index.html</include>
+        <include>reports/**</include>
         <include>20261228T180013Z-21d4c0a3/**</include>
         <include>20261229T021101Z-02299a9a/**</include>
         <include>20261229T061925Z-f856886d/**</include>

@@ -7,18 +7,17 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.NoSuchBundleException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes the index of a directory of bundles, and the results page of a published one. */
+/** Writes the index of a directory of bundles, and the pages of a published one. */
 @Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {
   @Mixin private final BundleOptions options;
@@ -48,7 +47,7 @@ final class IndexCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws BundleException, NoSuchBundleException {
+  public Integer call() throws IOException, NoSuchBundleException {
     if (older.isEmpty() != (successor == null) || (successor != null && !reinstated.isEmpty())) {
       throw new CliException(
           ExitCode.USAGE, "use either --supersede OLD... --by NEW, or --reinstate OLD...");
@@ -75,10 +74,7 @@ final class IndexCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
-    Optional<String> page = ResultsPage.of(options.root());
-    if (page.isPresent()) {
-      OutputFiles.write(options.root(), Map.of(ResultsPage.NAME, page.get()));
-    }
+    ResultsPage.write(options.root());
     bundles.forEach(bundle -> BundleText.warnIfUnusable(bundle, context.terminal()));
     context.terminal().say(bundles.stream().filter(Bundle::isComplete).count() + " bundles listed");
     // A mark whose successor was removed is kept, because only the user knows what should replace

@@ -25,10 +25,16 @@ record PastedId(String bundle, String figure) {
   private static final Pattern QUOTED = Pattern.compile("[`'\"<(](.*)[`'\">)][.,;]?");
   private static final Pattern REPORT =
       Pattern.compile("(?:(.*)/)?report/[^/]+\\.(html|md)(\\?.*)?");
+  private static final Pattern PUBLISHED_REPORT =
+      Pattern.compile("\\breports/(\\d{8}T[^/]+)/report\\.md");
   private static final Pattern PAGE = Pattern.compile(".*\\.(html|md)(\\?.*)?");
 
   static PastedId parse(String typed) {
-    String text = unwrapped(withoutBibtex(decoded(typed.strip())));
+    // A published report stands beside its bundle, and names the same one as the bundle's own.
+    String text =
+        PUBLISHED_REPORT
+            .matcher(unwrapped(withoutBibtex(decoded(typed.strip()))))
+            .replaceFirst("$1/report/report.md");
     Matcher full = FULL.matcher(text);
     if (full.matches()) {
       return new PastedId(full.group(1), full.group(2));

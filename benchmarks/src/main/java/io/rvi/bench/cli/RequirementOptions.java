@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.internal.stored.plan.Layouts;
+import io.rvi.bench.internal.tools.review.Load;
 import io.rvi.bench.internal.tools.review.Requirements;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
@@ -24,6 +25,11 @@ import picocli.CommandLine.Option;
 /** The requirements of a design review. */
 final class RequirementOptions {
   private static final Pattern COUNT = Pattern.compile("(crashes|disks)=(\\d)");
+
+  /** Three decimals are refused, because 40.000 may mean forty thousand. */
+  private static final Pattern RATE = Pattern.compile("\\d{1,10}(\\.\\d{1,2})?");
+
+  private static final int RECORD_BYTES_MAX = 1 << 30;
   private static final int ZONES_MAX = 9;
   private static final Duration TIME_MIN = Duration.ofNanos(1_000);
   private static final Duration TIME_MAX = Duration.ofHours(1);
@@ -71,6 +77,19 @@ final class RequirementOptions {
       description = "The median fsync time of your disks (default: as measured).")
   private @Nullable String fsync;
 
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description =
+          "The records that you write per second, for the traffic and storage that follow.")
+  private @Nullable String rate;
+
+  @Option(
+      names = "--record-bytes",
+      paramLabel = "SIZE",
+      description = "The mean size of those records, such as 200 or 4KiB (default: 1KiB).")
+  private @Nullable String recordBytes;
+
   /** The bundles' usual requirements give the zones, unless an option describes the network. */
   Requirements read(Requirements usual) {
     Map<String, Integer> counts = new HashMap<>();
@@ -105,7 +124,36 @@ final class RequirementOptions {
             : millis("--round-trip", roundTrip),
         millis("--fsync", fsync),
         millis("--p99", p99),
-        millis("--stall", stall));
+        millis("--stall", stall),
+        load());
+  }
+
+  private Load load() {
+    if (rate == null) {
+      if (recordBytes != null) {
+        throw new CliException(
+            ExitCode.USAGE, "--record-bytes needs --rate, the number of records per second");
+      }
+      return Load.NONE;
+    }
+    if (!RATE.matcher(rate).matches() || Double.parseDouble(rate) == 0) {
+      throw usage("--rate must be a number of records per second, such as 40000 or 0.5", rate);
+    }
+    return new Load(Double.parseDouble(rate), bytes(recordBytes == null ? "1KiB" : recordBytes));
+  }
+
+  private static int bytes(String text) {
+    String expected = "--record-bytes must be a size from 1B to 1GiB, such as 200 or 4KiB";
+    long bytes;
+    try {
+      bytes = SettingType.LARGE_BYTES.parse(text.matches("\\d+") ? text + "B" : text);
+    } catch (IllegalArgumentException e) {
+      throw usage(expected, text);
+    }
+    if (bytes < 1 || bytes > RECORD_BYTES_MAX) {
+      throw usage(expected, text);
+    }
+    return (int) bytes;
   }
 
   private static void addCount(String failure, Map<String, Integer> counts) {

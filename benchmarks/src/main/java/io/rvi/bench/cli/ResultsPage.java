@@ -1,28 +1,61 @@
 package io.rvi.bench.cli;
 
+import io.rvi.bench.internal.analysis.PublishedReports;
 import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.internal.tools.review.StoredReview;
-import io.rvi.bench.result.BundleException;
 import io.rvi.bench.result.BundleIndex;
+import io.rvi.bench.result.BundleShelf;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** The review page of a directory of published bundles. */
+/** The review page and the current reports of a directory of published bundles. */
 final class ResultsPage {
   static final String NAME = "index.html";
 
   private ResultsPage() {}
 
-  /** From the current published bundles; empty if the directory publishes none. */
-  static Optional<String> of(Path root) throws BundleException {
+  /** Writes them for the current published bundles, if the directory publishes any. */
+  static void write(Path root) throws IOException {
     if (new BundleIndex(root).published().isEmpty()) {
-      return Optional.empty();
+      return;
     }
     // The index has just been written or checked, so no bundle is left out with a note.
     List<Catalog.Entry> published =
         new Catalog(root, null, note -> {})
             .current().stream().filter(Catalog.Entry::isPublished).toList();
-    return published.isEmpty() ? Optional.empty() : Optional.of(StoredReview.of(published).index());
+    if (published.isEmpty()) {
+      return;
+    }
+    Map<String, String> files = new HashMap<>(Map.of(NAME, StoredReview.of(published).index()));
+    files.putAll(PublishedReports.of(published));
+    OutputFiles.write(root, files);
+    for (Path bundle : new BundleShelf(root).directories()) {
+      removeStale(
+          root,
+          root.resolve(PublishedReports.DIRECTORY).resolve(bundle.getFileName()),
+          files.keySet());
+    }
+  }
+
+  /** Removes a superseded bundle's report, and any chart that a report no longer has. */
+  private static void removeStale(Path root, Path report, Set<String> current) throws IOException {
+    if (!Files.isDirectory(report, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    try (Stream<Path> paths = Files.walk(report)) {
+      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+        if (current.stream().noneMatch(file -> root.resolve(file).startsWith(path))) {
+          Files.delete(path);
+        }
+      }
+    }
   }
 }

@@ -61,7 +61,8 @@ final class ReviewCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "DIR",
-      description = "Write review.html, and review.md with its charts, to this directory.")
+      description =
+          "Write review.html, and review.md with its appendix and charts, to this directory.")
   private @Nullable Path to;
 
   @Option(names = "--json", description = "Print JSON.")

@@ -30,6 +30,7 @@ final class PastedIdTest {
           file:///my%20runs/ID/report/report.html#FIG          | /my runs/ID | FIG
           https://example.org/results/ID/report/report.html#FIG | ID        | FIG
           [`KEY`](../results/ID/report/report.md)              | ID         | ~~
+          [`KEY`](../results/reports/20270101T0/report.md)     | 20270101T0 | ~~
           results/ID/report/report.html                        | results/ID | ~~
           `KEY`                                                | KEY        | ~~
           results/ID                                           | results/ID | ~~

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** Common design questions and their right answers, on the published bundles. */
 final class ReviewAnswersTest {
@@ -83,39 +84,53 @@ final class ReviewAnswersTest {
       textBlock =
           """
           --survive zone,crashes=1      | one of 3 zones or any 1 machine is down
-          --survive zone+1              | 2 + 2 + 2 (broker.rack), coordinators 3 + 3 + 3
+          --survive zone+1              | 2+2+2 (broker.rack), controllers 3+3+3
           --zones 2                     | A third site must vote
           --survive crashes=2           | measured: 2 crashes, 2 disk losses by theory
-          --survive crashes=2           | 5, which may share the machines
+          --survive crashes=2           | 5, or 9 with separate controllers, as Kafka advises
           --survive crashes=2,disks=0   | a record may have one copy
           --survive zone                | measured on Kafka: a zone (coordinators spared)
           --survive power=one           | Kafka without fsync lost 585 of 1738 records
           --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
-          --survive crashes=1           | rvi's ISR without fsync lost 2937 of 4070 records and stayed offline
-          --survive crashes=1           | Kafka 4.4.0 with KRaft, unmodified (linger 0ms, -XX:+UseSerialGC)
-          --survive zone                | Kafka's was 9.80 ms in another run
-          --survive zone --stall 2s     | Kafka stalled for up to 1218 ms
+          --survive power=one           | Kafka 4.4.0 with KRaft, unmodified (linger 0ms, -XX:+UseSerialGC)
+          --survive zone                | The p99 of Kafka was 9.80 ms
+          --survive zone --stall 2s     | Kafka with failure detection 600ms met the stall limit (1218 ms
           --survive crashes=2,power=one | durabilityEvents=acker-last
           --fsync 2ms                   | simulated fsync
           --stall 2s                    | broker.session.timeout.ms=500, broker.heartbeat.interval.ms=100
-          --stall 2s                    | (controllers spared)
-          --stall 2s                    | risks false failovers
+          --stall 2s                    | 3 replicas, controllers spared)
+          --stall 2s                    | risk false failovers
           --stall 12s                   | controller.quorum.fetch.timeout.ms
-          --survive zone --stall 2s     | election timeout of about 500 ms
+          --survive zone --stall 2s     | Raft with failure detection 600ms missed the stall limit (2167 ms
           --survive zone --stall 15s    | 30 to 45 s when a zone falls silent
           --survive zone --stall 1s     | kafka.producer.request.timeout.ms=416
-          --survive zone+1              | 9, or 5 in five zones
+          --survive zone+1              | 9 (5 in five zones)
           --survive disks=2             | forced recovery (5 replicas keep writing)
           --p99 3ms --fsync 5ms         | Only ISR without fsync remains, but it is not confirmed
           --round-trip 70ms --stall 400ms | Neither protocol
-          --round-trip 70ms --stall 900ms | election timeout of about 210 ms
-          --survive power=all --round-trip 20ms | The p99 of Kafka without fsync was 172 ms
+          --round-trip 70ms --stall 900ms | election timeout of 210 ms
+          --survive power=all --round-trip 20ms | ISR: A write takes at least 20 ms. No run measured its p99
           --stall 15s                   | request.timeout.ms
           --stall 100ms                 | leader's crash can stall writes for 400 ms
-          --p99 10ms                    | 7.06 ms at 100 appends/s and 32.6 ms
+          --p99 10ms                    | 7.06 ms at 100 appends/s
           --p99 10ms                    | fsync 0.36 ms
           --p99 100ms --round-trip 20ms | max.in.flight.requests.per.connection=1 gave 61.5 ms
+          --survive zone+1,power=all --stall 3s | Raft needs 9 replicas with fsync. ISR needs 6 replicas with fsync and 9 controllers.
+          --zones 3 --survive crashes=2 | without the fullest zone, writes continue and records can be lost
+          --zones 3 --survive crashes=2 | Only Raft also survives the loss of a zone.
+          --zones 2 --survive crashes=1 | writes stop and records can be lost
+          --survive zone,crashes=2 --round-trip 50ms | Raft: A write takes at least 50 ms. No run measured
+          --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
+          --survive crashes=2           | The p99 was 6.30 ms at 100 appends/s (5 replicas
+          --survive zone                | 3, or 6 with separate controllers, as Kafka advises
+          --stall 2s                    | A cautious choice is an election timeout of 500 ms. A run of Raft with failure detection 600ms met the stall limit (1097 ms
+          --stall 1s                    | election timeout of 250 ms. A run of Raft with failure detection 600ms missed the stall limit
+          --rate 40000                  | Raft: No run measured its p99 on a similar system.
+          --rate 40000                  | claim no capacity.
+          --survive crashes=2 --rate 40000 --record-bytes 1000 | Leaders send 160 MB/s 120 MB/s Written and stored 17.3 TB/day 13.8 TB/day
+          --survive crashes=2 --zones 3 --rate 40000 --record-bytes 1000 | Across zones 128 MB/s 100 MB/s
+          --rate 0.5 --record-bytes 4KiB | Leaders send 4.1 kB/s
           """)
   void shouldNameTheConditionThatDecides(String options, String words) throws IOException {
     assertThat(String.join(" ", lines(answer(options), 1_000)).replaceAll(" +", " "))
@@ -130,6 +145,7 @@ final class ReviewAnswersTest {
         "--survive crashes=2,power=all",
         "--survive crashes=2,power=one --p99 5ms",
         "--survive crashes=2 --stall 400ms --p99 5ms",
+        "--p99 5ms --rate 2000.5 --record-bytes 10",
         "--survive zone --stall 400ms",
         "--survive zone+1 --stall 5s"
       })
@@ -145,6 +161,19 @@ final class ReviewAnswersTest {
                         rvi.run(
                             0, (Object[]) line.strip().replace("./rvi run", "plan").split(" ", -1)))
                     .doesNotStartWith("0 steps"));
+  }
+
+  @Test
+  void shouldGiveTheRiskTheMachinesAndTheCostInJson() throws IOException {
+    JsonNode json = answer("--zones 3 --survive crashes=2 --rate 10 --record-bytes 100").json();
+
+    assertThat(json.path("version").asInt()).isEqualTo(2);
+    JsonNode isr = json.at("/recommendations/1");
+    assertThat(isr.path("machinesWithSeparateCoordinators").asInt()).isEqualTo(9);
+    assertThat(isr.path("zoneLoss")).hasToString("{\"keepsWriting\":true,\"keepsRecords\":false}");
+    assertThat(isr.at("/cost/leaderBytesPerSecond").asDouble()).isEqualTo(3_000);
+    assertThat(isr.at("/cost/crossZoneBytesPerSecond").asDouble()).isEqualTo(2_500);
+    assertThat(isr.at("/cost/storedBytesPerDay").asDouble()).isEqualTo(4_000 * 86_400.0);
   }
 
   @Test

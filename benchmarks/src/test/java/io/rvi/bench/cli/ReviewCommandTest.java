@@ -69,7 +69,7 @@ final class ReviewCommandTest {
 
     assertThat(answer.path("recommendations").findValuesAsString("protocol"))
         .containsExactly("isr");
-    assertThat(answer.at("/ruledOut/0/reason").asString()).contains("at least 5 ms");
+    assertThat(answer.at("/ruledOut/0/reason").asString()).contains("below 5 ms");
   }
 
   @Test
@@ -116,6 +116,12 @@ final class ReviewCommandTest {
         "--scenario one-site --survive zone | use --zones 3",
         "--zones 0 | --zones must be from 1 to 9",
         "--zones 2 --scenario three-zones | contradicts",
+        "--rate 0 | --rate must be a number",
+        "--rate 40k | --rate must be a number",
+        "--rate 40.000 | --rate must be a number",
+        "--rate 10 --record-bytes 0 | --record-bytes must be a size",
+        "--rate 10 --record-bytes 1kB | such as 200 or 4KiB",
+        "--record-bytes 200 | --record-bytes needs --rate",
         "--fsync 1ms | no bundle has a design to review"
       })
   void shouldExplainBadInput(String options, String message) {
@@ -138,7 +144,26 @@ final class ReviewCommandTest {
 
     assertThat(temp.resolve(ResultsPage.NAME))
         .content()
-        .contains(KAFKA.getFileName() + "/report/report.html");
+        .contains("reports/" + KAFKA.getFileName() + "/report.md");
+  }
+
+  @Test
+  void shouldKeepOnlyTheCurrentFilesOfPublishedReports() throws IOException {
+    Path older = copy(ZONES);
+    Path newer = copy(KAFKA);
+    Files.copy(Path.of("../results/PUBLISHED"), temp.resolve("PUBLISHED"));
+    Path reports = temp.resolve("reports");
+    Path figures = Files.createDirectories(reports.resolve(KAFKA.getFileName()).resolve("figures"));
+    Files.writeString(figures.resolve("gone.svg"), "");
+    Files.createDirectories(reports.resolve(ZONES.getFileName()));
+    Files.writeString(reports.resolve("notes.md"), "");
+
+    rvi.run(0, "index", "-o", temp, "--supersede", older, "--by", newer);
+
+    assertThat(figures.resolve("outage.svg")).isRegularFile();
+    assertThat(figures.resolve("gone.svg")).doesNotExist();
+    assertThat(reports.resolve(ZONES.getFileName())).doesNotExist();
+    assertThat(reports.resolve("notes.md")).exists();
   }
 
   private Path copy(Path bundle) throws IOException {

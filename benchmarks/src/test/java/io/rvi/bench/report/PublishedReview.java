@@ -5,6 +5,7 @@ import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.internal.tools.review.StoredReview;
 import io.rvi.bench.result.BundleException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The review of the current published bundles, read once per JVM. */
@@ -16,12 +17,16 @@ public final class PublishedReview {
 
   private PublishedReview() {}
 
-  /** A developer's own runs in the same directory stay out of it. */
+  /** A developer's own runs in the same directory are left out. */
+  static List<Catalog.Entry> entries() throws BundleException {
+    return new Catalog(RESULTS, null, note -> {})
+        .current().stream().filter(Catalog.Entry::isPublished).toList();
+  }
+
+  /** The review of those bundles. */
   public static synchronized Review get() throws BundleException {
     if (review == null) {
-      Catalog catalog = new Catalog(RESULTS, null, note -> {});
-      review =
-          StoredReview.of(catalog.current().stream().filter(Catalog.Entry::isPublished).toList());
+      review = StoredReview.of(entries());
     }
     return review;
   }

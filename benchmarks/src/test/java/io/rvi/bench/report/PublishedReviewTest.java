@@ -2,23 +2,33 @@ package io.rvi.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.internal.analysis.PublishedReports;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.tools.review.Requirements;
 import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.model.internal.Survival;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
+import io.rvi.bench.model.internal.Survival.ZoneLoss;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The review of the published bundles, whichever they are. */
 final class PublishedReviewTest {
-  private static final int WORDS_MAX = 700;
+  private static final Pattern LINK = Pattern.compile("(?<!\\\\)]\\(([^)]+)\\)");
 
   @Test
   void shouldKeepTheResultsPageCurrent() throws IOException {
@@ -29,15 +39,69 @@ final class PublishedReviewTest {
   }
 
   @Test
-  void shouldKeepTheReadmesChartCurrent() throws IOException {
+  void shouldKeepThePublishedReportsCurrent() throws IOException {
+    Map<String, String> expected = PublishedReports.of(PublishedReview.entries());
+    Set<String> stale = new TreeSet<>(expected.keySet());
+    try (Stream<Path> paths =
+        Files.walk(PublishedReview.RESULTS.resolve(PublishedReports.DIRECTORY))) {
+      for (Path file : paths.filter(Files::isRegularFile).toList()) {
+        String name = PublishedReview.RESULTS.relativize(file).toString();
+        if (Files.readString(file).equals(expected.get(name))) {
+          stale.remove(name);
+        } else {
+          stale.add(name);
+        }
+      }
+    }
 
+    assertThat(stale).as("outdated files in results/; ./rvi index writes them anew").isEmpty();
+  }
+
+  @Test
+  void shouldPublishReportsWithTheirOwnTitlesChartsAndLiveLinks() throws IOException {
+    List<String> titles = new ArrayList<>();
+    for (String link : Jsoup.parse(PublishedReview.PAGE).select(".runs a").eachAttr("href")) {
+      Path report = PublishedReview.RESULTS.resolve(link);
+      String text = Files.readString(report);
+      titles.add(text.lines().findFirst().orElseThrow());
+
+      assertThat(text).as(link).contains(".svg)").doesNotContain("Cause: the protocol");
+      assertThat(LINK.matcher(text).results())
+          .allSatisfy(target -> assertThat(report.resolveSibling(target.group(1))).exists());
+    }
+    assertThat(titles)
+        .anyMatch(title -> title.endsWith("(FailuresTolerated)"))
+        .anyMatch(title -> title.endsWith("(LatencyByReplicas)"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"index.html", "README.md", "../docs/results.md"})
+  void shouldLinkNoSealedReport(String page) throws IOException {
+    String text = Files.readString(PublishedReview.RESULTS.resolve(page));
+
+    assertThat(text.replaceFirst("(?s)<!-- INDEX: begin.*", "").contains("/report/report."))
+        .isFalse();
+  }
+
+  @Test
+  void shouldNotOpenAReportWithEqualBars() throws IOException {
+    String report =
+        Files.readString(
+            PublishedReview.RESULTS.resolve("reports/20261230T062655Z-fd431d2f/report.md"));
+
+    assertThat(report).containsSubsequence("figures/outage.svg", "figures/tolerance.svg");
+  }
+
+  @Test
+  void shouldKeepTheReadmesChartCurrent() throws IOException {
     assertThat(Files.readString(Path.of("../docs/stalls.svg")))
         .as("copy it from the directory of ./rvi review --to")
         .isEqualTo(
             PublishedReview.get()
                 .files(Requirements.USUAL, new Sentence())
                 .get("figures/stalls.svg"))
-        .contains("prefers-color-scheme: dark", "{ fill: #17171b }");
+        .contains("prefers-color-scheme: dark", "{ fill: #17171b }")
+        .containsOnlyOnce(">Write stall after a failure");
   }
 
   @Test
@@ -70,27 +134,40 @@ final class PublishedReviewTest {
   void shouldDistributeTheBundlesOfTheResultsPage() throws IOException {
     List<String> current =
         Jsoup.parse(PublishedReview.PAGE).select(".runs a").eachAttr("href").stream()
-            .map(link -> link.replace("/report/report.html", "/**"))
+            .map(link -> link.replace("reports/", "").replace("/report.md", "/**"))
             .toList();
 
     assertThat(Jsoup.parse(Path.of("src/assembly/distribution.xml")).select("include").eachText())
-        .filteredOn(pattern -> pattern.endsWith("/**"))
+        .contains("reports/**")
+        .filteredOn(pattern -> pattern.startsWith("2"))
         .containsExactlyInAnyOrderElementsOf(current);
   }
 
   @Test
-  void shouldWriteShortMarkdownForOtherReaders() throws IOException {
-    Map<String, String> files =
-        PublishedReview.get()
-            .files(new Requirements(Survival.USUAL, 20, 0, 100, 2_000), new Sentence());
+  void shouldWriteOnePageForOtherReadersAndTheRestInAnAppendix() throws IOException {
+    Survival zone = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
 
-    String markdown = Objects.requireNonNull(files.get(Review.MARKDOWN));
-    String prose = markdown.replaceAll("(?m)^(\\||\\d+\\. ).*|`[^`]*`|^[-#]+ ", "");
-    assertThat(prose.split("\\s+", -1).length).as("words beside the tables").isLessThan(WORDS_MAX);
-    assertThat(markdown)
-        .doesNotContainPattern("(?i)\\byour?\\b|--[a-z]|click|#runs")
-        .contains("\\[1\\]", "\n1. `rvi:", "a p99 limit of 100 ms");
-    assertThat(markdown).contains("(figures/append-latency.svg)", "(figures/stalls.svg)");
-    assertThat(files).containsKeys("figures/append-latency.svg", "figures/stalls.svg");
+    Map<String, String> files =
+        PublishedReview.get().files(new Requirements(zone, 0, 0, 10, 0), new Sentence());
+
+    assertThat(files.get(Review.MARKDOWN))
+        .startsWith("# Design review: log replication\n\nTo keep writing while one of 3 zones")
+        .doesNotContainPattern("(?i)\\byour?\\b|--[a-z]|click|#runs|not measured|five machines")
+        .contains("\\[1\\]", "\n1. `rvi:", "p99 limit 10 ms", "(review-appendix.md)")
+        .containsOnlyOnce(".svg)");
+    assertThat(List.of("figures/recommended.svg", "figures/append-latency.svg"))
+        .allSatisfy(
+            chart ->
+                assertThat(files.get(chart))
+                    .contains("deployment/kafka-n3-m2-none-1024/append.p99", "ran separately"));
+    assertThat(files.get(Review.APPENDIX))
+        .contains("(figures/append-latency.svg)", "(figures/stalls.svg)", "Raft without fsync lost")
+        .contains("rvi's ISR without fsync lost 2937 of 4070 records and stayed offline")
+        .containsPattern("Longest stall if the leader crashes .failure detection 600ms.* 1097 ms")
+        .containsPattern("Longest stall if the leader crashes .Kafka's default timers.* 10640 ms")
+        .doesNotContain("8563ms", "ratis-settings");
+    assertThat(files).containsKey("figures/stalls.svg");
+    assertThat(Jsoup.parse(Objects.requireNonNull(files.get(Review.HTML))).select("header + .lead"))
+        .hasSize(1);
   }
 }

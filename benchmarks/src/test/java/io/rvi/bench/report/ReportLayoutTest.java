@@ -38,6 +38,21 @@ final class ReportLayoutTest {
         .filter(e => e.checkVisibility() && e.scrollWidth > e.clientWidth)
         .map(e => e.textContent.slice(0, 80));
       """;
+  static final String BROKEN_NUMBERS =
+      """
+      const broken = [], range = document.createRange();
+      const texts = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT);
+      while (texts.nextNode()) {
+        const node = texts.currentNode;
+        if (node.parentElement.closest('script, svg') || !node.parentElement.checkVisibility()) { continue; }
+        for (const number of node.data.matchAll(/\\b\\d[\\d.]*\\d\\b/g)) {
+          range.setStart(node, number.index);
+          range.setEnd(node, number.index + number[0].length);
+          if (range.getClientRects().length > 1) { broken.push(number[0]); }
+        }
+      }
+      return broken;
+      """;
   static final String CLIPPED_OR_COVERED_LABELS =
       """
       return [...document.querySelectorAll('svg')].filter(s => s.checkVisibility()).flatMap(svg => {
@@ -142,6 +157,15 @@ final class ReportLayoutTest {
       assertThat(strings(CLIPPED_TABLES)).isEmpty();
       assertThat(strings(CLIPPED_OR_COVERED_LABELS)).isEmpty();
     }
+  }
+
+  @Test
+  void shouldBreakNoNumberOnAPhone() throws IOException {
+    open(SharedRuns.rendered("20261230T062655Z-fd431d2f", ReportFiles.HTML), 390);
+
+    assertThat(find(".summary").getText()).contains("9006 of 10903");
+    assertThat(strings(BROKEN_NUMBERS)).isEmpty();
+    assertThat(strings(CLIPPED_TABLES)).isEmpty();
   }
 
   @Test

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.analysis.StoredReport;
 import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.TextRenderer;
+import io.rvi.bench.internal.tools.review.Load;
 import io.rvi.bench.internal.tools.review.Requirements;
+import io.rvi.bench.internal.tools.review.Review;
+import io.rvi.bench.lab.Waits;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
@@ -15,6 +19,7 @@ import io.rvi.bench.result.Citation;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,7 +50,7 @@ final class ReviewInBrowserTest {
       return arguments[0].map(values => {
         Object.entries(values).forEach(([name, value]) => { form.elements[name].value = value; });
         form.elements.p99.dispatchEvent(new Event('input', { bubbles: true }));
-        return ['.sizes', '.choice', '.times'].map(part => document.querySelector(part).textContent).join('');
+        return ['.question', '.choice', '.sizes', '.times'].map(part => document.querySelector(part).textContent).join('');
       });
       """;
 
@@ -160,7 +165,7 @@ final class ReviewInBrowserTest {
     String answer = find("#review").getText();
     String address = Objects.requireNonNull(browser.driver().getCurrentUrl());
     assertThat(address).contains("zones=3", "zone=1", "p99=10");
-    assertThat(find(".sizes").getText()).isNotEqualTo(before).contains("1 + 1 + 1");
+    assertThat(find(".sizes").getText()).isNotEqualTo(before).contains("1+1+1");
     open("");
     assertThat(find("#review").getText()).isNotEqualTo(answer);
     browser.driver().get(address);
@@ -207,6 +212,27 @@ final class ReviewInBrowserTest {
   }
 
   @Test
+  void shouldOpenAReviewWithItsAnswerAndCiteKafkasBarFromItsOwnRun() throws Exception {
+    Survival zone = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);
+    Requirements wanted = new Requirements(zone, 0, 0, 10, 0, new Load(100, 1_000));
+    Path page = temp.resolve(Review.HTML);
+    Files.writeString(page, PublishedReview.get().files(wanted, new Sentence()).get(Review.HTML));
+    browser.open(page, 390, "screen", "light");
+
+    assertThat(find(".choice").getRect().getY()).isLessThan(find("form").getRect().getY());
+    assertThat((List<?>) script(ReportLayoutTest.BROKEN_NUMBERS)).isEmpty();
+    find("#recommended .narrow [data-id*=kafka] path").click();
+    Waits.until("the citation", () -> find("#tip").getText().contains("rvi:20658b973bab#"));
+
+    find("[name=crashes] [value='2']").click();
+    find("[name=stall]").sendKeys("2000");
+
+    assertThat(find(".choice").getText()).startsWith("Raft needs 5 replicas");
+    assertThat(find(".sizes").getText()).contains("400 kB/s");
+    assertThat(find(".asked").isDisplayed()).isFalse();
+  }
+
+  @Test
   void shouldAnswerTheAddressOfAnEarlierPage() {
     open(
         "?scenario=three-zones&round-trip=20&fsync=5&zone=1&crashes=0&disks=0&power=0&p99=22&stall=2000");
@@ -235,6 +261,7 @@ final class ReviewInBrowserTest {
 
     assertThat((List<?>) script(ReportInBrowserTest.POOR_CONTRAST)).isEmpty();
     assertThat((List<?>) script(ReportLayoutTest.CLIPPED_TABLES)).isEmpty();
+    assertThat((List<?>) script(ReportLayoutTest.BROKEN_NUMBERS)).isEmpty();
     assertThat((List<?>) script(ReportLayoutTest.CLIPPED_OR_COVERED_LABELS)).isEmpty();
     assertThat((Long) script("return document.documentElement.scrollWidth"))
         .isLessThanOrEqualTo(width);

@@ -58,6 +58,18 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
     return Math.max(replicas, coordinators);
   }
 
+  /** Whether writes continue after the loss of the fullest of this many zones. */
+  public boolean keepsWritingWithoutZone(int zones) {
+    int voters = protocol == Protocol.MAJORITY ? replicas : coordinators;
+    return replicas - placement(replicas, zones).get(0) >= copies
+        && placement(voters, zones).get(0) <= Tolerance.ofMajority(voters).writesResume();
+  }
+
+  /** Whether every acknowledged record has a copy outside the fullest of this many zones. */
+  public boolean keepsRecordsWithoutZone(int zones) {
+    return copies > placement(replicas, zones).get(0);
+  }
+
   /** Returns how many arbitrary machines may fail without stopping writes. */
   public int machineFailures() {
     int voters = protocol == Protocol.MAJORITY ? replicas : coordinators;

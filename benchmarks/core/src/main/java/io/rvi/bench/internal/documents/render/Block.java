@@ -46,7 +46,12 @@ public sealed interface Block
   }
 
   /** Blocks that a page lays out together, by a class of its style sheet. */
-  record Group(String layout, List<Block> blocks) implements Block {}
+  record Group(String layout, List<Block> blocks) implements Block {
+    /** A group of the given blocks. */
+    public static Group of(String layout, Block... blocks) {
+      return new Group(layout, List.of(blocks));
+    }
+  }
 
   /** A chart under the question that heads it, with a caveat that may be empty. */
   record Answer(String caveat, Chart chart) implements Block {
@@ -62,9 +67,9 @@ public sealed interface Block
   /**
    * A chart in a document that draws on several bundles.
    *
-   * @param bundle the key of the bundle that all its figures come from, {@code rvi:<hex>}
+   * @param bundles the keys of the bundles that its figures come from, {@code rvi:<hex>}
    */
-  record Conclusion(String bundle, Chart chart) implements Block {}
+  record Conclusion(List<String> bundles, Chart chart) implements Block {}
 
   /** A section that is collapsed to its heading where the format allows. */
   record Details(Section section) implements Block {}

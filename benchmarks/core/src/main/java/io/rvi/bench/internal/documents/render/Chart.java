@@ -46,8 +46,12 @@ public record Chart(
     Canvas canvas = new Canvas(FILE_WIDTH, true, plot);
     canvas.paragraph("ink", Font.HEADLINE, finding.text());
     canvas.grow(4);
-    canvas.paragraph("soft", Font.PLAIN, title);
+    canvas.paragraph("soft", Font.PLAIN, subtitle());
     return draw(canvas);
+  }
+
+  private String subtitle() {
+    return title.equals(finding.text()) ? "" : title;
   }
 
   private static String file(Element svg) {
@@ -79,6 +83,6 @@ public record Chart(
     canvas.paragraph("caution", Font.SMALL, warning + hollow);
     footer.forEach(text -> canvas.paragraph("soft", Font.SMALL, text));
     return canvas.finish(
-        ((title.isEmpty() ? "" : title + ". ") + finding.text() + " " + warning).strip());
+        ((subtitle().isEmpty() ? "" : title + ". ") + finding.text() + " " + warning).strip());
   }
 }

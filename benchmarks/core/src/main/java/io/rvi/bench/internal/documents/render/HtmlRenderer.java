@@ -155,8 +155,8 @@ public final class HtmlRenderer extends Renderer {
 
   @Override
   void conclusion(Conclusion conclusion) {
-    Element section = line(parent, "section").attr("data-bundle", conclusion.bundle());
-
+    Element section =
+        line(parent, "section").attr("data-bundle", String.join(" ", conclusion.bundles()));
     addTo(section, List.of(conclusion.chart()));
   }
 
@@ -170,6 +170,7 @@ public final class HtmlRenderer extends Renderer {
   @Override
   void table(Table table) {
     Element element = scrolling(parent, table.caption()).appendElement("table");
+    element.attr("style", "--columns: " + (table.headings().size() - 1));
     element(element, "caption", table.caption());
     Element head = line(element, "thead").appendElement("tr");
     for (Table.Heading heading : table.headings()) {

@@ -46,7 +46,7 @@ public final class MarkdownRenderer extends Renderer {
       renderer
           .text
           .add("## Citations")
-          .add("`rvi cite` prints the sample and conditions of each result.")
+          .add("`rvi cite` prints each result's conditions.")
           .add(String.join("\n", renderer.citations));
     }
     return renderer.text.toString();

@@ -52,13 +52,17 @@ record Appendix(ReportData data, Summary summary) {
         "reference", "Reference", sections.stream().<Block>map(Details::new).toList());
   }
 
-  /** The same for Markdown, which links to the figures instead of listing them. */
-  Section withLinks() {
+  /**
+   * The same for Markdown, which links to the figures instead of listing them.
+   *
+   * @param bundle the address of the bundle's directory, from that of the report
+   */
+  Section withLinks(String bundle) {
     Sentence links =
         Sentence.of("The main figures are in the bundle's ")
-            .file("figures.csv", "../" + FigureFiles.CSV_PATH)
+            .file("figures.csv", bundle + "/" + FigureFiles.CSV_PATH)
             .say(", and the rest in the other CSV files of ")
-            .file("derived", "../derived")
+            .file("derived", bundle + "/derived")
             .say(". Prefix ids with ")
             .code(data.conditions().standing().citation() + "#")
             .say(".");

@@ -8,6 +8,7 @@ import io.rvi.bench.internal.documents.render.LinePlot;
 import io.rvi.bench.internal.documents.render.Plot;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.description.Figures;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,16 @@ import org.jspecify.annotations.Nullable;
 record Charts(ReportData data, Readings run) {
   static List<Block.Answer> of(ReportData data) {
     Charts charts = new Charts(data, Readings.of(data));
-    return Stream.of(Topic.values()).flatMap(topic -> charts.answer(topic).stream()).toList();
+    return Stream.of(Topic.values())
+        .flatMap(topic -> charts.answer(topic).stream())
+        .sorted(Comparator.comparing(Charts::isFlat))
+        .toList();
+  }
+
+  /** A chart whose values are all equal tells no designs apart, so it comes last. */
+  private static boolean isFlat(Block.Answer answer) {
+    List<Double> values = answer.chart().plot().drawn().map(Figures::value).toList();
+    return values.size() > 1 && values.stream().distinct().count() == 1;
   }
 
   private Optional<Block.Answer> answer(Topic topic) {

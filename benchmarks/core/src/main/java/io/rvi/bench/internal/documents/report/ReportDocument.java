@@ -16,6 +16,7 @@ import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Deployments;
 import io.rvi.bench.report.Conditions;
+import io.rvi.bench.result.CitedFigure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,16 +50,36 @@ public final class ReportDocument {
     page.addAll(answers());
     page.add(appendix.section());
 
-    List<Block> text = new ArrayList<>(answers());
-    text.add(appendix.withLinks());
-
     Map<String, String> files = new LinkedHashMap<>();
     files.put(HTML, HtmlRenderer.render(document(head, page)));
-    files.put(MARKDOWN, MarkdownRenderer.render(document(head, text)));
+    files.put(MARKDOWN, text(".."));
     files.put(
         DECISION_RECORD,
         DecisionRecord.markdown(
             data, new FirstScreen(first.reports(), data, first.summary().forSizing()).quoted("")));
+    files.putAll(chartFiles());
+    return files;
+  }
+
+  /**
+   * Only the Markdown and its charts, for a directory outside the bundle.
+   *
+   * @param bundle the address of the bundle's directory, from that directory
+   */
+  public Map<String, String> markdown(String bundle) {
+    Map<String, String> files = new LinkedHashMap<>(Map.of(MARKDOWN, text(bundle)));
+    files.putAll(chartFiles());
+    return files;
+  }
+
+  private String text(String bundle) {
+    List<Block> text = new ArrayList<>(answers());
+    text.add(new Appendix(data, first.summary()).withLinks(bundle));
+    return MarkdownRenderer.render(document(firstScreen(), text));
+  }
+
+  private Map<String, String> chartFiles() {
+    Map<String, String> files = new LinkedHashMap<>();
     for (Chart chart : charts.stream().map(Block.Answer::chart).toList()) {
       files.put(chart.path() + ".svg", chart.svg());
       files.put(chart.path() + ".csv", chart.csv());
@@ -66,13 +87,22 @@ public final class ReportDocument {
     return files;
   }
 
-  /** The run's preset, or its experiments if it chose others; may be empty. */
+  /** The run's preset, its experiments if it chose others, or its JMH benchmarks; may be empty. */
   private String name() {
     Conditions conditions = data.conditions();
     boolean isOwnChoice =
         conditions.facts().stream()
             .anyMatch(fact -> fact.name().equals("experiment") && !fact.fromPreset());
-    return conditions.value(isOwnChoice ? "experiment" : "preset").orElse("");
+    return conditions.value(isOwnChoice ? "experiment" : "preset").orElseGet(this::benchmarks);
+  }
+
+  /** The metrics of JMH start with the name of their benchmark. */
+  private String benchmarks() {
+    return Sentence.names(
+        data.book().all().stream()
+            .map(CitedFigure::id)
+            .filter(id -> id.experiment().equals("jmh"))
+            .map(id -> id.metric().split("\\.", 2)[0]));
   }
 
   private Document document(List<Block> head, List<Block> body) {

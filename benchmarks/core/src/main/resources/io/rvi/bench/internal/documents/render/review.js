@@ -8,10 +8,11 @@ function startReview(say) {
   var form = root.querySelector('form');
   var data = JSON.parse(root.querySelector('script').textContent);
   var controls = Array.from(form.querySelectorAll('[name]'));
+  var asked = controls.map(control => control.value);
   function shared(index) { return data.pool[index]; }
   function value(name) { return form.elements[name].value; }
 
-  function show(part, markup) { root.querySelector('.' + part).innerHTML = markup; }
+  function show(part, markup) { document.querySelector('.' + part).innerHTML = markup; }
 
   function table([head, ...rows]) {
     return '<table class=matrix style="--columns: ' + (head.length - 1) + '"><thead><tr>'
@@ -30,7 +31,9 @@ function startReview(say) {
 
   function answer() {
     var invalid = form.querySelector('input:invalid');
-    root.classList.toggle('invalid', Boolean(invalid));
+    document.body.classList.toggle('invalid', Boolean(invalid));
+    // The chart above the appendix was chosen for the requirements of the command.
+    document.body.classList.toggle('changed', controls.some((control, i) => control.value !== asked[i]));
     if (invalid) {
       show('choice', '<p>Enter a limit above zero, or leave it empty.</p>');
       return;
@@ -40,9 +43,9 @@ function startReview(say) {
     var hardware = form.elements['round-trip'].selectedIndex * fsync.length + fsync.selectedIndex;
     var sized = timings.map(one => judge(shared(shared(one)[hardware])));
     var outcome = sized.reduce((set, one, i) => set | one.bits << 2 * i, 0);
-    show('sizes', '<p class=headline>' + shared(question) + '</p>'
-      + (sized.length ? table(rows.map(row => shared(row).map(shared))) : ''));
-    show('choice', '<p>' + shared(choices[outcome]) + '</p>');
+    show('question', '<p>' + shared(question) + '</p>');
+    show('sizes', sized.length ? table(rows.map(row => shared(row).map(shared))) : '');
+    show('choice', '<p class=headline>' + shared(choices[outcome]) + '</p>');
     show('times', '<ul>' + data.existing.map(shared).map(judge).concat(sized).map(one => '<li>' + one.line).join('') + '</ul>');
   }
 
@@ -103,7 +106,8 @@ function startReview(say) {
   }
   function cite(target) {
     var figure = target.closest('[data-cite], .m');
-    var id = figure && (figure.dataset.cite || figure.closest('[data-bundle]').dataset.bundle + '#' + figure.dataset.id);
+    var id = figure && (figure.dataset.cite || figure.closest('[data-bundle]').dataset.bundle.split(' ')
+      .map(bundle => bundle + '#' + figure.dataset.id).find(one => data.citations[one]));
     if (id) { copy(data.citations[id], figure); }
   }
   document.addEventListener('click', event => cite(event.target));
@@ -122,7 +126,7 @@ function startReview(say) {
     answer();
     remember();
   });
-  root.querySelector('.choice').setAttribute('role', 'status');
+  document.querySelector('.choice').setAttribute('role', 'status');
   restore();
   answer();
   // Earlier pages had other anchors.

@@ -45,6 +45,11 @@ public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
     return delay.usual.meanNs() + delay.stall.meanNs() > 0;
   }
 
+  /** Whether a valid {@code fsyncDelay} value adds rare stalls. */
+  public static boolean stalls(String text) {
+    return parse(text).stall.meanNs() > 0;
+  }
+
   private static String validate(String text) {
     if (text.contains("recorded")) {
       return "does not accept recorded delays, because a bundle must not depend on other files";

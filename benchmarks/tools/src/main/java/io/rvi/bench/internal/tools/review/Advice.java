@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 record Advice(String purpose, List<String> settings) {
   private static final String PRESET = "designs";
 
+  /** The least that {@code recordBytes} accepts. */
+  private static final int RECORD_BYTES_MIN = 32;
+
   /** A run has at most as many replicas as there are names here. */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
 
@@ -71,7 +74,9 @@ record Advice(String purpose, List<String> settings) {
                 ? "To time "
                     + name
                     + " on your hosts"
-                    + (subjects.contains(Subject.LATENCY) ? ", with your own ratePerSecond" : "")
+                    + (subjects.contains(Subject.LATENCY) && !wanted.load().isGiven()
+                        ? ", with your own ratePerSecond"
+                        : "")
                 : "To confirm the size of " + name,
             settings));
   }
@@ -105,8 +110,7 @@ record Advice(String purpose, List<String> settings) {
     for (Subject subject : subjects) {
       settings.addAll(
           switch (subject) {
-            // Each repetition is long enough for a p99, because a pooled one rejects nothing.
-            case LATENCY -> List.of("ratePerSecond=100", "duration=40s");
+            case LATENCY -> load(wanted.load());
             case STALLS -> List.of("outageReplicas=" + sizing.replicas());
             // At the preset's rate, more partitions would hide the stall of the shortest timer.
             case ZONES -> List.of("partitions=" + Math.min(sizing.replicas(), 5));
@@ -118,6 +122,17 @@ record Advice(String purpose, List<String> settings) {
             default -> List.<String>of();
           });
     }
+    return settings;
+  }
+
+  /** Each repetition is long enough for a p99, because a pooled one rejects nothing. */
+  private static List<String> load(Load load) {
+    List<String> settings = new ArrayList<>();
+    settings.add("ratePerSecond=" + (long) Math.max(100, Math.ceil(load.recordsPerSecond())));
+    if (load.isGiven()) {
+      settings.add("recordBytes=" + Math.max(RECORD_BYTES_MIN, load.recordBytes()) + "B");
+    }
+    settings.add("duration=40s");
     return settings;
   }
 

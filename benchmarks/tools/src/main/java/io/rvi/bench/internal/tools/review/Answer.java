@@ -8,6 +8,7 @@ import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.tools.review.Limit.Status;
 import io.rvi.bench.internal.tools.review.Limit.Verdict;
+import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.result.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +52,25 @@ public final class Answer {
     return all.stream().filter(one -> objection(one).isEmpty()).toList();
   }
 
-  /** The question and the table, which depend on no time. */
-  List<Block> sizes() {
-    Block question = new Paragraph(Style.HEADLINE, wanted.failures());
-    return all.isEmpty()
-        ? List.of(question)
-        : List.of(question, Recommendation.table(all, wanted.survival()));
+  /** The failures and the load. */
+  Block question() {
+    return new Paragraph(wanted.question());
+  }
+
+  /** None if no cluster survives the failures. */
+  List<Block> table() {
+    return all.isEmpty() ? List.of() : List.of(Recommendation.table(all, wanted));
+  }
+
+  /** The text that may cite figures. */
+  Stream<Sentence> cited() {
+    return Stream.concat(
+        all.stream().map(one -> one.evidence().summary()), times().items().stream());
+  }
+
+  Optional<Bars> chart() {
+    return new AnswerChart(library, wanted, all.stream().map(one -> timing(one).nearest()).toList())
+        .bars();
   }
 
   private String conclusion() {
@@ -71,7 +85,7 @@ public final class Answer {
   }
 
   Block choice() {
-    return new Paragraph(conclusion());
+    return new Paragraph(Style.HEADLINE, conclusion());
   }
 
   Items times() {
@@ -96,22 +110,45 @@ public final class Answer {
     lines
         .subList(0, own)
         .forEach(line -> blocks.addAll(List.of(new Paragraph(Style.PLAIN, line), blank)));
-    blocks.addAll(sizes());
-    blocks.addAll(List.of(blank, choice(), new Items(lines.subList(own, lines.size()))));
-    List<Sentence> notes =
-        new ArrayList<>(List.of(all.isEmpty() ? new Sentence() : losses(), ownRuns()));
+    blocks.addAll(List.of(question(), choice()));
+    blocks.addAll(table());
+    blocks.add(new Items(lines.subList(own, lines.size())));
+    List<Sentence> notes = new ArrayList<>(notes());
     for (Recommendation one : left()) {
       Advice.of(one, timing(one)).ifPresent(advice -> notes.add(advice.sentence(duration)));
     }
-    notes.removeIf(Sentence::isEmpty);
     blocks.add(new Items(notes));
     return blocks;
   }
 
+  private List<Sentence> notes() {
+    List<Sentence> notes = new ArrayList<>();
+    if (!all.isEmpty()) {
+      notes.add(Sentence.of(wanted.stallMs() > 0 ? Caveat.SHORT_TIMERS : ""));
+      notes.add(Sentence.of(wanted.load().isGiven() ? Caveat.COSTS : ""));
+    }
+    notes.add(losses());
+    notes.add(ownRuns());
+    notes.removeIf(Sentence::isEmpty);
+    return notes;
+  }
+
+  /**
+   * The reader's own losses and those that broke a promise. Of the expected ones, only Kafka's
+   * concern a question, as the reason why it needs fsync for a power loss.
+   */
+  private boolean concerns(Loss loss) {
+    return !loss.isExcused()
+        || !loss.reading().source().isPublished()
+        || (wanted.survival().powerLoss() != PowerLoss.NONE
+            && Family.ISR.isProduct(loss.reading().cell()));
+  }
+
   /** What Kafka loses depends on its version. */
   private Sentence losses() {
-    Sentence text = Loss.summary(library.losses);
-    library.losses.stream()
+    List<Loss> losses = library.losses.stream().filter(this::concerns).toList();
+    Sentence text = Loss.summary(losses);
+    losses.stream()
         .map(Loss::reading)
         .filter(one -> Family.ISR.isProduct(one.cell()))
         .flatMap(one -> one.source().implementation(Family.ISR.product).stream())
@@ -160,11 +197,11 @@ public final class Answer {
 
   /** The output of {@code --json}. */
   public JsonNode json() {
-    ObjectNode root = Json.object().put("schema", "rvi-review").put("version", 1);
+    ObjectNode root = Json.object().put("schema", "rvi-review").put("version", 2);
     ArrayNode recommended = root.putArray("recommendations");
     ArrayNode ruledOut = root.putArray("ruledOut");
     for (Recommendation one : all) {
-      ObjectNode node = one.json(wanted.survival().zones());
+      ObjectNode node = one.json(wanted);
       Times times = timing(one).times();
       times.p99().at(wanted.p99Ms()).ifPresent(verdict -> node.put("p99", verdict.status().name()));
       times
@@ -177,9 +214,7 @@ public final class Answer {
     }
     root.put("conclusion", conclusion());
     ArrayNode notes = root.putArray("notes");
-    Stream.concat(times().items().stream(), Stream.of(losses(), ownRuns()))
-        .filter(one -> !one.isEmpty())
-        .forEach(one -> notes.add(one.text()));
+    Stream.concat(times().items().stream(), notes().stream()).forEach(one -> notes.add(one.text()));
     return root;
   }
 }

@@ -47,7 +47,9 @@ record Controls(Requirements wanted) {
   List<Requirements> hardware(Survival survival) {
     return roundTrips().stream()
         .flatMap(
-            trip -> fsyncs().stream().map(fsync -> new Requirements(survival, trip, fsync, 0, 0)))
+            trip ->
+                fsyncs().stream()
+                    .map(fsync -> new Requirements(survival, trip, fsync, 0, 0, wanted.load())))
         .toList();
   }
 

@@ -4,7 +4,6 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ConditionsText;
-import io.rvi.bench.internal.documents.render.BarPlot;
 import io.rvi.bench.internal.documents.render.Block.Conclusion;
 import io.rvi.bench.internal.documents.render.Block.Matrix;
 import io.rvi.bench.internal.documents.render.Sentence;
@@ -22,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,7 +34,7 @@ final class FigureTable {
   private final Library library;
   private final List<Cell> designs;
   private final List<List<Sentence>> rows = new ArrayList<>();
-  private final List<Conclusion> charts = new ArrayList<>();
+  private final Map<String, Bars> charts = new LinkedHashMap<>();
 
   FigureTable(Library library, Requirements wanted) {
     this.library = library;
@@ -76,7 +74,9 @@ final class FigureTable {
   }
 
   List<Conclusion> charts() {
-    return charts;
+    return charts.entrySet().stream()
+        .flatMap(one -> one.getValue().chart(one.getKey()).stream())
+        .toList();
   }
 
   List<Cell> designs() {
@@ -153,12 +153,13 @@ final class FigureTable {
         run(library.read(Subject.ZONES, "zone-loss.led").filter(Reading::lostWholeZone));
     Map<String, List<Reading>> ofCrashes = stalls(" crashes", crashes, "follower-kill.p50");
     Map<String, List<Reading>> ofZones = stalls("'s zone is lost", zones, "zone-loss.followed");
-    chart(
+    charts.put(
         "stalls",
-        "Write stall after a failure",
-        "trial",
-        crashes.isEmpty() ? ofZones : ofCrashes,
-        detection(crashes.isEmpty() ? zones : crashes));
+        new Bars(
+            "Write stall after a failure",
+            "trial",
+            withKafka(crashes.isEmpty() ? ofZones : ofCrashes),
+            detection(crashes.isEmpty() ? zones : crashes)));
     // A reader would otherwise expect such stalls from a cluster with default timers.
     addLongest("crashes", "leader-kill.max");
     addLongest("falls silent", "leader-paused.max");
@@ -188,7 +189,9 @@ final class FigureTable {
                 .read(Subject.STALLS, metric)
                 .filter(Reading::hasValue)
                 .sorted(Comparator.comparingDouble(one -> -Figures.value(one.figure()))));
-    times("Longest stall of any run if the leader " + failure, detection(longest), longest);
+    Stream.of(run(library.read(Subject.STALLS, metric)), longest)
+        .distinct()
+        .forEach(one -> times("Longest stall if the leader " + failure, detection(one), one));
   }
 
   private Map<String, List<Reading>> stalls(
@@ -207,7 +210,7 @@ final class FigureTable {
     return groups;
   }
 
-  private static String detection(List<Reading> stalls) {
+  static String detection(List<Reading> stalls) {
     return Sentence.names(stalls.stream().map(Reading::detection));
   }
 
@@ -217,7 +220,9 @@ final class FigureTable {
     groups.put("p99 latency", shown(network.read("p99").stream()));
     groups.put("p99 at the higher rate", shown(network.atHighRate().stream()));
     groups.forEach((title, readings) -> times(title, network.words(), readings));
-    chart("append-latency", "Append latency", "cluster", groups, network.words());
+    charts.put(
+        "append-latency",
+        new Bars("Append latency", "cluster", withKafka(groups), network.words()));
     if (!network.source().hasSimulatedDisk()) {
       library.networks.stream()
           .filter(one -> one.source().hasSimulatedDisk())
@@ -287,36 +292,18 @@ final class FigureTable {
     }
   }
 
-  private void chart(
-      String id,
-      String title,
-      String sample,
-      Map<String, List<Reading>> groups,
-      String conditions) {
-    Optional<Reading> first =
-        groups.values().stream().flatMap(List::stream).filter(Reading::hasValue).findFirst();
-    if (first.isEmpty()) {
-      return;
-    }
-    Source source = first.get().source();
-    BarPlot plot = new BarPlot(source.data().backends(), "ms");
+  /** Adds Kafka's bar to each group of a run that lacks it. */
+  private Map<String, List<Reading>> withKafka(Map<String, List<Reading>> groups) {
+    Map<String, List<Reading>> all = new LinkedHashMap<>();
     groups.forEach(
-        (group, bars) ->
-            bars.stream()
-                .filter(Reading::hasValue)
-                .forEach(
-                    bar ->
-                        plot.add(
-                            group,
-                            bar.cell().backend(),
-                            Words.design(bar.cell()),
-                            source.details().shown(bar.figure()))));
-    String footer = ConditionsText.join(first.get().load(), conditions);
-    charts.add(
-        new Conclusion(
-            source.key(),
-            new ConditionsText(source.data())
-                .chart(id, Sentence.of(title), title + ", measured", plot, sample, footer)));
+        (title, bars) -> {
+          Stream<Reading> kafka =
+              bars.stream().anyMatch(one -> Family.ISR.isProduct(one.cell()))
+                  ? Stream.empty()
+                  : bars.stream().limit(1).flatMap(one -> library.ofKafkaAlone(one).stream());
+          all.put(title, Stream.concat(bars.stream(), kafka).toList());
+        });
+    return all;
   }
 
   /** Only a page has room for the interval. */

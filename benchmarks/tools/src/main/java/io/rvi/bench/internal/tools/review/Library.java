@@ -63,7 +63,8 @@ final class Library {
 
   /**
    * The same figure from a published run that measured only Kafka. Such a run repeats the zones or
-   * distances of another published run, in which Kafka was absent or had its default producer.
+   * distances of another published run, in which Kafka was absent or had its default producer. It
+   * counts only if its links, disk and load were the same.
    */
   Optional<Reading> ofKafkaAlone(Reading beside) {
     FigureId id = beside.figure().id();
@@ -73,6 +74,8 @@ final class Library {
         .filter(one -> one.source().isPublished() && beside.source().isPublished())
         .filter(one -> one.hasValue() && !one.source().equals(beside.source()))
         .filter(one -> one.source().data().cells().stream().allMatch(Family.ISR::isProduct))
+        .filter(one -> one.source().hasSetupOf(beside.source()) && one.load().equals(beside.load()))
+        .filter(one -> one.cell().recordBytes() == beside.cell().recordBytes())
         .findFirst();
   }
 

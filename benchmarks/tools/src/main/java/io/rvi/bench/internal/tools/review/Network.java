@@ -22,7 +22,10 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   static final double DISTANT_MS = 5;
 
   /** A measurement represents hardware whose times differ from its own by at most this factor. */
-  private static final double TOLERANCE = 1.25;
+  static final double TOLERANCE = 1.25;
+
+  /** A smaller difference in a wait is lost in the spread of a p99. */
+  private static final double NEGLIGIBLE_MS = 1;
 
   /** A round trip is usually shorter than this on one site, and about this between zones. */
   private static final double ZONES_MS = 1;
@@ -89,6 +92,19 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
             ? subject == Subject.ZONES && roundTripMs < DISTANT_MS
             : subject != Subject.ZONES && subject != Subject.ROUND_TRIPS && roundTripMs < ZONES_MS;
     return isReal || isSimulated ? 0 : Math.max(ZONES_MS, roundTripMs);
+  }
+
+  /** Whether its round trip, and its disk if a write waits for that, are like the reader's. */
+  boolean resembles(Requirements wanted, boolean syncs) {
+    return (wanted.roundTripMs() == 0 || areSimilar(roundTripMs, wanted.roundTripMs()))
+        && (!syncs
+            || wanted.fsyncMs() == 0
+            || areSimilar(source.millis(Conditions.FSYNC), wanted.fsyncMs()));
+  }
+
+  static boolean areSimilar(double oneMs, double otherMs) {
+    double leastMs = Math.min(oneMs, otherMs);
+    return Math.max(oneMs, otherMs) <= Math.max(leastMs + NEGLIGIBLE_MS, leastMs * TOLERANCE);
   }
 
   /** Whether its disk is real, or simulates the reader's to within a factor of two. */

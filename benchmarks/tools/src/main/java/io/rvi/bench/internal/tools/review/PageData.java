@@ -56,10 +56,11 @@ final class PageData {
   /** {@code [question, rows, times by protocol, choices by outcome]}. */
   private JsonNode answer(Survival survival) {
     List<Recommendation> all = Recommendation.of(library, survival);
-    Matrix table = Recommendation.table(all, survival);
+    Requirements wanted = controls.wanted().with(survival);
+    Matrix table = Recommendation.table(all, wanted);
     return NODES
         .arrayNode()
-        .add(markup(Sentence.of(controls.wanted().with(survival).failures())))
+        .add(markup(Sentence.of(wanted.question())))
         .add(
             array(
                 Stream.concat(Stream.of(table.head()), table.rows().stream())

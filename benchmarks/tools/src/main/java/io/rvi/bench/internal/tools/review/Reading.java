@@ -8,11 +8,19 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.stats.Mark;
 import io.rvi.spi.CommonSettings;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** A measured figure of one cell. It lacks a value only if its load missed the offered rate. */
 record Reading(Source source, Cell cell, CitedFigure figure) {
+  /** Kafka's defaults, which rvi replaces unless a run sets them. */
+  private static final Map<String, Integer> KAFKA_TIMERS_MS =
+      Map.of(
+          "broker.session.timeout", 9_000,
+          "broker.heartbeat.interval", 2_000,
+          "replica.lag.time.max", 30_000);
+
   int count() {
     return (int) Figures.value(figure);
   }
@@ -49,9 +57,47 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.cite(figure, text);
   }
 
+  /** The value, with a warning if it is in doubt. */
+  Sentence flagged() {
+    return cite().say(doubts().isEmpty() ? "" : " (unreliable)");
+  }
+
+  Sentence atRate() {
+    return flagged().say(load().isEmpty() ? "" : " at " + load());
+  }
+
+  /**
+   * Whether a latency was measured under about the reader's load or more, if the reader gave one.
+   */
+  boolean isNoLighterThan(Load load) {
+    return load.recordsPerSecond() <= source.rate() * Network.TOLERANCE
+        && load.recordBytes() <= cell.recordBytes() * Network.TOLERANCE;
+  }
+
+  /** The same for about the reader's load or less. */
+  boolean isNoHeavierThan(Load load) {
+    return !load.isGiven()
+        || (source.rate() <= load.recordsPerSecond() * Network.TOLERANCE
+            && cell.recordBytes() <= load.recordBytes() * Network.TOLERANCE);
+  }
+
   /** Such as {@code failure detection 600ms}; empty if the run does not say. */
   String detection() {
+    if (hasKafkasTimers()) {
+      return "Kafka's default timers";
+    }
     return source.detection(cell.backend()).map(time -> "failure detection " + time).orElse("");
+  }
+
+  private boolean hasKafkasTimers() {
+    Map<String, String> settings = cell.settings();
+    return Family.ISR.isProduct(cell)
+        && "30000".equals(settings.get("producer.request.timeout.ms"))
+        && KAFKA_TIMERS_MS.entrySet().stream()
+            .allMatch(
+                timer ->
+                    Source.parseMs(settings.getOrDefault(timer.getKey(), "0ms"))
+                        == timer.getValue());
   }
 
   /** The same as a number; 0 if it is unknown. */

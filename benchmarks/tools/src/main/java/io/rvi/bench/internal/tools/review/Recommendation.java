@@ -19,18 +19,21 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The smallest cluster of one protocol, and what trials say of it. */
-record Recommendation(Sizing sizing, Evidence evidence) {
+record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
   private static final String TWO_ZONES =
       "Neither protocol can do this: one of two zones holds at least half of the votes, and its loss"
           + " leaves no majority. A third site must vote. With a replica there, the answer for three zones applies."
-          + " With only a Kafka controller there, 2 + 2 replicas at min.insync.replicas=2 keep writing, but a"
+          + " With only a Kafka controller there, 2+2 replicas at min.insync.replicas=2 keep writing, but a"
           + " record may be in one zone only; min.insync.replicas=3 keeps every record, but writes stop until an operator lowers it.";
 
   /** Raft and then ISR; none if the failures cannot be survived. */
   static List<Recommendation> of(Library library, Survival wanted) {
     return Stream.of(Family.values())
         .flatMap(family -> Sizing.smallest(family.protocol, wanted).stream())
-        .map(sizing -> new Recommendation(sizing, new Evidence(library, sizing, wanted)))
+        .map(
+            sizing ->
+                new Recommendation(
+                    sizing, new Evidence(library, sizing, wanted), new Risk(sizing, wanted)))
         .toList();
   }
 
@@ -38,7 +41,8 @@ record Recommendation(Sizing sizing, Evidence evidence) {
     return Family.of(sizing);
   }
 
-  static Matrix table(List<Recommendation> all, Survival wanted) {
+  static Matrix table(List<Recommendation> all, Requirements wanted) {
+    int zones = wanted.survival().zones();
     Map<String, Function<Recommendation, Sentence>> rows = new LinkedHashMap<>();
     rows.put(
         "Replicas",
@@ -46,12 +50,10 @@ record Recommendation(Sizing sizing, Evidence evidence) {
             one.either(
                 "" + one.sizing.replicas(),
                 one.sizing.replicas() + ", min.insync.replicas=" + one.sizing.copies()));
-    rows.put(
-        "Coordinators",
-        one -> one.either("none", one.sizing.coordinators() + ", which may share the machines"));
-    rows.put("Machines", one -> Sentence.of(one.machines(wanted)));
-    if (wanted.zones() > 1) {
-      rows.put("In each zone", one -> one.placement(wanted.zones()));
+    rows.put("Controllers", one -> one.either("none", "" + one.sizing.coordinators()));
+    rows.put("Machines", one -> Sentence.of(one.machines(wanted.survival())));
+    if (zones > 1) {
+      rows.put("In each zone", one -> one.placement(zones));
     }
     rows.put(
         "fsync",
@@ -59,9 +61,23 @@ record Recommendation(Sizing sizing, Evidence evidence) {
             one.either(
                 "required",
                 one.sizing.fsync() ? "required (log.flush.interval.messages=1)" : "optional"));
+    Load load = wanted.load();
+    if (load.isGiven()) {
+      rows.put(
+          "Leaders send",
+          one -> Sentence.of(Load.bytes(load.leaderBytesPerSecond(one.sizing)) + "/s"));
+      if (zones > 1) {
+        rows.put(
+            "Across zones",
+            one -> Sentence.of(Load.bytes(load.crossZoneBytesPerSecond(one.sizing, zones)) + "/s"));
+      }
+      rows.put(
+          "Written and stored",
+          one -> Sentence.of(Load.bytes(load.storedBytesPerDay(one.sizing)) + "/day"));
+    }
     rows.put("Evidence", one -> one.evidence.summary());
     rows.put("Follower crash", Recommendation::followerCrash);
-    rows.put("Remaining risk", one -> Sentence.of(one.risk(wanted)));
+    rows.put("Remaining risk", one -> Sentence.of(one.risk.words()));
     return new Matrix(
         "Recommendation",
         row("", all.stream().map(one -> one.either("Raft", "ISR, as in Kafka"))),
@@ -87,8 +103,15 @@ record Recommendation(Sizing sizing, Evidence evidence) {
                 other ->
                     wanted.zoneLoss() == ZoneLoss.ZONE_AND_CRASH
                         && other.machines() < sizing.machines())
-            .map(other -> ", or " + other.machines() + " in five zones")
-            .orElse("");
+            .map(other -> " (" + other.machines() + " in five zones)")
+            .orElse("")
+        + (family() == Family.RAFT
+            ? ""
+            : ", or " + separateMachines() + " with separate controllers, as Kafka advises");
+  }
+
+  private int separateMachines() {
+    return sizing.replicas() + sizing.coordinators();
   }
 
   private Sentence placement(int zones) {
@@ -96,10 +119,10 @@ record Recommendation(Sizing sizing, Evidence evidence) {
         servers ->
             Sizing.placement(servers, zones).stream()
                 .map(String::valueOf)
-                .collect(Collectors.joining(" + "));
+                .collect(Collectors.joining("+"));
     String replicas = spread.apply(sizing.replicas());
     return either(
-        replicas, replicas + " (broker.rack), coordinators " + spread.apply(sizing.coordinators()));
+        replicas, replicas + " (broker.rack), controllers " + spread.apply(sizing.coordinators()));
   }
 
   private Sentence followerCrash() {
@@ -109,38 +132,18 @@ record Recommendation(Sizing sizing, Evidence evidence) {
     return either("no stall", "stalls until the timer (Kafka: 9 s by default)");
   }
 
-  private String risk(Survival wanted) {
-    if (sizing.copies() == 1) {
-      return "a record may have one copy, so one disk "
-          + (sizing.fsync() ? "" : "or power ")
-          + "loss can lose it";
-    }
-    String risk =
-        sizing.fsync()
-            ? sizing.copies() + " disk losses can lose records"
-            : sizing.copies()
-                + " disk or power losses can lose records, and in Kafka so can 1 power loss if all replicas go down";
-    return risk + (wanted.disks() > sizing.machineFailures() ? "; " + outage(wanted.disks()) : "");
-  }
-
-  /** A quorum that has lost its disks does not return by itself. */
-  private String outage(int disks) {
-    boolean isRaft = family() == Family.RAFT;
-    int voters = isRaft ? sizing.replicas() : sizing.coordinators();
-    int needed = 2 * disks + 1;
-    if (voters >= needed) {
-      return "writes stop after "
-          + Figures.count(sizing.machineFailures() + 1, "disk loss", "disk losses");
-    }
-    return (voters + 1) / 2
-        + " can stop writes until a forced recovery ("
-        + needed
-        + (isRaft ? " replicas keep writing)" : " coordinators avoid it)");
+  /** Such as {@code 3 replicas with fsync}. */
+  private String needs() {
+    return Figures.count(sizing.replicas(), "replica", "replicas")
+        + (sizing.fsync() ? " with fsync" : "")
+        + (family() == Family.RAFT
+            ? ""
+            : " and " + Figures.count(sizing.coordinators(), "controller", "controllers"));
   }
 
   /**
-   * The closing sentences, given which recommendations are not ruled out and which have an open
-   * limit.
+   * The answer in a few sentences, given which recommendations are not ruled out and which have an
+   * open limit.
    */
   static String choice(
       List<Recommendation> all, List<Recommendation> left, Predicate<Recommendation> isOpen) {
@@ -150,39 +153,66 @@ record Recommendation(Sizing sizing, Evidence evidence) {
     if (left.size() == 1) {
       Recommendation only = left.get(0);
       String name = only.family().title;
-      return isOpen.test(only)
-          ? "Only "
-              + name
-              + (only.sizing.fsync() ? "" : " without fsync")
-              + " remains, but it is not confirmed to meet the limits."
-          : "Choose " + name + ", because the other protocol is ruled out.";
+      return (isOpen.test(only)
+              ? "Only "
+                  + name
+                  + (only.sizing.fsync() ? "" : " without fsync")
+                  + " remains, but it is not confirmed to meet the limits."
+              : "Choose " + name + ", because the other protocol is ruled out.")
+          + (" It needs " + only.needs() + ".");
     }
-    Sizing raft = left.get(0).sizing;
-    Sizing isr = left.get(1).sizing;
+    List<Recommendation> zoneSafe = left.stream().filter(one -> one.risk.survivesZone()).toList();
+    List<Recommendation> confirmed = left.stream().filter(isOpen.negate()).toList();
+    return ("Raft needs " + left.get(0).needs() + ". ISR needs " + left.get(1).needs() + ". ")
+        + only(zoneSafe, " also survives the loss of a zone. ")
+        + tradeOff(left.get(0).sizing, left.get(1).sizing)
+        + (confirmed.isEmpty() ? " Neither is confirmed to meet the limits." : "")
+        + (confirmed.size() == 1 ? " " + only(confirmed, " is confirmed to meet the limits.") : "");
+  }
+
+  private static String only(List<Recommendation> some, String predicate) {
+    return some.size() == 1 ? "Only " + some.get(0).family().title + predicate : "";
+  }
+
+  private static String tradeOff(Sizing raft, Sizing isr) {
     List<String> reasons = new ArrayList<>();
     if (!isr.fsync()) {
       reasons.add("avoid fsync");
     }
     if (isr.replicas() < raft.replicas()) {
-      reasons.add("store " + isr.replicas() + " copies instead of " + raft.replicas());
+      reasons.add(
+          "store "
+              + Figures.count(isr.replicas(), "copy", "copies")
+              + " instead of "
+              + raft.replicas());
     }
     return "Choose Raft if "
         + (raft.machineFailures() == 0
-            ? "there should be no coordinator to operate"
+            ? "there should be no controller to operate"
             : "a dead or slow follower must not stall a partition")
         + ", and ISR to "
         + (reasons.isEmpty() ? "use Kafka" : String.join(" or to ", reasons))
-        + ". A leader crash stalls both.";
+        + (raft.machineFailures() == 0 ? "." : ". A leader crash stalls both.");
   }
 
-  ObjectNode json(int zones) {
+  ObjectNode json(Requirements wanted) {
+    int zones = wanted.survival().zones();
     ObjectNode node =
         Json.object().put("protocol", family().key).put("replicas", sizing.replicas());
     node.put("minIsr", family() == Family.ISR ? Integer.valueOf(sizing.copies()) : null)
         .put("fsync", sizing.fsync())
         .put("coordinators", sizing.coordinators())
-        .put("machines", sizing.machines());
+        .put("machines", sizing.machines())
+        .put("machinesWithSeparateCoordinators", separateMachines());
     Sizing.placement(sizing.replicas(), zones).forEach(node.putArray("placement")::add);
-    return node.put("evidence", evidence.summary().text());
+    if (zones > 1) {
+      node.putObject("zoneLoss")
+          .put("keepsWriting", sizing.keepsWritingWithoutZone(zones))
+          .put("keepsRecords", sizing.keepsRecordsWithoutZone(zones));
+    }
+    if (wanted.load().isGiven()) {
+      node.set("cost", wanted.load().json(sizing, zones));
+    }
+    return node.put("evidence", evidence.summary().text()).put("risk", risk.words());
   }
 }

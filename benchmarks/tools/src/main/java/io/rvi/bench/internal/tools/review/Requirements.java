@@ -2,9 +2,11 @@ package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.model.internal.Sizing;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,22 +19,40 @@ import java.util.stream.Stream;
  * @param fsyncMs the median of the reader's disks
  */
 public record Requirements(
-    Survival survival, double roundTripMs, double fsyncMs, double p99Ms, double stallMs) {
+    Survival survival,
+    double roundTripMs,
+    double fsyncMs,
+    double p99Ms,
+    double stallMs,
+    Load load) {
   public static final Requirements USUAL = new Requirements(Survival.USUAL, 0, 0, 0, 0);
 
   /** The round trip of distant sites, unless the reader gives one. */
   public static final double DISTANT_SITES_MS = 20;
 
+  /** Requirements without a load. */
+  public Requirements(
+      Survival survival, double roundTripMs, double fsyncMs, double p99Ms, double stallMs) {
+    this(survival, roundTripMs, fsyncMs, p99Ms, stallMs, Load.NONE);
+  }
+
   Requirements with(Survival other) {
-    return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs);
+    return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load);
+  }
+
+  /** The least time of a write. A follower syncs between receiving and acknowledging a record. */
+  double writeMs(Sizing sizing) {
+    return BigDecimal.valueOf(sizing.replicas() > 1 ? roundTripMs : 0)
+        .add(BigDecimal.valueOf(sizing.fsync() ? fsyncMs : 0))
+        .doubleValue();
   }
 
   boolean isZoned() {
     return survival.zones() > 1;
   }
 
-  /** The failures, joined by "or" because each is judged on its own. */
-  String failures() {
+  /** The load and the failures, which are joined by "or" because each is judged on its own. */
+  String question() {
     List<String> down = new ArrayList<>();
     List<String> lost = new ArrayList<>();
     if (survival.losesZone()) {
@@ -57,7 +77,11 @@ public record Requirements(
               : "one machine loses power while the others are down");
     }
     String writes = down.isEmpty() ? "no machine" : String.join(" or ", down);
-    return ("To keep writing while " + writes + (survival.crashes() > 1 ? " are down" : " is down"))
+    return ("To keep writing "
+            + (load.isGiven() ? load.words() + " " : "")
+            + "while "
+            + writes
+            + (survival.crashes() > 1 ? " are down" : " is down"))
         + (lost.isEmpty() ? ":" : ", and lose no record if " + String.join(" or ", lost) + ":");
   }
 
@@ -65,16 +89,16 @@ public record Requirements(
   Sentence times() {
     return Sentence.list(
             Stream.of(
-                    time("a p99 limit", p99Ms),
-                    time("a stall limit", stallMs),
-                    time("a round trip", roundTripMs),
-                    time("an fsync time", fsyncMs))
+                    time("p99 limit", p99Ms),
+                    time("stall limit", stallMs),
+                    time("round trip", roundTripMs),
+                    time("fsync", fsyncMs))
                 .flatMap(Optional::stream)
                 .toList())
-        .between("This review assumes ", ".");
+        .between("Given: ", ".");
   }
 
   private static Optional<Sentence> time(String name, double ms) {
-    return ms == 0 ? Optional.empty() : Optional.of(Sentence.of(name + " of " + Words.ms(ms)));
+    return ms == 0 ? Optional.empty() : Optional.of(Sentence.of(name + " " + Words.ms(ms)));
   }
 }

@@ -1,12 +1,12 @@
 package io.rvi.bench.internal.tools.review;
 
-import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.analysis.PublishedReports;
 import io.rvi.bench.internal.analysis.Subject;
-import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Conclusion;
+import io.rvi.bench.internal.documents.render.Block.Details;
 import io.rvi.bench.internal.documents.render.Block.Group;
 import io.rvi.bench.internal.documents.render.Block.Items;
-import io.rvi.bench.internal.documents.render.Block.Matrix;
 import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.Document;
@@ -19,34 +19,28 @@ import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.model.internal.Survival;
 import io.rvi.bench.model.internal.Survival.PowerLoss;
 import io.rvi.bench.model.internal.Survival.ZoneLoss;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import io.rvi.bench.result.ResultId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Answers requirements with the evidence of some bundles, and writes the answer as documents. */
 public final class Review {
   public static final String HTML = "review.html";
   public static final String MARKDOWN = "review.md";
+  public static final String APPENDIX = "review-appendix.md";
 
+  private static final String CHART = "recommended";
   private static final String TITLE = "Design review: log replication";
 
   /** This follows from the protocols. The measured losses come after it. */
   private static final String FINDING =
       "A follower crash stalls a partition under ISR, as in Kafka, but not under Raft. In return, Raft needs fsync. Both need five machines to survive two crashes.";
-
-  private static final List<String> LIMITS =
-      List.of(
-          "Sizes follow from quorum arithmetic and hold on any hardware. Each failure is judged on its own: writes from a healthy cluster, and records in the worst case.",
-          "ISR assumes acks=all and no unclean leader election. Kafka's documentation advises separate machines for the controllers of a critical cluster.",
-          "Times hold only for their run's implementation, load and hardware. This review does not size for throughput.",
-          "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.",
-          "Stalls are per partition, and mostly follow the failure detection time. A shorter one mistakes more pauses for crashes. rvi scales Kafka's request timeout with it, and spares the controllers. With spread leaders, every crash stalls some partitions under Raft too.");
 
   private final Library library;
 
@@ -77,133 +71,148 @@ public final class Review {
   }
 
   /**
-   * The page, the Markdown and its charts, by their paths.
+   * The page, the Markdown with its appendix, and their charts, by their paths.
    *
    * @param origin says when and with which command they were written
    */
   public Map<String, String> files(Requirements wanted, Sentence origin) {
-    FigureTable figures = new FigureTable(library, wanted);
-    List<Block> blocks =
-        new ArrayList<>(blocks(wanted, figures, source -> Sentence.of(source.name())));
-    blocks.add(0, new Paragraph(Style.SOFT, origin));
+    Answer answer = answer(wanted);
+    Appendix appendix = new Appendix(library, wanted);
+    List<Block> details = details(answer, appendix);
+
+    List<Block> page = new ArrayList<>(List.of(lead(answer)));
+    page.addAll(body(answer, wanted, form(wanted, appendix, box(answer, wanted))));
+    page.add(new Paragraph(Style.SOFT, origin));
+    page.add(new Details(new Section("appendix", "Appendix", details)));
+
     Map<String, String> files = new LinkedHashMap<>();
-    files.put(HTML, HtmlRenderer.render(document(TITLE, blocks)));
+    files.put(HTML, HtmlRenderer.render(document(TITLE, page)));
+    files.putAll(markdown(wanted, origin));
+    files.put(APPENDIX, MarkdownRenderer.render(document(TITLE + " (appendix)", details)));
+    appendix.charts().forEach(chart -> addChart(chart, files));
+    return files;
+  }
+
+  /** Only the Markdown for a design document, and its chart. */
+  public Map<String, String> markdown(Requirements wanted, Sentence origin) {
+    Answer answer = answer(wanted);
+    List<Block> blocks = new ArrayList<>(List.of(lead(answer)));
+    blocks.addAll(body(answer, wanted, box(answer, wanted)));
+    blocks.add(
+        new Paragraph(
+            Style.SOFT,
+            new Sentence()
+                .append(origin)
+                .separate(" ")
+                .say("The ")
+                .file("appendix", APPENDIX)
+                .say(" has more figures.")));
+    Map<String, String> files = new LinkedHashMap<>();
     files.put(MARKDOWN, MarkdownRenderer.render(document(TITLE, blocks)));
-    figures
-        .charts()
-        .forEach(one -> files.put(one.chart().path() + ".svg", one.chart().adaptiveSvg()));
+    chart(answer).ifPresent(chart -> addChart(chart, files));
     return files;
   }
 
   /** The page of a directory of published bundles, which links to their reports. */
   public String index() {
-    return HtmlRenderer.render(
-        document(
-            "Raft versus ISR: results",
-            blocks(usual(), new FigureTable(library, usual()), Review::link)));
+    Requirements wanted = usual();
+    Answer answer = answer(wanted);
+    Appendix appendix = new Appendix(library, wanted);
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(Group.of("finding", new Paragraph(Style.HEADLINE, FINDING), appendix.losses()));
+    blocks.add(
+        Section.of("Recommendation", form(wanted, appendix, box(answer, wanted, lead(answer)))));
+    blocks.addAll(appendix.tables());
+    blocks.add(
+        limits(
+            Stream.of(Caveat.of(wanted), List.of(Caveat.TIMES), appendix.limits())
+                .flatMap(List::stream)
+                .toList()));
+    blocks.add(Appendix.runs(library.sources, Review::link));
+    return HtmlRenderer.render(document("Raft versus ISR: results", blocks));
   }
 
   private static Sentence link(Source source) {
-    String directory =
-        URLEncoder.encode(source.data().conditions().standing().id(), StandardCharsets.UTF_8);
-    return new Sentence().file(source.name(), directory + "/report/report.html");
-  }
-
-  private List<Block> blocks(
-      Requirements wanted, FigureTable figures, Function<Source, Sentence> name) {
-
-    Sentence losses = Loss.summary(library.losses);
-    ReplicaTable counts = new ReplicaTable(library);
-    Matrix byCount = counts.table();
-    Stream<Sentence> cited =
-        Stream.of(List.of(List.of(losses)), byCount.rows(), figures.table().rows())
-            .flatMap(List::stream)
-            .flatMap(List::stream);
-
-    List<Block> blocks = new ArrayList<>();
-    blocks.add(
-        group(
-            "finding", new Paragraph(Style.HEADLINE, FINDING), new Paragraph(Style.PLAIN, losses)));
-    blocks.add(Section.of("Recommendation", form(wanted, cited)));
-    blocks.add(
-        Section.of(
-            "By replica count", new Paragraph(Style.SOFT, counts.note()), group("table", byCount)));
-    if (!figures.designs().isEmpty()) {
-      Sentence legend =
-          Sentence.of("Times are comparable only within one run.")
-              .label(
-                  "Intervals have 95% confidence unless labelled. Click a figure to copy its citation.",
-                  "");
-      blocks.add(
-          new Section(
-              "review-figures",
-              "Figures",
-              new Paragraph(Style.SOFT, legend),
-              group("table", figures.table()),
-              new Group("charts", List.copyOf(figures.charts()))));
-    }
-    blocks.add(
-        new Section(
-            "review-limits",
-            "Limits",
-            group(
-                "limits",
-                Items.of(Stream.concat(LIMITS.stream(), implementations(figures)).toList()))));
-    blocks.add(
-        new Section(
-            "runs",
-            "Runs",
-            group(
-                "runs",
-                new Items(
-                    library.sources.stream()
-                        .map(one -> describe(one, name.apply(one)))
-                        .toList()))));
-    return blocks;
+    String id = source.data().conditions().standing().id();
+    return new Sentence().file(source.name(), PublishedReports.address(id));
   }
 
   /** {@code review.js} finds the parts that it replaces by the classes of their groups. */
-  private Form form(Requirements wanted, Stream<Sentence> cited) {
-    Answer answer = answer(wanted);
+  private static Block lead(Answer answer) {
+    return Group.of(
+        "lead", Group.of("question", answer.question()), Group.of("choice", answer.choice()));
+  }
+
+  private static Block box(Answer answer, Requirements wanted, Block... first) {
+    List<Block> blocks = new ArrayList<>(List.of(first));
+    blocks.add(new Group("sizes", answer.table()));
+    blocks.add(Group.of("given", new Paragraph(Style.PLAIN, wanted.times())));
+    blocks.add(Group.of("times", answer.times()));
+    return new Group("answer-box", blocks);
+  }
+
+  private Form form(Requirements wanted, Appendix appendix, Block box) {
     Controls controls = new Controls(wanted);
-    Block box =
-        group(
-            "answer-box",
-            new Group("sizes", answer.sizes()),
-            group("choice", answer.choice()),
-            group("given", new Paragraph(Style.PLAIN, wanted.times())),
-            group("times", answer.times()));
+    Stream<Sentence> cited = Stream.concat(appendix.cited(), bars(answer(wanted)));
     return new Form(
         controls.fieldsets(), new PageData(library, controls).text(cited), List.of(box));
   }
 
-  private Stream<String> implementations(FigureTable figures) {
-    return figures.designs().stream()
-        .map(Cell::backend)
-        .distinct()
+  private List<Block> body(Answer answer, Requirements wanted, Block box) {
+    List<Block> blocks = new ArrayList<>(List.of(box));
+    chart(answer).ifPresent(chart -> blocks.add(Group.of("asked", chart)));
+    List<String> limits = new ArrayList<>(Caveat.of(wanted));
+    limits.add(timeLimit());
+    return List.of(new Section("recommendation", "Recommendation", blocks), limits(limits));
+  }
+
+  private String timeLimit() {
+    return Stream.of(Family.values())
         .flatMap(
-            backend ->
+            family ->
                 library.sources.stream()
-                    .flatMap(source -> source.implementation(backend).stream())
-                    .map(text -> "The backend " + backend + " is " + text)
-                    .limit(1));
+                    .flatMap(source -> source.product(family.product).stream())
+                    .limit(1))
+        .reduce((one, other) -> one + "; " + other)
+        .map(products -> "Times hold only for their own run (" + products + ").")
+        .orElse(Caveat.TIMES);
   }
 
-  private static Sentence describe(Source source, Sentence name) {
-    return name.say(", ")
-        .code(source.key())
-        .say(
-            ": "
-                + ConditionsText.join(
-                    source.isPublished() ? "" : "own run",
-                    source.validity(),
-                    source.hardware(),
-                    new ConditionsText(source.data()).workload())
-                + ".");
+  private static Block limits(List<String> limits) {
+    return new Section("review-limits", "Limits", Group.of("limits", Items.of(limits)));
   }
 
-  private static Block group(String layout, Block... blocks) {
-    return new Group(layout, List.of(blocks));
+  private List<Block> details(Answer answer, Appendix appendix) {
+    Set<String> keys =
+        Stream.of(answer.cited(), bars(answer), appendix.cited())
+            .flatMap(sentences -> sentences.flatMap(Sentence::resultIds))
+            .map(id -> "rvi:" + ResultId.parse(id).bundle())
+            .collect(Collectors.toSet());
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(
+        new Paragraph(
+            "These figures include designs that the review does not recommend, and systems that differ from the one it describes."));
+    blocks.add(appendix.losses());
+    blocks.addAll(appendix.tables());
+    blocks.add(
+        Section.of("Limits of the figures", Group.of("limits", Items.of(appendix.limits()))));
+    blocks.add(
+        Appendix.runs(
+            library.sources.stream().filter(one -> keys.contains(one.key())).toList(),
+            source -> Sentence.of(source.name())));
+    return blocks;
+  }
+
+  private static Optional<Conclusion> chart(Answer answer) {
+    return answer.chart().flatMap(bars -> bars.chart(CHART));
+  }
+
+  private static Stream<Sentence> bars(Answer answer) {
+    return answer.chart().stream().flatMap(Bars::readings).map(Reading::cite);
+  }
+
+  private static void addChart(Conclusion chart, Map<String, String> files) {
+    files.put(chart.chart().path() + ".svg", chart.chart().adaptiveSvg());
   }
 
   private static Document document(String title, List<Block> blocks) {

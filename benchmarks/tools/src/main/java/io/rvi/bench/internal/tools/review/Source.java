@@ -11,6 +11,7 @@ import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.stored.Implementations;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
@@ -195,15 +196,48 @@ public final class Source {
 
   /** Such as {@code one host with 2 CPUs, fsync 0.36 ms}. */
   String hardware() {
+    return ConditionsText.join(machines(), disk());
+  }
+
+  String machines() {
     int processors = data.conditions().processors();
+    return data.conditions()
+        .value("placement")
+        .orElse(
+            "one host"
+                + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs")));
+  }
+
+  /** The median fsync time or, since its stalls decide a p99, the whole simulated delay. */
+  String disk() {
+    if (hasSimulatedDisk) {
+      String delay = data.conditions().value(FsyncDelay.KEY.key()).orElseThrow();
+      return "simulated fsync"
+          + (FsyncDelay.stalls(delay) ? " with injected stalls: " : ": ")
+          + delay;
+    }
     double fsyncMs = Words.rough(millis(Conditions.FSYNC));
-    return ConditionsText.join(
-        data.conditions()
-            .value("placement")
-            .orElse(
-                "one host"
-                    + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs"))),
-        fsyncMs == 0 ? "" : (hasSimulatedDisk ? "simulated fsync " : "fsync ") + Words.ms(fsyncMs));
+    return fsyncMs == 0 ? "" : "fsync " + Words.ms(fsyncMs);
+  }
+
+  /** The rate at which it measured latency, in appends per second; 0 if that is unknown. */
+  double rate() {
+    return data.conditions()
+        .value("ratePerSecond")
+        .or(() -> data.conditions().value("jmh.ratePerSecond"))
+        .filter(text -> text.matches("\\d+(\\.\\d+)?"))
+        .map(Double::parseDouble)
+        .orElse(0.0);
+  }
+
+  /** Whether another run had the same delay between zones, the same disk and the same clients. */
+  boolean hasSetupOf(Source other) {
+    ConditionsText own = new ConditionsText(data);
+    ConditionsText others = new ConditionsText(other.data);
+    return own.linkDelay().equals(others.linkDelay())
+        && own.workload().equals(others.workload())
+        && own.simulatedDisk().equals(others.simulatedDisk())
+        && Network.areSimilar(millis(Conditions.FSYNC), other.millis(Conditions.FSYNC));
   }
 
   /** The failure detection time that was in effect for a backend, such as {@code 600ms}. */
@@ -220,16 +254,20 @@ public final class Source {
         .findFirst();
   }
 
-  /** What a backend is, and for Kafka also the settings that its times depend on. */
+  /** What a backend is, such as {@code Ratis 3.3.0, modified by rvi}. */
+  Optional<String> product(String backend) {
+    return stated(ParityItem.IMPLEMENTATION.key(), backend)
+        .map(text -> Implementations.name(backend, text))
+        .filter(text -> !text.isEmpty());
+  }
+
+  /** The same as a sentence, and for Kafka also the settings that its times depend on. */
   Optional<String> implementation(String backend) {
     String settings =
         ConditionsText.join(
             stated(ParityItem.LINGER.key(), backend).map(time -> "linger " + time).orElse(""),
             stated("collector", backend).orElse(""));
     boolean showsSettings = backend.equals(Family.ISR.product) && !settings.isEmpty();
-    return stated(ParityItem.IMPLEMENTATION.key(), backend)
-        .map(text -> Implementations.name(backend, text))
-        .filter(text -> !text.isEmpty())
-        .map(text -> text + (showsSettings ? " (" + settings + ")." : "."));
+    return product(backend).map(text -> text + (showsSettings ? " (" + settings + ")." : "."));
   }
 }

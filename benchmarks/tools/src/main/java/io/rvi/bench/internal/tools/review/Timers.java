@@ -1,5 +1,6 @@
 package io.rvi.bench.internal.tools.review;
 
+import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.tools.review.Limit.Measured;
@@ -10,15 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The failure detection time that a limit on stalls needs.
+ * The failure detection time that fits a limit on stalls.
  *
  * @param writeMs the least time of a write
  * @param stalls those of the reader's runs that would be no shorter on the reader's hardware
+ * @param seen the longest stall of the most similar run
  */
-record Timers(double writeMs, List<Measured> stalls) {
+record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
   /** The least that {@code failureDetection} accepts. */
   private static final int SHORTEST_MS = 100;
 
@@ -65,12 +68,8 @@ record Timers(double writeMs, List<Measured> stalls) {
     return timers;
   }
 
-  /**
-   * The verdicts of theory, by the lowest limit to which each applies.
-   *
-   * @param seen a clause with a measured stall; may be empty
-   */
-  Map<Double, Verdict> verdicts(Sizing sizing, boolean losesZone, Sentence seen) {
+  /** The verdicts of theory, by the lowest limit to which each applies. */
+  Map<Double, Verdict> verdicts(Sizing sizing, boolean losesZone) {
     if (sizing.machineFailures() == 0) {
       return Map.of(0.0, Verdict.missed(Sentence.of("one crash stops its writes.")));
     }
@@ -84,15 +83,10 @@ record Timers(double writeMs, List<Measured> stalls) {
                     + Words.ms(timers.firstKey())
                     + " even with the shortest practical timer.")));
     boolean isRaft = Family.of(sizing) == Family.RAFT;
-    timers.forEach(
-        (limitMs, ms) ->
-            steps.put(
-                limitMs,
-                new Verdict(
-                    Status.OPEN,
-                    Sentence.of("The stall limit needs " + setting(isRaft, ms))
-                        .append(seen.between("; ", ""))
-                        .say("."))));
+    timers.keySet().forEach(limitMs -> steps.put(limitMs, advice(sizing, limitMs)));
+    seen.map(one -> Figures.value(one.figure()))
+        .filter(ms -> ms > timers.firstKey())
+        .ifPresent(limitMs -> steps.put(limitMs, advice(sizing, limitMs)));
     if (stalls.stream().anyMatch(one -> one.figure().atLeast())) {
       return steps; // If a stall never ended, no limit can be assumed to cover it.
     }
@@ -100,6 +94,8 @@ record Timers(double writeMs, List<Measured> stalls) {
         stalls.stream()
             .mapToDouble(one -> Figures.value(one.figure()))
             .reduce(timers.lastKey(), Math::max);
+    double theoryMs = isRaft ? ampleMs : Math.max(KAFKA_CRASH_MS, ampleMs);
+    steps.keySet().removeIf(limitMs -> limitMs > theoryMs);
     if (isRaft) {
       steps.put(
           ampleMs,
@@ -114,7 +110,7 @@ record Timers(double writeMs, List<Measured> stalls) {
             ? "Kafka's default timers can stall writes for 30 to 45 s when a zone falls silent. That"
             : "Kafka's default timers fit the stall limit after a crash. A hung broker";
     steps.put(
-        Math.max(KAFKA_CRASH_MS, ampleMs),
+        theoryMs,
         Verdict.open(
             silence + " needs request.timeout.ms and replica.lag.time.max.ms at half the limit."));
     steps.put(
@@ -123,15 +119,43 @@ record Timers(double writeMs, List<Measured> stalls) {
     return steps;
   }
 
-  private static String setting(boolean isRaft, int ms) {
+  private Verdict advice(Sizing sizing, double limitMs) {
+    int ms = detectionMs(limitMs);
     String setting =
-        isRaft
-            ? "an election timeout of about " + ms + " ms"
+        Family.of(sizing) == Family.RAFT
+            ? "an election timeout of " + ms + " ms"
             : "broker.session.timeout.ms="
                 + ms
                 + ", broker.heartbeat.interval.ms="
                 + ms / 5
                 + " and matching controller.quorum.fetch.timeout.ms, lag and request timers";
-    return setting + (ms < 1_000 ? ", which risks false failovers" : "");
+    // A run that missed the limit with no longer a timer shows that this one is not cautious.
+    boolean isRefuted =
+        seen.filter(one -> !meets(one, limitMs) && one.detectionMs() <= ms).isPresent();
+    String cautious =
+        seen.isEmpty() ? "A cautious choice for the stall limit is " : "A cautious choice is ";
+    Sentence text =
+        Sentence.of((isRefuted ? "Stalls may be too long even with " : cautious) + setting + ".");
+    seen.ifPresent(one -> text.append(evidence(one, sizing, limitMs)));
+    return new Verdict(Status.OPEN, text);
+  }
+
+  private static boolean meets(Reading stall, double limitMs) {
+    return !stall.figure().atLeast() && Figures.value(stall.figure()) <= limitMs;
+  }
+
+  private static Sentence evidence(Reading stall, Sizing sizing, double limitMs) {
+    String details =
+        ConditionsText.join(
+            Words.size(stall.cell(), sizing),
+            Family.ISR.isProduct(stall.cell()) ? "controllers spared" : "");
+    return stall
+        .flagged()
+        .between(
+            (" A run of " + Words.backend(stall.cell()))
+                + (stall.detection().isEmpty() ? "" : " with " + stall.detection())
+                + (meets(stall, limitMs) ? " met" : " missed")
+                + " the stall limit (",
+            ", " + details + ").");
   }
 }

@@ -16,7 +16,7 @@ record Times(Sentence opening, Limit p99, Limit stall) {
 
   Sentence line(Requirements wanted) {
     Sentence line = new Sentence().append(opening);
-    verdicts(wanted).forEach(one -> line.say(" ").append(one.reason()));
+    verdicts(wanted).forEach(one -> line.append(one.reason().between(" ", "")));
     return line;
   }
 }

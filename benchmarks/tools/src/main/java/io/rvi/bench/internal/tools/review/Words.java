@@ -4,6 +4,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.DurabilityEvent;
 import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.model.internal.Sizing;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Map;
@@ -45,6 +46,13 @@ final class Words {
   static String size(Cell cell) {
     return Figures.count(cell.replicas(), "replica", "replicas")
         + (Replication.of(cell) == Replication.IN_SYNC_SET ? ", min ISR " + cell.minInSync() : "");
+  }
+
+  /** The size of a cell, whose min ISR is left out if it is that of a recommendation. */
+  static String size(Cell cell, Sizing recommended) {
+    return cell.minInSync() == recommended.copies()
+        ? Figures.count(cell.replicas(), "replica", "replicas")
+        : size(cell);
   }
 
   static String ms(double value) {

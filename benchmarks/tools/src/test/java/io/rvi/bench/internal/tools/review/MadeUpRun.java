@@ -9,6 +9,7 @@ import io.rvi.bench.internal.analysis.Analyses;
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.stored.MeaningFiles;
+import io.rvi.bench.internal.stored.meaning.Basis;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Qualifiers;
 import io.rvi.bench.internal.stored.meaning.Severity;
@@ -37,6 +38,7 @@ final class MadeUpRun {
   private final Set<Cell> cells = new LinkedHashSet<>();
   private final List<CitedFigure> figures = new ArrayList<>();
   private final Map<String, Long> pooled = new HashMap<>();
+  private final Map<FigureId, Basis> bases = new HashMap<>();
   private final List<Fact> facts = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
 
@@ -125,6 +127,14 @@ final class MadeUpRun {
     return this;
   }
 
+  /** Gives the figure that was added last a load, such as {@code 100 appends/s}. */
+  MadeUpRun under(String load) {
+    FigureId id = figures.get(figures.size() - 1).id();
+    Basis.Subject subject = new Basis.Subject(id.experiment(), List.of(id.cell()), "", List.of());
+    bases.put(id, new Basis("", null, null, id.cell(), load, List.of(), List.of(), subject));
+    return this;
+  }
+
   MadeUpRun problem(Severity severity, Cell cell) {
     Problem.Scope scope = new Problem.Scope("faults", cell.name(), "", false);
     problems.add(new Problem(severity, scope, null, "a problem", "a problem"));
@@ -146,7 +156,7 @@ final class MadeUpRun {
         new ReportData(
             new DecisionTable("made up", List.of(), cells.stream().map(MadeUpRun::row).toList()),
             new FigureIndex(figures, pooled),
-            MeaningFiles.of(Map.of(), problems),
+            MeaningFiles.of(bases, problems),
             new Qualifiers(Qualifiers.VERSION, false, false, 0, Map.of(), pooled),
             "",
             new Conditions(new Conditions.Standing("id", digest, validity, List.of()), facts, ""),

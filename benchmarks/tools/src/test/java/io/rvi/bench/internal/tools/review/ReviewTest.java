@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.stored.meaning.Severity;
@@ -21,6 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -80,10 +82,11 @@ final class ReviewTest {
 
   @Test
   void shouldShowALossThatWasNotAskedAbout() {
-    Source source = run.total(KAFKA, "durability", "all.lost", 12, "records").published();
+    Source source = run.total(KAFKA, "durability", "all.lost", 12, "records").own();
+    String loss = " lost 12 records when all replicas lost power.";
 
-    assertThat(text(Requirements.USUAL, source))
-        .contains("Kafka without fsync lost 12 records when all replicas lost power.");
+    assertThat(text(Requirements.USUAL, source)).contains(loss);
+    assertThat(files(run.published()).get(Review.APPENDIX)).contains("Kafka without fsync" + loss);
     assertThat(recommended(Requirements.USUAL, source)).contains("isr");
   }
 
@@ -178,7 +181,7 @@ final class ReviewTest {
     Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 0, 700);
 
     assertThat(status(Family.RAFT, wanted, source)).isEqualTo(status);
-    assertThat(text(wanted, source)).contains("900 ms with failure detection " + timer);
+    assertThat(text(wanted, source)).contains("900 ms", "failure detection " + timer);
   }
 
   @Test
@@ -303,7 +306,7 @@ final class ReviewTest {
     Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 0, 2_000);
 
     assertThat(text(wanted, missed))
-        .contains("election timeout of about 250 ms", "failureDetection=250ms");
+        .contains("election timeout of 250 ms", "failureDetection=250ms");
     assertThat(status(Family.RAFT, wanted, missed, met)).isEqualTo(Status.MET);
   }
 
@@ -348,7 +351,7 @@ final class ReviewTest {
     assertThat(files.get("figures/append-latency.svg"))
         .contains("Raft with fsync")
         .doesNotContain("ISR without");
-    assertThat(files.get(Review.MARKDOWN)).containsPattern("p99 latency.* 4 ms \\| not measured");
+    assertThat(files.get(Review.APPENDIX)).containsPattern("p99 latency.* 4 ms \\| not measured");
   }
 
   @Test
@@ -361,9 +364,83 @@ final class ReviewTest {
             .time(KAFKA, "deployment", "zone-loss.led", 700)
             .published();
 
-    assertThat(files(run.published(), kafka).get(Review.MARKDOWN))
+    assertThat(files(run.published(), kafka).get(Review.APPENDIX))
         .contains("| 800 ms | 700 ms (run alone) |");
-    assertThat(files(run.own(), kafka).get(Review.MARKDOWN)).contains("| 800 ms | not measured |");
+    assertThat(files(run.own(), kafka).get(Review.APPENDIX)).contains("| 800 ms | not measured |");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "seed, 2, true",
+    "median fsync, 900us, true",
+    "linkDelay, 5ms, false",
+    "fsyncDelay, 500us, false",
+    "median fsync, 4ms, false",
+    "partitions, 12, false"
+  })
+  void shouldSetKafkaAloneOnlyBesideARunWithItsLinksAndDisk(
+      String key, String value, boolean counts) {
+    Source both = run.time(RAFT, "deployment", "zone-loss.led", 900).published();
+    Source kafka =
+        new MadeUpRun('b')
+            .setting(key, value)
+            .time(KAFKA, "deployment", "zone-loss.led", 700)
+            .published();
+
+    assertThat(kafkaBeside(both, kafka).isPresent()).isEqualTo(counts);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100 appends/s, true", "2000 appends/s, false"})
+  void shouldSetKafkaAloneOnlyBesideARunWithItsRate(String load, boolean counts) {
+    Source both =
+        run.time(RAFT, "deployment", "zone-loss.led", 900).under("100 appends/s").published();
+    Source kafka =
+        new MadeUpRun('b').time(KAFKA, "deployment", "zone-loss.led", 700).under(load).published();
+
+    assertThat(kafkaBeside(both, kafka).isPresent()).isEqualTo(counts);
+  }
+
+  private static Optional<Reading> kafkaBeside(Source run, Source kafka) {
+    return new Library(List.of(run, kafka))
+        .ofKafkaAlone(run.read(Subject.ZONES, "zone-loss.led").get(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1000, 1024, MET, MISSED",
+    "40000, 1024, OPEN, MISSED",
+    "1000, 65536, OPEN, MISSED",
+    "10, 1024, MET, OPEN"
+  })
+  void shouldDecideAP99OnlyForALoadThatTheRunCovers(
+      double rate, int bytes, Status loose, Status tight) {
+    Source source = run.setting("ratePerSecond", "1000").latency(RAFT, 10).own();
+    Load load = new Load(rate, bytes);
+
+    assertThat(status(Family.RAFT, new Requirements(Survival.USUAL, 0, 0, 50, 0, load), source))
+        .isEqualTo(loose);
+    assertThat(status(Family.RAFT, new Requirements(Survival.USUAL, 0, 0, 5, 0, load), source))
+        .isEqualTo(tight);
+  }
+
+  @Test
+  void shouldNotAdmitALimitWithAP99BelowTheLeastTimeOfAWrite() {
+    Source source = run.setting(Conditions.ROUND_TRIP, "20ms").latency(RAFT, 22).own();
+
+    assertThat(text(new Requirements(Survival.USUAL, 24, 0, 30, 0), source))
+        .contains("A write takes at least 24 ms.")
+        .doesNotContain("22 ms", "Within the limit");
+  }
+
+  @Test
+  void shouldNotCallATimerCautiousThatARunShowsToMissTheLimit() {
+    Source source = run.setting("failureDetection", "250ms").stalls(RAFT, 20, 2_000).published();
+
+    assertThat(text(new Requirements(Survival.USUAL, 0, 0, 0, 2_000), source))
+        .contains(
+            "may be too long even with an election timeout of 500 ms",
+            "250ms missed the stall limit");
   }
 
   @Test
@@ -372,10 +449,10 @@ final class ReviewTest {
     run.rules(13).total(KAFKA, "durability", lost, 12, "records");
     Source ordered = new MadeUpRun('b').total(KAFKA, "durability", lost, 0, "records").published();
 
-    assertThat(files(run.own(), ordered).get(Review.MARKDOWN))
+    assertThat(files(run.own(), ordered).get(Review.APPENDIX))
         .containsPattern("one lost power \\S+ \\| lost 12 records")
         .containsPattern("before the leader crashed \\S+ \\| lost nothing");
-    assertThat(files(run.published(), ordered).get(Review.MARKDOWN)).doesNotContain("| lost 12");
+    assertThat(files(run.published(), ordered).get(Review.APPENDIX)).doesNotContain("| lost 12");
   }
 
   @Test
@@ -392,7 +469,8 @@ final class ReviewTest {
     assertThat(Json.parse(page.expectFirst("#review script").data()).path("pool").toString())
         .contains("&lt;img")
         .doesNotContain("<img", "<b>");
-    assertThat(files.get(Review.MARKDOWN)).doesNotContain("<img", "<b>");
+    assertThat(files.get(Review.MARKDOWN) + files.get(Review.APPENDIX))
+        .doesNotContain("<img", "<b>");
   }
 
   private static Requirements surviving(Survival survival) {

@@ -1,0 +1,72 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.tools.review.Nearest.Latency;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the one chart of a review, from the runs that its text may quote. That is the latency if
+ * the reader limits it, and otherwise the stalls, in which the protocols differ most.
+ */
+record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) {
+  /** A chart of all designs is preferred. There is none if no run is like the reader's system. */
+  Optional<Bars> bars() {
+    List<Bars> charts =
+        (wanted.p99Ms() > 0 ? Stream.of(latencies(), stalls()) : Stream.of(stalls(), latencies()))
+            .flatMap(Optional::stream)
+            .filter(one -> one.readings().findAny().isPresent())
+            .toList();
+    return charts.stream()
+        .filter(one -> one.readings().map(Reading::cell).distinct().count() == designs.size())
+        .findFirst()
+        .or(() -> charts.stream().findFirst());
+  }
+
+  private Optional<Bars> latencies() {
+    List<Latency> all =
+        comparable(designs.stream().flatMap(one -> one.latency().stream()).toList(), Latency::p99);
+    Map<String, List<Reading>> groups = new LinkedHashMap<>();
+    groups.put("Median", all.stream().flatMap(one -> one.median().stream()).toList());
+    groups.put("p99", all.stream().map(Latency::p99).toList());
+    return all.stream()
+        .findFirst()
+        .map(first -> new Bars("Append latency", "cluster", groups, first.network().words()));
+  }
+
+  private Optional<Bars> stalls() {
+    List<Reading> all =
+        comparable(designs.stream().flatMap(one -> one.stall().stream()).toList(), one -> one);
+    Function<String, List<Reading>> read =
+        metric -> all.stream().flatMap(one -> one.sibling(metric).stream()).toList();
+    Map<String, List<Reading>> groups = new LinkedHashMap<>();
+    if (wanted.survival().losesZone()) {
+      groups.put("Follower's zone is lost", read.apply("zone-loss.followed"));
+      groups.put("Leader's zone is lost", read.apply("zone-loss.led"));
+    } else {
+      groups.put("Follower crashes", read.apply("follower-kill.p50"));
+      groups.put("Leader crashes", read.apply("leader-kill.p50"));
+    }
+    String timers = FigureTable.detection(all);
+    return all.stream()
+        .findFirst()
+        .map(first -> new Bars("Median write stall after a failure", "trial", groups, timers));
+  }
+
+  /** The first time, and those that were measured side by side with it. */
+  private <T> List<T> comparable(List<T> times, Function<T, Reading> reading) {
+    return times.stream()
+        .filter(
+            one -> {
+              Reading first = reading.apply(times.get(0));
+              Reading other = reading.apply(one);
+              return other.figure().id().metric().equals(first.figure().id().metric())
+                  && (other.source().equals(first.source())
+                      || library.ofKafkaAlone(first).equals(Optional.of(other)));
+            })
+        .toList();
+  }
+}

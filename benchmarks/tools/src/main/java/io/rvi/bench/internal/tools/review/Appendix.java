@@ -1,0 +1,104 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Conclusion;
+import io.rvi.bench.internal.documents.render.Block.Group;
+import io.rvi.bench.internal.documents.render.Block.Items;
+import io.rvi.bench.internal.documents.render.Block.Matrix;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
+import io.rvi.bench.internal.documents.render.Block.Style;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.documents.render.Sentence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The measurements of all designs, whether or not they are recommended. */
+final class Appendix {
+  private final Library library;
+  private final FigureTable figures;
+  private final Sentence losses;
+  private final String countsNote;
+  private final Matrix byCount;
+
+  Appendix(Library library, Requirements wanted) {
+    this.library = library;
+    figures = new FigureTable(library, wanted);
+    losses = Loss.summary(library.losses);
+    ReplicaTable counts = new ReplicaTable(library);
+    countsNote = counts.note();
+    byCount = counts.table();
+  }
+
+  Block losses() {
+    return new Paragraph(Style.PLAIN, losses);
+  }
+
+  List<Conclusion> charts() {
+    return figures.charts();
+  }
+
+  Stream<Sentence> cited() {
+    return Stream.of(List.of(List.of(losses)), byCount.rows(), figures.table().rows())
+        .flatMap(List::stream)
+        .flatMap(List::stream);
+  }
+
+  List<Block> tables() {
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(
+        Section.of(
+            "By replica count", new Paragraph(Style.SOFT, countsNote), Group.of("table", byCount)));
+    if (!figures.designs().isEmpty()) {
+      Sentence legend =
+          Sentence.of("Times are comparable only within one run.")
+              .label(
+                  "Intervals have 95% confidence unless labelled. Click a figure to copy its citation.",
+                  "");
+      blocks.add(
+          new Section(
+              "review-figures",
+              "Figures",
+              new Paragraph(Style.SOFT, legend),
+              Group.of("table", figures.table()),
+              new Group("charts", List.copyOf(charts()))));
+    }
+    return blocks;
+  }
+
+  /** The limits of the figures, and what each backend is. */
+  List<String> limits() {
+    Stream<String> implementations =
+        figures.designs().stream()
+            .map(Cell::backend)
+            .distinct()
+            .flatMap(
+                backend ->
+                    library.sources.stream()
+                        .flatMap(source -> source.implementation(backend).stream())
+                        .map(text -> "The backend " + backend + " is " + text)
+                        .limit(1));
+    return Stream.concat(Caveat.OF_FIGURES.stream(), implementations).toList();
+  }
+
+  static Block runs(List<Source> sources, Function<Source, Sentence> name) {
+    List<Sentence> lines = sources.stream().map(one -> describe(one, name.apply(one))).toList();
+    return new Section("runs", "Runs", Group.of("runs", new Items(lines)));
+  }
+
+  private static Sentence describe(Source source, Sentence name) {
+    return name.say(", ")
+        .code(source.key())
+        .say(
+            ": "
+                + ConditionsText.join(
+                    source.isPublished() ? "" : "own run",
+                    source.validity(),
+                    source.hardware(),
+                    new ConditionsText(source.data()).workload())
+                + ".");
+  }
+}

@@ -1,0 +1,67 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.result.Json;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The reader's writes, and the bytes of payload that a cluster moves and keeps for them. */
+public record Load(double recordsPerSecond, int recordBytes) {
+  /** The reader gave no load. */
+  public static final Load NONE = new Load(0, 0);
+
+  private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
+
+  boolean isGiven() {
+    return recordsPerSecond > 0;
+  }
+
+  private double bytesPerSecond() {
+    return recordsPerSecond * recordBytes;
+  }
+
+  /** What the leaders of all partitions together send to their followers. */
+  double leaderBytesPerSecond(Sizing sizing) {
+    return bytesPerSecond() * (sizing.replicas() - 1);
+  }
+
+  /** The part of that which leaves the leader's zone, if each replica leads equally often. */
+  double crossZoneBytesPerSecond(Sizing sizing, int zones) {
+    int replicas = sizing.replicas();
+    int pairs =
+        Sizing.placement(replicas, zones).stream().mapToInt(own -> own * (replicas - own)).sum();
+    return bytesPerSecond() * pairs / replicas;
+  }
+
+  /** Each replica writes every record once, and keeps it. */
+  double storedBytesPerDay(Sizing sizing) {
+    return bytesPerSecond() * sizing.replicas() * Duration.ofDays(1).toSeconds();
+  }
+
+  /** Such as {@code 40000 records/s of 1024 B}. */
+  String words() {
+    return Figures.plain(recordsPerSecond) + " records/s of " + recordBytes + " B";
+  }
+
+  /** Three digits in decimal units, in which networks and disks are sold. */
+  static String bytes(double count) {
+    BigDecimal value = BigDecimal.valueOf(count).round(new MathContext(3));
+    int unit = 0;
+    while (value.doubleValue() >= 1_000 && unit < UNITS.size() - 1) {
+      value = value.movePointLeft(3);
+      unit++;
+    }
+    return Figures.plain(value.doubleValue()) + " " + UNITS.get(unit);
+  }
+
+  ObjectNode json(Sizing sizing, int zones) {
+    return Json.object()
+        .put("leaderBytesPerSecond", leaderBytesPerSecond(sizing))
+        .put("crossZoneBytesPerSecond", crossZoneBytesPerSecond(sizing, zones))
+        .put("storedBytesPerDay", storedBytesPerDay(sizing));
+  }
+}

@@ -1,0 +1,114 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.internal.analysis.Subject;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.model.internal.Sizing;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The times that a review may quote for a cluster: those of the nearest size that was measured with
+ * its flush class, on a system like the reader's.
+ */
+record Nearest(Library library, Sizing sizing, Requirements wanted) {
+  /** A p99 and the links over which it was measured. */
+  record Latency(Network network, Reading p99) {
+    Optional<Reading> median() {
+      return p99.sibling(network.prefix() + "p50").filter(Reading::hasValue);
+    }
+  }
+
+  Optional<Latency> latency() {
+    double writeMs = wanted.writeMs(sizing);
+    // Without the reader's round trip, any may be quoted, but the usual ones come first.
+    Comparator<Latency> byLinks =
+        Comparator.comparingDouble(
+            one -> wanted.roundTripMs() > 0 ? 0 : one.network.distance(wanted));
+    return library.nearest(wanted).stream()
+        .filter(network -> network.resembles(wanted, sizing.fsync()))
+        .flatMap(network -> ofDesign(network.read("p99")).map(p99 -> new Latency(network, p99)))
+        .filter(one -> one.p99.isNoLighterThan(wanted.load()))
+        .filter(one -> Figures.value(one.median().orElse(one.p99).figure()) >= writeMs)
+        .min(
+            byLinks
+                .thenComparingInt(one -> one.p99.source().rank())
+                .thenComparing(Latency::p99, byDesign()));
+  }
+
+  /** The p99 with its conditions, or the statement that there is none. */
+  Sentence p99() {
+    return latency()
+        .map(this::describe)
+        .orElseGet(() -> Sentence.of("No run measured its p99 on a similar system."));
+  }
+
+  /**
+   * The stall after the loss of a leader, or of a zone if that is required. Stalls mostly follow
+   * the timer, so any run is similar enough, unless the reader's writes are slow.
+   */
+  Optional<Reading> stall() {
+    return library.sources.stream()
+        .filter(
+            source ->
+                wanted.writeMs(sizing) <= Network.DISTANT_MS
+                    || (wanted.roundTripMs() > 0
+                        && Network.ofCrashes(source).resembles(wanted, sizing.fsync())))
+        .map(
+            source ->
+                wanted.survival().losesZone()
+                    ? source.read(Subject.ZONES, "zone-loss.worst").stream()
+                        .filter(Reading::lostWholeZone)
+                        .toList()
+                    : source.read(Subject.STALLS, "leader-kill.max"))
+        .flatMap(stalls -> ofDesign(stalls).min(byDesign()).stream())
+        .findFirst()
+        .map(one -> ofDesign(library.ofKafkaAlone(one).stream().toList()).findFirst().orElse(one));
+  }
+
+  private Stream<Reading> ofDesign(List<Reading> readings) {
+    return readings.stream()
+        .filter(Reading::hasValue)
+        .filter(one -> Family.of(sizing).includes(one.cell()))
+        .filter(one -> Family.syncs(one.cell()) == sizing.fsync());
+  }
+
+  /** Kafka differs more from rvi's ISR than one size does from another. */
+  private Comparator<Reading> byDesign() {
+    return Comparator.comparing((Reading one) -> !Family.of(sizing).isProduct(one.cell()))
+        .thenComparingInt(one -> Math.abs(one.cell().replicas() - sizing.replicas()))
+        .thenComparing(one -> !Family.hasSize(one.cell(), sizing));
+  }
+
+  private Sentence describe(Latency latency) {
+    Reading p99 = latency.p99;
+    boolean isRaft = Family.of(sizing) == Family.RAFT;
+    Sentence text =
+        p99.atRate()
+            .between(
+                isRaft ? "The p99 was " : "The p99 of " + Words.backend(p99.cell()) + " was ", " (")
+            .say(
+                ConditionsText.join(
+                    Words.size(p99.cell(), sizing),
+                    latency.network.words(),
+                    p99.source().machines(),
+                    sizing.fsync() ? p99.source().disk() : ""))
+            .say(").");
+    if (Family.ISR.isProduct(p99.cell())
+        && latency.network.roundTripMs() >= Network.DISTANT_MS
+        && !p99.hasOneRequestInFlight()) {
+      text.say(" By default, a producer's requests queue; max.in.flight.requests.per.connection=1 ")
+          .append(
+              library
+                  .ofKafkaAlone(p99)
+                  .filter(Reading::hasOneRequestInFlight)
+                  .filter(one -> Figures.value(one.figure()) >= wanted.writeMs(sizing))
+                  .map(one -> one.flagged().between("gave ", "."))
+                  .orElseGet(() -> Sentence.of("or more producers can help.")));
+    }
+    return text;
+  }
+}
