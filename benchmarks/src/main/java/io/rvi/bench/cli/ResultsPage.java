@@ -35,7 +35,7 @@ final class ResultsPage {
       return;
     }
     Map<String, String> files = new HashMap<>(Map.of(NAME, StoredReview.of(published).index()));
-    files.putAll(PublishedReports.of(published));
+    files.putAll(PublishedReports.of(root, published));
     OutputFiles.write(root, files);
     for (Path bundle : new BundleShelf(root).directories()) {
       removeStale(
@@ -45,7 +45,7 @@ final class ResultsPage {
     }
   }
 
-  /** Removes a superseded bundle's report, and any chart that a report no longer has. */
+  /** Removes any chart that a report no longer has. */
   private static void removeStale(Path root, Path report, Set<String> current) throws IOException {
     if (!Files.isDirectory(report, LinkOption.NOFOLLOW_LINKS)) {
       return;

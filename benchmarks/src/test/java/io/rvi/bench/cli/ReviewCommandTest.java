@@ -148,7 +148,7 @@ final class ReviewCommandTest {
   }
 
   @Test
-  void shouldKeepOnlyTheCurrentFilesOfPublishedReports() throws IOException {
+  void shouldKeepTheReportOfASupersededBundleButNoStaleChart() throws IOException {
     Path older = copy(ZONES);
     Path newer = copy(KAFKA);
     Files.copy(Path.of("../results/PUBLISHED"), temp.resolve("PUBLISHED"));
@@ -162,7 +162,9 @@ final class ReviewCommandTest {
 
     assertThat(figures.resolve("outage.svg")).isRegularFile();
     assertThat(figures.resolve("gone.svg")).doesNotExist();
-    assertThat(reports.resolve(ZONES.getFileName())).doesNotExist();
+    assertThat(reports.resolve(ZONES.getFileName()).resolve("report.md"))
+        .content()
+        .startsWith("**This run is superseded by rvi:f13099a9ae67.**");
     assertThat(reports.resolve("notes.md")).exists();
   }
 

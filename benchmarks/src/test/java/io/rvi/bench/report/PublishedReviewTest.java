@@ -40,7 +40,7 @@ final class PublishedReviewTest {
 
   @Test
   void shouldKeepThePublishedReportsCurrent() throws IOException {
-    Map<String, String> expected = PublishedReports.of(PublishedReview.entries());
+    Map<String, String> expected = PublishedReports.of(PublishedReview.RESULTS, PublishedReview.entries());
     Set<String> stale = new TreeSet<>(expected.keySet());
     try (Stream<Path> paths =
         Files.walk(PublishedReview.RESULTS.resolve(PublishedReports.DIRECTORY))) {
@@ -76,11 +76,12 @@ final class PublishedReviewTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"index.html", "README.md", "../docs/results.md"})
-  void shouldLinkNoSealedReport(String page) throws IOException {
+  void shouldLinkSealedReportsOnlyInATableThatSaysSo(String page) throws IOException {
     String text = Files.readString(PublishedReview.RESULTS.resolve(page));
 
-    assertThat(text.replaceFirst("(?s)<!-- INDEX: begin.*", "").contains("/report/report."))
-        .isFalse();
+    String sealedTable = "\\| bundle \\(sealed report\\) .*\\n(\\|.*\\n)+";
+
+    assertThat(text.replaceFirst(sealedTable, "").contains("/report/report.")).isFalse();
   }
 
   @Test

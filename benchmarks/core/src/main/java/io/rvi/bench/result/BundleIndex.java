@@ -43,6 +43,11 @@ public final class BundleIndex {
   /** The start of a newly created README. */
   private static final String TITLE = "# Result bundles\n\n";
 
+  private static final String HEAD = "| bundle (sealed report) | cited as |";
+
+  /** Releases wrote this in its place, and their lists must still pass. */
+  private static final String RELEASED_HEAD = "| bundle | cited as |";
+
   private final Path root;
 
   private record Entry(
@@ -216,7 +221,7 @@ public final class BundleIndex {
       String stored =
           new String(Files.readAllBytes(root.resolve(JSON_NAME)), StandardCharsets.UTF_8)
               .replace("\r\n", "\n");
-      String readme = readme().replace("\r\n", "\n");
+      String readme = readme().replace("\r\n", "\n").replace(RELEASED_HEAD, HEAD);
       if (isAsReleased(entries, stored, readme)) {
         return List.of();
       }
@@ -298,7 +303,7 @@ public final class BundleIndex {
 
   private static String table(List<Entry> entries) {
     StringBuilder table = new StringBuilder();
-    table.append("| bundle | cited as | started (UTC) | validity |\n| :-- | :-- | :-- | :-- |\n");
+    table.append(HEAD).append(" started (UTC) | validity |\n| :-- | :-- | :-- | :-- |\n");
     for (Entry entry : entries) {
       Manifest manifest = entry.manifest();
       String id = manifest.id();

@@ -47,6 +47,18 @@ final class BundleIndexTest {
     assertThat(new BundleIndex(results).verify()).hasSize(1);
   }
 
+  @Test
+  void shouldSayThatItLinksSealedReportsAndAcceptTheReleasedHeading() throws IOException {
+    write(1, Validity.VALID, List.of());
+    new BundleIndex(results).update();
+    Path readme = results.resolve("README.md");
+    assertThat(readme).content().contains("| bundle (sealed report) |");
+
+    Files.writeString(readme, Files.readString(readme).replace(" (sealed report)", ""));
+
+    assertThat(new BundleIndex(results).verify()).isEmpty();
+  }
+
   private String write(int second, Validity validity, List<String> reasons) throws IOException {
     BundleWriter writer =
         BundleWriter.create(results, Instant.EPOCH.plusSeconds(second), BundleScribe.plan(second));

@@ -5,11 +5,17 @@ import io.rvi.bench.internal.stored.Catalog;
 import io.rvi.bench.internal.stored.RunFiles;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleException;
+import io.rvi.bench.result.BundleShelf;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The reports of published bundles as this version writes them. They stand outside the bundles,
@@ -30,17 +36,36 @@ public final class PublishedReports {
     return URLEncoder.encode(id, StandardCharsets.UTF_8);
   }
 
-  /** The Markdown and the charts, by their paths below the directory of the bundles. */
-  public static Map<String, String> of(List<Catalog.Entry> entries) throws BundleException {
+  /**
+   * The Markdown and the charts, by their paths below the directory of the bundles. A bundle that
+   * is no longer current keeps a report that it already has, because its address may be cited.
+   */
+  public static Map<String, String> of(Path root, List<Catalog.Entry> current)
+      throws BundleException {
+    Set<String> ids = current.stream().map(one -> one.bundle().id()).collect(Collectors.toSet());
     Map<String, String> files = new TreeMap<>();
-    for (Catalog.Entry entry : entries) {
-      Bundle bundle = entry.bundle();
-      if (bundle.has(RunFiles.TABLE)) {
-        new ReportDocument(RunReport.reports(), StoredReport.data(bundle.checkingReads()))
-            .markdown("../../" + encoded(bundle.id()))
-            .forEach((path, text) -> files.put(DIRECTORY + "/" + bundle.id() + "/" + path, text));
+    for (Path directory : new BundleShelf(root).directories()) {
+      String id = String.valueOf(directory.getFileName());
+      Path report = root.resolve(DIRECTORY).resolve(id);
+      if (ids.contains(id) || Files.isDirectory(report, LinkOption.NOFOLLOW_LINKS)) {
+        of(Bundle.open(directory))
+            .forEach((path, text) -> files.put(DIRECTORY + "/" + id + "/" + path, text));
       }
     }
+    return files;
+  }
+
+  private static Map<String, String> of(Bundle bundle) throws BundleException {
+    if (!bundle.has(RunFiles.TABLE)) {
+      return Map.of();
+    }
+    Map<String, String> files =
+        new TreeMap<>(
+            new ReportDocument(RunReport.reports(), StoredReport.data(bundle.checkingReads()))
+                .markdown("../../" + encoded(bundle.id())));
+    String notice =
+        bundle.supersededBy().map(key -> "**This run is superseded by " + key + ".**\n\n").orElse("");
+    files.computeIfPresent(ReportDocument.MARKDOWN, (path, text) -> notice + text);
     return files;
   }
 }
