@@ -49,6 +49,7 @@ final class ReviewAnswersTest {
           --p99 10ms --round-trip 20ms                  | ''
           --p99 3ms --fsync 5ms                         | isr 3 2 false 3 3
           --stall 100ms                                 | ''
+          --zones 2 --survive crashes=1 --round-trip 50ms --p99 10ms | raft 3 null true 0 3
           --survive zone,disks=2,power=all --stall 2s --p99 50ms --round-trip 20ms | raft 5 null true 0 5, isr 5 3 true 3 5
           --survive power=all,disks=2                   | raft 4 null true 0 4, isr 4 3 true 3 4
           """)
@@ -89,7 +90,7 @@ final class ReviewAnswersTest {
           --survive crashes=2           | measured: 2 crashes, 2 disk losses by theory
           --survive crashes=2           | 5, or 9 with separate controllers, as Kafka advises
           --survive crashes=2,disks=0   | a record may have one copy
-          --survive zone                | measured on Kafka: a zone (coordinators spared)
+          --survive zone                | measured on Kafka: a zone (controllers spared)
           --survive power=one           | Kafka without fsync lost 585 of 1738 records
           --survive power=one           | when all replicas were down and the last to fail lost power
           --survive power=one           | log.flush.interval.messages=1
@@ -124,10 +125,22 @@ final class ReviewAnswersTest {
           --survive power=one --fsync 2ms | with injected stalls: 2ms + 30ms at 0.5%
           --survive crashes=2           | The p99 was 6.30 ms at 100 appends/s (5 replicas
           --survive zone                | 3, or 6 with separate controllers, as Kafka advises
-          --stall 2s                    | A cautious choice is an election timeout of 500 ms. A run of Raft with failure detection 600ms met the stall limit (1097 ms
-          --stall 1s                    | election timeout of 250 ms. A run of Raft with failure detection 600ms missed the stall limit
-          --rate 40000                  | Raft: No run measured its p99 on a similar system.
-          --rate 40000                  | claim no capacity.
+          --stall 2s                    | A cautious choice is an election timeout of 500 ms. After a leader crash, Raft with failure detection 600ms met the stall limit (1097 ms
+          --stall 1s                    | Theory suggests an election timeout of 250 ms, which no run confirms. After a leader crash, Raft with failure detection 600ms missed
+          --survive zone --stall 1s     | which no run confirms. After a crash, Raft with failure detection 600ms missed
+          --survive zone --stall 2s     | After a zone loss, Kafka with failure detection 600ms met
+          --survive zone --fsync 2ms    | Raft: A write takes at least 2 ms. No run measured its p99
+          --zones 2 --survive crashes=1 --round-trip 50ms | Raft: A leader in the larger zone needs no round trip.
+          --zones 2 --survive crashes=1 --round-trip 70ms --stall 900ms | Raft: A leader in the larger zone needs no round trip. No run measured its p99 on a similar system. A cautious choice for the stall limit is an election timeout of 210 ms
+          --p99 10ms                    | Neither is confirmed to meet the limits; that takes a run on the target machines.
+          --rate 2500                   | The p99 was 32.6 ms (unreliable) at 2000 appends/s
+          --rate 40000                  | To keep writing while any 1 machine is down
+          --rate 40000                  | Load 40000 records/s of 1024 B the same Leaders send
+          --rate 40000 --p99 10ms       | under a lighter load than yours, which cannot confirm the p99 limit
+          --rate 10 --record-bytes 4MiB --p99 10ms | under a lighter load than yours, which cannot confirm the p99 limit
+          --rate 25000 --p99 10ms       | To time Raft on your hosts (about
+          --rate 40000                  | Raft: No run measured its p99 on a similar system at this load.
+          --rate 40000                  | Sizes ignore throughput.
           --survive crashes=2 --rate 40000 --record-bytes 1000 | Leaders send 160 MB/s 120 MB/s Written and stored 17.3 TB/day 13.8 TB/day
           --survive crashes=2 --zones 3 --rate 40000 --record-bytes 1000 | Across zones 128 MB/s 100 MB/s
           --rate 0.5 --record-bytes 4KiB | Leaders send 4.1 kB/s
@@ -146,6 +159,8 @@ final class ReviewAnswersTest {
         "--survive crashes=2,power=one --p99 5ms",
         "--survive crashes=2 --stall 400ms --p99 5ms",
         "--p99 5ms --rate 2000.5 --record-bytes 10",
+        "--p99 10ms --rate 40000",
+        "--survive zone --stall 2s --p99 10ms --rate 40000 --record-bytes 1GiB",
         "--survive zone --stall 400ms",
         "--survive zone+1 --stall 5s"
       })

@@ -40,7 +40,8 @@ final class PublishedReviewTest {
 
   @Test
   void shouldKeepThePublishedReportsCurrent() throws IOException {
-    Map<String, String> expected = PublishedReports.of(PublishedReview.RESULTS, PublishedReview.entries());
+    Map<String, String> expected =
+        PublishedReports.of(PublishedReview.RESULTS, PublishedReview.entries());
     Set<String> stale = new TreeSet<>(expected.keySet());
     try (Stream<Path> paths =
         Files.walk(PublishedReview.RESULTS.resolve(PublishedReports.DIRECTORY))) {

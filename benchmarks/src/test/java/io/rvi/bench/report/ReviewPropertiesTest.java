@@ -71,7 +71,12 @@ final class ReviewPropertiesTest {
     }
 
     double leastMs(String protocol) {
-      return (count("Replicas", protocol) > 1 ? wanted.roundTripMs() : 0)
+      int replicas = count("Replicas", protocol);
+      boolean isLocal =
+          protocol.equals("Raft")
+              && wanted.survival().zones() > 1
+              && 2 * count("In each zone", protocol) > replicas;
+      return (replicas > 1 && !isLocal ? wanted.roundTripMs() : 0)
           + (syncs(protocol) ? wanted.fsyncMs() : 0);
     }
 
@@ -110,6 +115,11 @@ final class ReviewPropertiesTest {
             all.add(new Requirements(survival, 1, 1, 100, 2_000, load));
             all.add(new Requirements(survival, 1, 2, 100, 2_000, load));
             all.add(new Requirements(survival, 20, 1, 100, 2_000, load));
+            all.add(new Requirements(survival, 1, 1, 100, 1_000, load));
+            if (zone == ZoneLoss.NONE) {
+              Survival two = new Survival(crashes, disks, 2, zone, power);
+              all.add(new Requirements(two, 1, 1, 100, 1_000, load));
+            }
           }
         }
       }
@@ -130,7 +140,7 @@ final class ReviewPropertiesTest {
         pick(random, 0.0, 0.0, 0.25, 1.0, 2.0, 5.0),
         pick(random, 0.0, 3.0, 10.0, 100.0),
         pick(random, 0.0, 100.0, 1_000.0, 2_000.0, 2_000.0, 15_000.0, 60_000.0),
-        pick(random, Load.NONE, new Load(100, 1_000), new Load(40_000, 200)));
+        pick(random, Load.NONE, new Load(100, 1_000), new Load(2_000, 200), new Load(40_000, 200)));
   }
 
   @SafeVarargs
@@ -245,6 +255,32 @@ final class ReviewPropertiesTest {
       }
     }
     assertThat(quoted).isGreaterThan(CASES / 2);
+  }
+
+  @Test
+  void shouldClaimNoCapacity() {
+    for (Page page : PAGES) {
+      assertThat(page.line("To keep writing")).as("%s", page).startsWith("To keep writing while");
+      assertThat(page.text).contains("They ignore throughput.");
+    }
+  }
+
+  @Test
+  void shouldQuoteNoLoopbackLatencyForZones() {
+    for (Page page : PAGES) {
+      if (page.wanted.survival().zones() > 1) {
+        assertThat(numbers("round trip ([\\d.]+) ms", page.times("Raft") + page.times("ISR")))
+            .as("%s", page)
+            .allMatch(ms -> ms >= 0.5);
+      }
+    }
+  }
+
+  @Test
+  void shouldCallNoTimerCautiousBesideAMiss() {
+    for (Page page : PAGES) {
+      assertThat(page.text).doesNotContainPattern("cautious.*missed the stall limit");
+    }
   }
 
   @Test

@@ -64,7 +64,10 @@ public final class PublishedReports {
             new ReportDocument(RunReport.reports(), StoredReport.data(bundle.checkingReads()))
                 .markdown("../../" + encoded(bundle.id())));
     String notice =
-        bundle.supersededBy().map(key -> "**This run is superseded by " + key + ".**\n\n").orElse("");
+        bundle
+            .supersededBy()
+            .map(key -> "**This run is superseded by " + key + ".**\n\n")
+            .orElse("");
     files.computeIfPresent(ReportDocument.MARKDOWN, (path, text) -> notice + text);
     return files;
   }

@@ -26,7 +26,8 @@ public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
 
   private static final long MAX_NS = 10_000_000_000L;
 
-  static FsyncDelay parse(String text) {
+  /** Reads a valid {@code fsyncDelay} value. */
+  public static FsyncDelay parse(String text) {
     Matcher parts = WITH_STALLS.matcher(text.strip());
     if (!parts.matches()) {
       return new FsyncDelay(Delay.parse(text), Delay.NONE, 0);

@@ -26,6 +26,12 @@ record Advice(String purpose, List<String> settings) {
   /** The least that {@code recordBytes} accepts. */
   private static final int RECORD_BYTES_MIN = 32;
 
+  /** The most that {@code recordBytes} accepts with the default {@code record.bytes.max}. */
+  private static final int RECORD_BYTES_MAX = 1 << 20;
+
+  /** The most that {@code ratePerSecond} accepts. */
+  private static final int RATE_MAX = 20_000;
+
   /** A run has at most as many replicas as there are names here. */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
 
@@ -71,12 +77,8 @@ record Advice(String purpose, List<String> settings) {
     return Optional.of(
         new Advice(
             isTimed
-                ? "To time "
-                    + name
-                    + " on your hosts"
-                    + (subjects.contains(Subject.LATENCY) && !wanted.load().isGiven()
-                        ? ", with your own ratePerSecond"
-                        : "")
+                ? ("To time " + name + " on your hosts")
+                    + (subjects.contains(Subject.LATENCY) ? loadNote(wanted.load()) : "")
                 : "To confirm the size of " + name,
             settings));
   }
@@ -127,13 +129,32 @@ record Advice(String purpose, List<String> settings) {
 
   /** Each repetition is long enough for a p99, because a pooled one rejects nothing. */
   private static List<String> load(Load load) {
+    Load run = runnable(load);
     List<String> settings = new ArrayList<>();
-    settings.add("ratePerSecond=" + (long) Math.max(100, Math.ceil(load.recordsPerSecond())));
+    settings.add("ratePerSecond=" + (long) run.recordsPerSecond());
     if (load.isGiven()) {
-      settings.add("recordBytes=" + Math.max(RECORD_BYTES_MIN, load.recordBytes()) + "B");
+      settings.add("recordBytes=" + run.recordBytes() + "B");
+      // The preset's second rate could far exceed the reader's bytes per second.
+      settings.add("highRatePerSecond=0");
     }
     settings.add("duration=40s");
     return settings;
+  }
+
+  /** The load nearest to the reader's that a run accepts. */
+  private static Load runnable(Load load) {
+    return new Load(
+        Math.min(RATE_MAX, Math.max(100, Math.ceil(load.recordsPerSecond()))),
+        Math.min(RECORD_BYTES_MAX, Math.max(RECORD_BYTES_MIN, load.recordBytes())));
+  }
+
+  private static String loadNote(Load load) {
+    if (!load.isGiven()) {
+      return ", with your own ratePerSecond";
+    }
+    return load.isCoveredBy(runnable(load))
+        ? ""
+        : " under a lighter load than yours, which cannot confirm the p99 limit";
   }
 
   Sentence sentence(Function<List<String>, String> duration) {

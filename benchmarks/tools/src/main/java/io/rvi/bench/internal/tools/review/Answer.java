@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -52,7 +53,7 @@ public final class Answer {
     return all.stream().filter(one -> objection(one).isEmpty()).toList();
   }
 
-  /** The failures and the load. */
+  /** The failures to survive. */
   Block question() {
     return new Paragraph(wanted.question());
   }
@@ -91,7 +92,7 @@ public final class Answer {
   Items times() {
     return new Items(
         Stream.concat(
-                library.existing.stream().map(ExistingCluster::times),
+                library.existing.stream().map(one -> one.times(wanted.load())),
                 all.stream().map(one -> timing(one).times()))
             .map(one -> one.line(wanted))
             .toList());
@@ -125,9 +126,9 @@ public final class Answer {
     List<Sentence> notes = new ArrayList<>();
     if (!all.isEmpty()) {
       notes.add(Sentence.of(wanted.stallMs() > 0 ? Caveat.SHORT_TIMERS : ""));
-      notes.add(Sentence.of(wanted.load().isGiven() ? Caveat.COSTS : ""));
+      notes.add(Sentence.of(wanted.load().isGiven() ? Caveat.THROUGHPUT + " " + Caveat.COSTS : ""));
     }
-    notes.add(losses());
+    notes.add(losses(this::concerns));
     notes.add(ownRuns());
     notes.removeIf(Sentence::isEmpty);
     return notes;
@@ -138,15 +139,23 @@ public final class Answer {
    * concern a question, as the reason why it needs fsync for a power loss.
    */
   private boolean concerns(Loss loss) {
-    return !loss.isExcused()
-        || !loss.reading().source().isPublished()
+    return isAlarming(loss)
         || (wanted.survival().powerLoss() != PowerLoss.NONE
             && Family.ISR.isProduct(loss.reading().cell()));
   }
 
+  private static boolean isAlarming(Loss loss) {
+    return !loss.isExcused() || !loss.reading().source().isPublished();
+  }
+
+  /** The reader's own losses and those that broke a promise, which no document may leave out. */
+  Sentence alarmingLosses() {
+    return losses(Answer::isAlarming);
+  }
+
   /** What Kafka loses depends on its version. */
-  private Sentence losses() {
-    List<Loss> losses = library.losses.stream().filter(this::concerns).toList();
+  private Sentence losses(Predicate<Loss> isShown) {
+    List<Loss> losses = library.losses.stream().filter(isShown).toList();
     Sentence text = Loss.summary(losses);
     losses.stream()
         .map(Loss::reading)

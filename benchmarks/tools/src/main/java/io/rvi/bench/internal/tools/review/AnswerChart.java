@@ -51,9 +51,13 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
       groups.put("Leader crashes", read.apply("leader-kill.p50"));
     }
     String timers = FigureTable.detection(all);
+    // The table gives Kafka's default timer, so the title must say if the run had another.
+    String title =
+        "Median write stall " + (timers.isEmpty() ? "after a failure" : "with " + timers);
+    boolean hasKafka = all.stream().anyMatch(one -> Family.ISR.isProduct(one.cell()));
     return all.stream()
         .findFirst()
-        .map(first -> new Bars("Median write stall after a failure", "trial", groups, timers));
+        .map(first -> new Bars(title, "trial", groups, hasKafka ? "controllers spared" : ""));
   }
 
   /** The first time, and those that were measured side by side with it. */

@@ -8,8 +8,9 @@ final class Caveat {
 
   static final String TIMES = "Times hold only for their own run.";
 
-  static final String COSTS =
-      "Costs count only replicated payload, with spread leaders, and claim no capacity.";
+  static final String COSTS = "Costs count only replicated payload, with spread leaders.";
+
+  static final String THROUGHPUT = "Sizes ignore throughput.";
 
   /** The limits of the figures, which stand in the appendix. */
   static final List<String> OF_FIGURES =
@@ -19,13 +20,22 @@ final class Caveat {
 
   private Caveat() {}
 
+  /** The limits on a page, which advises timers as soon as its reader enters a stall limit. */
+  static List<String> ofPage(Requirements wanted) {
+    return of(wanted, true);
+  }
+
   /** The limits of an answer. */
   static List<String> of(Requirements wanted) {
+    return of(wanted, wanted.stallMs() > 0);
+  }
+
+  private static List<String> of(Requirements wanted, boolean advisesTimers) {
     return List.of(
-        "Sizes follow from quorum arithmetic, for each failure on its own. "
-            + (wanted.load().isGiven() ? COSTS : "They ignore throughput."),
+        "Sizes follow from quorum arithmetic, for each failure on its own. They ignore throughput."
+            + (wanted.load().isGiven() ? " " + COSTS : ""),
         "ISR assumes acks=all and clean elections. Using acks=1 saves a round trip, but one crash can lose records.",
         "With spread leaders, every crash stalls some Raft partitions too."
-            + (wanted.stallMs() > 0 ? " " + SHORT_TIMERS : ""));
+            + (advisesTimers ? " " + SHORT_TIMERS : ""));
   }
 }

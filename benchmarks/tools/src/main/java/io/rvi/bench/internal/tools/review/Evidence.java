@@ -149,7 +149,7 @@ final class Evidence {
   }
 
   private String spared(boolean wereSpared) {
-    return wereSpared && sizing.coordinators() > 0 ? " (coordinators spared)" : "";
+    return wereSpared && sizing.coordinators() > 0 ? " (controllers spared)" : "";
   }
 
   /** The counts that are high enough. A lower one vetoes, unless it is a bound or in doubt. */

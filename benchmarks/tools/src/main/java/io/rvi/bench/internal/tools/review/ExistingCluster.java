@@ -30,6 +30,12 @@ record ExistingCluster(List<Source> sources, String name) {
       return source.cite(figure, figure.shortText()).between(before, "");
     }
 
+    Measured asP99(Load wanted) {
+      Load run = new Load(source.rate(), source.recordBytes());
+      return Measured.p99(source, figure, words("a p99 of "))
+          .onlyIf(wanted.isCoveredBy(run), wanted.covers(run));
+    }
+
     /** A stall that was seen counts even if the cluster never recovered from it. */
     Measured asStall() {
       Measured usual = Measured.stall(source, figure, words("a stall of "), 0);
@@ -56,7 +62,7 @@ record ExistingCluster(List<Source> sources, String name) {
         .toList();
   }
 
-  Times times() {
+  Times times(Load load) {
     Sentence opening = new Sentence().strong("Existing cluster " + name + ":");
     Optional<Found> lost = positive(LOST);
     Optional<Found> stopped = positive("fault.stopped");
@@ -102,9 +108,8 @@ record ExistingCluster(List<Source> sources, String name) {
     return new Times(
         opening,
         limit(
-            "p99",
-            p99.stream()
-                .map(one -> Measured.p99(one.source(), one.figure(), one.words("a p99 of ")))),
+            load.isGiven() ? "p99 limit at " + load.words() : "p99 limit",
+            p99.stream().map(one -> one.asP99(load))),
         stopped.isEmpty()
             ? stallLimit(stalls, unrecovered.isEmpty())
             : Limit.of(
@@ -124,7 +129,7 @@ record ExistingCluster(List<Source> sources, String name) {
   private static Limit stallLimit(List<Found> all, boolean recovered) {
     boolean ended = recovered && all.stream().noneMatch(one -> one.figure().atLeast());
     return limit(
-        "stall",
+        "stall limit",
         all.stream().map(one -> one.asStall().onlyIf(ended && one.equals(all.get(0)), true)));
   }
 
@@ -135,8 +140,7 @@ record ExistingCluster(List<Source> sources, String name) {
 
   private static Limit limit(String name, Stream<Measured> times) {
     return Limit.of(
-        Map.of(0.0, Verdict.open("This run does not decide the " + name + " limit.")),
-        times.toList());
+        Map.of(0.0, Verdict.open("This run does not decide the " + name + ".")), times.toList());
   }
 
   private Optional<Found> positive(String metric) {

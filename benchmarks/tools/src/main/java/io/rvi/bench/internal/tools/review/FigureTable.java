@@ -116,7 +116,7 @@ final class FigureTable {
 
   private void addFailures() {
     Stream.of(DurabilityEvent.values()).forEach(this::addPowerLoss);
-    row("Crashes survived", "coordinators spared", shown(library.crashes()), FigureTable::count);
+    row("Crashes survived", "controllers spared", shown(library.crashes()), FigureTable::count);
     row(
         "Disk losses survived",
         "worst case",
@@ -218,7 +218,7 @@ final class FigureTable {
     Map<String, List<Reading>> groups = new LinkedHashMap<>();
     groups.put("Median latency", shown(network.read("p50").stream()));
     groups.put("p99 latency", shown(network.read("p99").stream()));
-    groups.put("p99 at the higher rate", shown(network.atHighRate().stream()));
+    groups.put("p99 at the higher rate", shown(network.atHighRate().read("p99").stream()));
     groups.forEach((title, readings) -> times(title, network.words(), readings));
     charts.put(
         "append-latency",

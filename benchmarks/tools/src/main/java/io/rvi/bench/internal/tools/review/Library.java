@@ -74,7 +74,7 @@ final class Library {
         .filter(one -> one.source().isPublished() && beside.source().isPublished())
         .filter(one -> one.hasValue() && !one.source().equals(beside.source()))
         .filter(one -> one.source().data().cells().stream().allMatch(Family.ISR::isProduct))
-        .filter(one -> one.source().hasSetupOf(beside.source()) && one.load().equals(beside.load()))
+        .filter(one -> one.source().hasSetupOf(beside.source()))
         .filter(one -> one.cell().recordBytes() == beside.cell().recordBytes())
         .findFirst();
   }

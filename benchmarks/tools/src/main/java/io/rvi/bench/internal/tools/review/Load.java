@@ -20,6 +20,17 @@ public record Load(double recordsPerSecond, int recordBytes) {
     return recordsPerSecond > 0;
   }
 
+  /** Whether a run had about this load or more, so that a limit met there is met here. */
+  boolean isCoveredBy(Load run) {
+    return recordsPerSecond <= run.recordsPerSecond * Network.TOLERANCE
+        && recordBytes <= run.recordBytes * Network.TOLERANCE;
+  }
+
+  /** Whether a run had about this load or less, so that a limit missed there is missed here. */
+  boolean covers(Load run) {
+    return !isGiven() || run.isCoveredBy(this);
+  }
+
   private double bytesPerSecond() {
     return recordsPerSecond * recordBytes;
   }

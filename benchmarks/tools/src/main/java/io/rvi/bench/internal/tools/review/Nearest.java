@@ -30,8 +30,10 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
             one -> wanted.roundTripMs() > 0 ? 0 : one.network.distance(wanted));
     return library.nearest(wanted).stream()
         .filter(network -> network.resembles(wanted, sizing.fsync()))
+        .filter(network -> !(wanted.isZoned() && network.isLoopback()))
+        .flatMap(network -> network.atRatesFor(wanted.load()))
         .flatMap(network -> ofDesign(network.read("p99")).map(p99 -> new Latency(network, p99)))
-        .filter(one -> one.p99.isNoLighterThan(wanted.load()))
+        .filter(one -> wanted.load().isCoveredBy(one.network.loadOf(one.p99)))
         .filter(one -> Figures.value(one.median().orElse(one.p99).figure()) >= writeMs)
         .min(
             byLinks
@@ -41,9 +43,10 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
 
   /** The p99 with its conditions, or the statement that there is none. */
   Sentence p99() {
+    String load = wanted.load().isGiven() ? " at this load" : "";
     return latency()
         .map(this::describe)
-        .orElseGet(() -> Sentence.of("No run measured its p99 on a similar system."));
+        .orElseGet(() -> Sentence.of("No run measured its p99 on a similar system" + load + "."));
   }
 
   /**
@@ -54,7 +57,7 @@ record Nearest(Library library, Sizing sizing, Requirements wanted) {
     return library.sources.stream()
         .filter(
             source ->
-                wanted.writeMs(sizing) <= Network.DISTANT_MS
+                wanted.remoteWriteMs(sizing) <= Network.DISTANT_MS
                     || (wanted.roundTripMs() > 0
                         && Network.ofCrashes(source).resembles(wanted, sizing.fsync())))
         .map(

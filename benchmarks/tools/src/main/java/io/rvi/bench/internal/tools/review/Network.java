@@ -3,11 +3,9 @@ package io.rvi.bench.internal.tools.review;
 import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.report.Conditions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -16,8 +14,9 @@ import java.util.stream.Stream;
  *
  * @param prefix the start of its latency metric names, before the percentile
  * @param roundTripMs the round trip, including any delay that the harness added
+ * @param rate that of its latencies, in appends per second; 0 if it is unknown
  */
-record Network(Source source, Subject subject, String prefix, double roundTripMs) {
+record Network(Source source, Subject subject, String prefix, double roundTripMs, double rate) {
   /** From this round trip on, replicas count as distant. Zones of one region are closer. */
   static final double DISTANT_MS = 5;
 
@@ -30,13 +29,19 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   /** A round trip is usually shorter than this on one site, and about this between zones. */
   private static final double ZONES_MS = 1;
 
+  private Network(Source source, Subject subject, String prefix, double roundTripMs) {
+    this(source, subject, prefix, roundTripMs, source.rate());
+  }
+
   /** The networks over which a bundle measured latency. */
   static List<Network> of(Source source) {
     double ownMs = source.millis(Conditions.ROUND_TRIP);
     // The overhead includes the machine's own round trip. Not every bundle has measured it.
     double proxiedMs = Math.max(ownMs, source.millis(Conditions.LINK_OVERHEAD));
     List<Network> all = new ArrayList<>();
-    delayMs(source)
+    source
+        .linkDelay()
+        .map(oneWay -> oneWay.meanNs() * 2e-6)
         .ifPresent(
             added -> {
               double tripMs = added == 0 ? ownMs : proxiedMs + added;
@@ -60,23 +65,32 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return new Network(source, Subject.STALLS, "", source.millis(Conditions.ROUND_TRIP));
   }
 
-  /** Empty for a recorded delay whose file is gone, which leaves the round trip unknown. */
-  private static Optional<Double> delayMs(Source source) {
-    try {
-      Delay oneWay =
-          source.data().conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE);
-      return Optional.of(oneWay.meanNs() * 2e-6);
-    } catch (IllegalArgumentException unreadable) {
-      return Optional.empty();
-    }
-  }
-
   List<Reading> read(String percentile) {
     return source.read(subject, prefix + percentile);
   }
 
-  List<Reading> atHighRate() {
-    return source.read(subject, "high-rate." + prefix + "p99");
+  /** The same links at the run's second rate. They have no readings if it had none. */
+  Network atHighRate() {
+    return new Network(source, subject, "high-rate." + prefix, roundTripMs, source.highRate());
+  }
+
+  /** These links, and also those at the second rate if the reader's exceeds the first. */
+  Stream<Network> atRatesFor(Load load) {
+    return load.recordsPerSecond() > rate * TOLERANCE
+        ? Stream.of(this, atHighRate())
+        : Stream.of(this);
+  }
+
+  /** The load under which one of its latencies was measured. */
+  Load loadOf(Reading latency) {
+    return new Load(rate, latency.cell().recordBytes());
+  }
+
+  /** Whether the nodes shared a machine, with neither a delay nor simulated zones between them. */
+  boolean isLoopback() {
+    return !source.isOnHosts()
+        && subject != Subject.ZONES
+        && roundTripMs <= source.millis(Conditions.ROUND_TRIP);
   }
 
   /** How much these links differ from the reader's; 0 if they can represent them. */

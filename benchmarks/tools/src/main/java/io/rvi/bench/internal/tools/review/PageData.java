@@ -42,7 +42,8 @@ final class PageData {
     ObjectNode root = Json.object();
     ObjectNode answers = root.putObject("answers");
     controls.failures().forEach((key, survival) -> answers.set(key, answer(survival)));
-    root.set("existing", array(library.existing.stream().map(one -> times(one.times()))));
+    Load load = controls.wanted().load();
+    root.set("existing", array(library.existing.stream().map(one -> times(one.times(load)))));
     ObjectNode citations = root.putObject("citations");
     Stream.concat(others, sentences.keySet().stream())
         .flatMap(Sentence::resultIds)
@@ -90,7 +91,7 @@ final class PageData {
   /** The times on each choice of hardware. Of the failures, only those of zones affect them. */
   private int timing(Sizing sizing, Survival survival) {
     return timings.computeIfAbsent(
-        List.of(sizing, survival.zones() > 1, survival.zoneLoss()),
+        List.of(sizing, survival.zones(), survival.zoneLoss()),
         absent ->
             share(
                 array(

@@ -66,21 +66,6 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return flagged().say(load().isEmpty() ? "" : " at " + load());
   }
 
-  /**
-   * Whether a latency was measured under about the reader's load or more, if the reader gave one.
-   */
-  boolean isNoLighterThan(Load load) {
-    return load.recordsPerSecond() <= source.rate() * Network.TOLERANCE
-        && load.recordBytes() <= cell.recordBytes() * Network.TOLERANCE;
-  }
-
-  /** The same for about the reader's load or less. */
-  boolean isNoHeavierThan(Load load) {
-    return !load.isGiven()
-        || (source.rate() <= load.recordsPerSecond() * Network.TOLERANCE
-            && cell.recordBytes() <= load.recordBytes() * Network.TOLERANCE);
-  }
-
   /** Such as {@code failure detection 600ms}; empty if the run does not say. */
   String detection() {
     if (hasKafkasTimers()) {

@@ -26,6 +26,9 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
           + " With only a Kafka controller there, 2+2 replicas at min.insync.replicas=2 keep writing, but a"
           + " record may be in one zone only; min.insync.replicas=3 keeps every record, but writes stop until an operator lowers it.";
 
+  private static final String UNCONFIRMED =
+      " confirmed to meet the limits; that takes a run on the target machines.";
+
   /** Raft and then ISR; none if the failures cannot be survived. */
   static List<Recommendation> of(Library library, Survival wanted) {
     return Stream.of(Family.values())
@@ -63,6 +66,7 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
                 one.sizing.fsync() ? "required (log.flush.interval.messages=1)" : "optional"));
     Load load = wanted.load();
     if (load.isGiven()) {
+      rows.put("Load", one -> one.either(load.words(), "the same"));
       rows.put(
           "Leaders send",
           one -> Sentence.of(Load.bytes(load.leaderBytesPerSecond(one.sizing)) + "/s"));
@@ -157,7 +161,8 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
               ? "Only "
                   + name
                   + (only.sizing.fsync() ? "" : " without fsync")
-                  + " remains, but it is not confirmed to meet the limits."
+                  + " remains, but it is not"
+                  + UNCONFIRMED
               : "Choose " + name + ", because the other protocol is ruled out.")
           + (" It needs " + only.needs() + ".");
     }
@@ -166,7 +171,7 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
     return ("Raft needs " + left.get(0).needs() + ". ISR needs " + left.get(1).needs() + ". ")
         + only(zoneSafe, " also survives the loss of a zone. ")
         + tradeOff(left.get(0).sizing, left.get(1).sizing)
-        + (confirmed.isEmpty() ? " Neither is confirmed to meet the limits." : "")
+        + (confirmed.isEmpty() ? " Neither is" + UNCONFIRMED : "")
         + (confirmed.size() == 1 ? " " + only(confirmed, " is confirmed to meet the limits.") : "");
   }
 

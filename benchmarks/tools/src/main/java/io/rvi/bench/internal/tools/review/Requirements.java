@@ -40,18 +40,40 @@ public record Requirements(
     return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load);
   }
 
-  /** The least time of a write. A follower syncs between receiving and acknowledging a record. */
+  /** The least time of a write, wherever its leader is. */
   double writeMs(Sizing sizing) {
-    return BigDecimal.valueOf(sizing.replicas() > 1 ? roundTripMs : 0)
+    return waitMs(sizing, !canSkipRoundTrip(sizing));
+  }
+
+  /** The same for a write that needs the round trip, as some do after any failover. */
+  double remoteWriteMs(Sizing sizing) {
+    return waitMs(sizing, true);
+  }
+
+  /** A follower syncs between receiving and acknowledging a record. */
+  private double waitMs(Sizing sizing, boolean isRemote) {
+    return BigDecimal.valueOf(isRemote && sizing.replicas() > 1 ? roundTripMs : 0)
         .add(BigDecimal.valueOf(sizing.fsync() ? fsyncMs : 0))
         .doubleValue();
+  }
+
+  /**
+   * Whether one zone holds a majority, so that a leader there commits without the round trip that
+   * the reader gave. ISR waits for every in-sync replica, and so for every zone.
+   */
+  boolean canSkipRoundTrip(Sizing sizing) {
+    return roundTripMs > 0
+        && isZoned()
+        && sizing.replicas() > 1
+        && Family.of(sizing) == Family.RAFT
+        && !sizing.keepsRecordsWithoutZone(survival.zones());
   }
 
   boolean isZoned() {
     return survival.zones() > 1;
   }
 
-  /** The load and the failures, which are joined by "or" because each is judged on its own. */
+  /** The failures, which are joined by "or" because each is judged on its own. */
   String question() {
     List<String> down = new ArrayList<>();
     List<String> lost = new ArrayList<>();
@@ -77,11 +99,7 @@ public record Requirements(
               : "one machine loses power while the others are down");
     }
     String writes = down.isEmpty() ? "no machine" : String.join(" or ", down);
-    return ("To keep writing "
-            + (load.isGiven() ? load.words() + " " : "")
-            + "while "
-            + writes
-            + (survival.crashes() > 1 ? " are down" : " is down"))
+    return ("To keep writing while " + writes + (survival.crashes() > 1 ? " are down" : " is down"))
         + (lost.isEmpty() ? ":" : ", and lose no record if " + String.join(" or ", lost) + ":");
   }
 

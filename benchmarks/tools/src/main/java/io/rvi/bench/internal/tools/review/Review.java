@@ -81,7 +81,7 @@ public final class Review {
     List<Block> details = details(answer, appendix);
 
     List<Block> page = new ArrayList<>(List.of(lead(answer)));
-    page.addAll(body(answer, wanted, form(wanted, appendix, box(answer, wanted))));
+    page.addAll(body(answer, form(wanted, appendix, box(answer, wanted)), Caveat.ofPage(wanted)));
     page.add(new Paragraph(Style.SOFT, origin));
     page.add(new Details(new Section("appendix", "Appendix", details)));
 
@@ -97,7 +97,7 @@ public final class Review {
   public Map<String, String> markdown(Requirements wanted, Sentence origin) {
     Answer answer = answer(wanted);
     List<Block> blocks = new ArrayList<>(List.of(lead(answer)));
-    blocks.addAll(body(answer, wanted, box(answer, wanted)));
+    blocks.addAll(body(answer, box(answer, wanted), Caveat.of(wanted)));
     blocks.add(
         new Paragraph(
             Style.SOFT,
@@ -125,7 +125,7 @@ public final class Review {
     blocks.addAll(appendix.tables());
     blocks.add(
         limits(
-            Stream.of(Caveat.of(wanted), List.of(Caveat.TIMES), appendix.limits())
+            Stream.of(Caveat.ofPage(wanted), List.of(Caveat.TIMES), appendix.limits())
                 .flatMap(List::stream)
                 .toList()));
     blocks.add(Appendix.runs(library.sources, Review::link));
@@ -158,10 +158,14 @@ public final class Review {
         controls.fieldsets(), new PageData(library, controls).text(cited), List.of(box));
   }
 
-  private List<Block> body(Answer answer, Requirements wanted, Block box) {
+  private List<Block> body(Answer answer, Block box, List<String> caveats) {
     List<Block> blocks = new ArrayList<>(List.of(box));
+    Sentence losses = answer.alarmingLosses();
+    if (!losses.isEmpty()) {
+      blocks.add(new Paragraph(Style.PLAIN, losses));
+    }
     chart(answer).ifPresent(chart -> blocks.add(Group.of("asked", chart)));
-    List<String> limits = new ArrayList<>(Caveat.of(wanted));
+    List<String> limits = new ArrayList<>(caveats);
     limits.add(timeLimit());
     return List.of(new Section("recommendation", "Recommendation", blocks), limits(limits));
   }

@@ -41,7 +41,7 @@ record Risk(Sizing sizing, Survival wanted) {
     return sizing.fsync()
         ? sizing.copies() + " disk losses can lose records"
         : sizing.copies()
-            + " disk or power losses can lose records (in Kafka, 1 power loss if all replicas go down)";
+            + " disk or power losses can lose records (Kafka: 1 power loss if all nodes fail)";
   }
 
   /** A quorum that has lost its disks does not return by itself. */

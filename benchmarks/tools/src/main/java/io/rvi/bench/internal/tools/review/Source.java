@@ -12,6 +12,7 @@ import io.rvi.bench.internal.stored.Implementations;
 import io.rvi.bench.internal.stored.meaning.Problem;
 import io.rvi.bench.internal.stored.meaning.Severity;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.lab.link.Delay;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.ResultId;
@@ -222,21 +223,61 @@ public final class Source {
 
   /** The rate at which it measured latency, in appends per second; 0 if that is unknown. */
   double rate() {
-    return data.conditions()
-        .value("ratePerSecond")
-        .or(() -> data.conditions().value("jmh.ratePerSecond"))
-        .filter(text -> text.matches("\\d+(\\.\\d+)?"))
-        .map(Double::parseDouble)
-        .orElse(0.0);
+    return number("ratePerSecond").or(() -> number("jmh.ratePerSecond")).orElse(0.0);
   }
 
-  /** Whether another run had the same delay between zones, the same disk and the same clients. */
+  /** The second rate at which it measured latency; 0 if there was none. */
+  double highRate() {
+    return number("highRatePerSecond").orElse(0.0);
+  }
+
+  /** The record size of a run that has no cells to give it; 0 if it is unknown. */
+  int recordBytes() {
+    try {
+      return number("recordBytes")
+          .map(Double::intValue)
+          .or(() -> data.conditions().value("recordBytes").map(SettingType.BYTES::parse))
+          .orElse(0);
+    } catch (IllegalArgumentException notOneSize) {
+      return 0;
+    }
+  }
+
+  private Optional<Double> number(String key) {
+    return data.conditions()
+        .value(key)
+        .filter(text -> text.matches("\\d+(\\.\\d+)?"))
+        .map(Double::parseDouble);
+  }
+
+  /** The delay added each way; empty, because it is unknown, if a recorded one's file is gone. */
+  Optional<Delay> linkDelay() {
+    try {
+      return Optional.of(data.conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE));
+    } catch (IllegalArgumentException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private FsyncDelay fsyncDelay() {
+    return FsyncDelay.parse(data.conditions().value(FsyncDelay.KEY.key()).orElse("0ms"));
+  }
+
+  private List<Double> layout() {
+    return List.of(
+        number("partitions").orElse(1.0),
+        number("producers").orElse(1.0),
+        number("consumers").orElse(0.0));
+  }
+
+  /** Whether another run had the same delay between zones, the same disk, clients and rate. */
   boolean hasSetupOf(Source other) {
-    ConditionsText own = new ConditionsText(data);
-    ConditionsText others = new ConditionsText(other.data);
-    return own.linkDelay().equals(others.linkDelay())
-        && own.workload().equals(others.workload())
-        && own.simulatedDisk().equals(others.simulatedDisk())
+    Optional<Delay> delay = linkDelay();
+    return delay.isPresent()
+        && delay.equals(other.linkDelay())
+        && layout().equals(other.layout())
+        && rate() == other.rate()
+        && fsyncDelay().equals(other.fsyncDelay())
         && Network.areSimilar(millis(Conditions.FSYNC), other.millis(Conditions.FSYNC));
   }
 

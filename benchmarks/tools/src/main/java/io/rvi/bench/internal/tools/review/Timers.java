@@ -7,17 +7,19 @@ import io.rvi.bench.internal.tools.review.Limit.Measured;
 import io.rvi.bench.internal.tools.review.Limit.Status;
 import io.rvi.bench.internal.tools.review.Limit.Verdict;
 import io.rvi.bench.model.internal.Sizing;
+import io.rvi.bench.result.CitedFigure;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The failure detection time that fits a limit on stalls.
  *
- * @param writeMs the least time of a write
+ * @param writeMs the least time of a write that needs the round trip
  * @param stalls those of the reader's runs that would be no shorter on the reader's hardware
  * @param seen the longest stall of the most similar run
  */
@@ -84,9 +86,10 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
                     + " even with the shortest practical timer.")));
     boolean isRaft = Family.of(sizing) == Family.RAFT;
     timers.keySet().forEach(limitMs -> steps.put(limitMs, advice(sizing, limitMs)));
-    seen.map(one -> Figures.value(one.figure()))
+    allStalls()
+        .map(Figures::value)
         .filter(ms -> ms > timers.firstKey())
-        .ifPresent(limitMs -> steps.put(limitMs, advice(sizing, limitMs)));
+        .forEach(limitMs -> steps.put(limitMs, advice(sizing, limitMs)));
     if (stalls.stream().anyMatch(one -> one.figure().atLeast())) {
       return steps; // If a stall never ended, no limit can be assumed to cover it.
     }
@@ -129,19 +132,33 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
                 + ", broker.heartbeat.interval.ms="
                 + ms / 5
                 + " and matching controller.quorum.fetch.timeout.ms, lag and request timers";
-    // A run that missed the limit with no longer a timer shows that this one is not cautious.
-    boolean isRefuted =
-        seen.filter(one -> !meets(one, limitMs) && one.detectionMs() <= ms).isPresent();
-    String cautious =
-        seen.isEmpty() ? "A cautious choice for the stall limit is " : "A cautious choice is ";
-    Sentence text =
-        Sentence.of((isRefuted ? "Stalls may be too long even with " : cautious) + setting + ".");
+    Sentence text = Sentence.of(suggestion(setting, ms, limitMs));
     seen.ifPresent(one -> text.append(evidence(one, sizing, limitMs)));
     return new Verdict(Status.OPEN, text);
   }
 
-  private static boolean meets(Reading stall, double limitMs) {
-    return !stall.figure().atLeast() && Figures.value(stall.figure()) <= limitMs;
+  /** A timer is called cautious only if no stall that was seen exceeded the limit. */
+  private String suggestion(String setting, int timerMs, double limitMs) {
+    if (allStalls().allMatch(one -> meets(one, limitMs))) {
+      return "A cautious choice "
+          + (seen.isEmpty() ? "for the stall limit is " : "is ")
+          + setting
+          + ".";
+    }
+    boolean isRefuted =
+        seen.filter(one -> !meets(one.figure(), limitMs) && one.detectionMs() <= timerMs)
+            .isPresent();
+    return isRefuted
+        ? "Stalls may be too long even with " + setting + "."
+        : "Theory suggests " + setting + ", which no run confirms.";
+  }
+
+  private Stream<CitedFigure> allStalls() {
+    return Stream.concat(seen.stream().map(Reading::figure), stalls.stream().map(Measured::figure));
+  }
+
+  private static boolean meets(CitedFigure stall, double limitMs) {
+    return !stall.atLeast() && Figures.value(stall) <= limitMs;
   }
 
   private static Sentence evidence(Reading stall, Sizing sizing, double limitMs) {
@@ -152,9 +169,9 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
     return stall
         .flagged()
         .between(
-            (" A run of " + Words.backend(stall.cell()))
+            (" After " + Failure.of(stall).words + ", " + Words.backend(stall.cell()))
                 + (stall.detection().isEmpty() ? "" : " with " + stall.detection())
-                + (meets(stall, limitMs) ? " met" : " missed")
+                + (meets(stall.figure(), limitMs) ? " met" : " missed")
                 + " the stall limit (",
             ", " + details + ").");
   }

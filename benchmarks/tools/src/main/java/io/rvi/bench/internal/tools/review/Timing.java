@@ -19,13 +19,15 @@ import java.util.stream.Stream;
  * a limit. Other measurements are shown with their conditions.
  */
 record Timing(Library library, Sizing sizing, Requirements wanted) {
+  private static final String LOCAL_COMMIT = "A leader in the larger zone needs no round trip. ";
+
   Nearest nearest() {
     return new Nearest(library, sizing, wanted);
   }
 
   Timers timers() {
     return new Timers(
-        wanted.writeMs(sizing),
+        wanted.remoteWriteMs(sizing),
         stallNetworks().flatMap(this::ownStalls).filter(Measured::canReject).toList(),
         nearest().stall().map(this::longest));
   }
@@ -39,13 +41,18 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     Sentence nearest =
         library.nearestLatencies.computeIfAbsent(
             List.of(
-                sizing, wanted.roundTripMs(), wanted.fsyncMs(), wanted.isZoned(), wanted.load()),
+                sizing,
+                wanted.roundTripMs(),
+                wanted.fsyncMs(),
+                wanted.survival().zones(),
+                wanted.load()),
             absent -> nearest().p99());
     Timers timers = timers();
     return new Times(
         new Sentence()
             .strong(Family.of(sizing).title + ":")
             .say(writeMs == 0 ? " " : " A write takes at least " + Words.ms(writeMs) + ". ")
+            .say(wanted.canSkipRoundTrip(sizing) ? LOCAL_COMMIT : "")
             .append(nearest),
         Limit.of(p99, ownNetworks().flatMap(this::ownLatencies).toList()),
         Limit.of(
@@ -66,9 +73,9 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
    * The longest stall of the same cell and experiment. One that never ended outlasts all others.
    */
   private Reading longest(Reading stall) {
-    return Stream.of("leader-kill.max", "follower-kill.max", "node-kill.worst", "zone-loss.worst")
-        .filter(metric -> wanted.survival().losesZone() || !metric.equals("zone-loss.worst"))
-        .flatMap(metric -> stall.sibling(metric).stream())
+    return Stream.of(Failure.values())
+        .filter(failure -> wanted.survival().losesZone() || failure != Failure.ZONE)
+        .flatMap(failure -> stall.sibling(failure.longestStall).stream())
         .filter(Reading::hasValue)
         .max(
             Comparator.comparing((Reading one) -> one.figure().atLeast())
@@ -84,16 +91,20 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   private Stream<Measured> ownLatencies(Network network) {
-    return own(network.read("p99"))
-        .map(
-            one -> {
-              Sentence words = inRun(one, " had a p99 of ", one.atRate());
-              boolean isPossible = Figures.value(one.figure()) >= wanted.writeMs(sizing);
-              return on(network, Measured.p99(one.source(), one.figure(), words))
-                  .onlyIf(
-                      isPossible && one.isNoLighterThan(wanted.load()),
-                      one.isNoHeavierThan(wanted.load()));
-            });
+    return network
+        .atRatesFor(wanted.load())
+        .flatMap(links -> own(links.read("p99")).map(p99 -> ownLatency(links, p99)));
+  }
+
+  /** A run whose commits needed the round trip says nothing against a leader that can skip it. */
+  private Measured ownLatency(Network network, Reading p99) {
+    Sentence words = inRun(p99, " had a p99 of ", p99.atRate());
+    boolean isPossible = Figures.value(p99.figure()) >= wanted.writeMs(sizing);
+    Load run = network.loadOf(p99);
+    return on(network, Measured.p99(p99.source(), p99.figure(), words))
+        .onlyIf(
+            isPossible && wanted.load().isCoveredBy(run),
+            wanted.load().covers(run) && !wanted.canSkipRoundTrip(sizing));
   }
 
   private Stream<Network> ownNetworks() {

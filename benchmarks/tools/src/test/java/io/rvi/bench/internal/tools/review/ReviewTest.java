@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +47,7 @@ final class ReviewTest {
 
     assertThat(text(surviving(new Survival(2, 1, 1, ZoneLoss.NONE, PowerLoss.NONE)), run.own()))
         .contains(
-            "measured on rvi's ISR: 2 crashes (coordinators spared); by theory: disk losses",
+            "measured on rvi's ISR: 2 crashes (controllers spared); by theory: disk losses",
             "(rvi:aaaaaaaaaaaa), used for failures");
   }
 
@@ -86,6 +87,8 @@ final class ReviewTest {
     String loss = " lost 12 records when all replicas lost power.";
 
     assertThat(text(Requirements.USUAL, source)).contains(loss);
+    assertThat(files(source).get(Review.MARKDOWN)).contains(loss);
+    assertThat(files(run.published()).get(Review.MARKDOWN)).doesNotContain(loss);
     assertThat(files(run.published()).get(Review.APPENDIX)).contains("Kafka without fsync" + loss);
     assertThat(recommended(Requirements.USUAL, source)).contains("isr");
   }
@@ -214,6 +217,33 @@ final class ReviewTest {
         .contains("Within the limit: a p99 of 4 ms", "Ruled out: a stall of 900 ms");
     assertThat(text(wanted, run.problem(Severity.DEGRADED, ISR).own()))
         .contains("This run does not decide the p99 limit.", "Ruled out: a stall of 900 ms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1000, 1024, MET, MISSED",
+    "40000, 1024, OPEN, MISSED",
+    "1000, 65536, OPEN, MISSED",
+    "10, 1024, MET, OPEN",
+    "1000, 100, MET, OPEN"
+  })
+  void shouldDecideTheP99OfAnExistingClusterOnlyForALoadThatTheRunCovers(
+      double rate, int bytes, Status loose, Status tight) {
+    Source source =
+        attached('a')
+            .setting("ratePerSecond", "1000")
+            .setting("recordBytes", "1KiB")
+            .time(KAFKA, "attach", "append.p99", 10)
+            .own();
+
+    Limit p99 = ExistingCluster.of(List.of(source)).get(0).times(new Load(rate, bytes)).p99();
+
+    assertThat(p99.at(50).orElseThrow().status()).isEqualTo(loose);
+    assertThat(p99.at(5).orElseThrow().status()).isEqualTo(tight);
+    assertThat(
+            text(new Requirements(Survival.USUAL, 0, 0, 50, 0, new Load(rate, bytes)), source)
+                .contains("Within the limit: a p99"))
+        .isEqualTo(loose == Status.MET);
   }
 
   private static MadeUpRun attached(char digit) {
@@ -373,12 +403,15 @@ final class ReviewTest {
   @CsvSource({
     "seed, 2, true",
     "median fsync, 900us, true",
+    "linkDelay, 0.0ms, true",
+    "fsyncDelay, 0us, true",
     "linkDelay, 5ms, false",
     "fsyncDelay, 500us, false",
     "median fsync, 4ms, false",
+    "ratePerSecond, 2000, false",
     "partitions, 12, false"
   })
-  void shouldSetKafkaAloneOnlyBesideARunWithItsLinksAndDisk(
+  void shouldSetKafkaAloneOnlyBesideARunWithItsLinksDiskAndLoad(
       String key, String value, boolean counts) {
     Source both = run.time(RAFT, "deployment", "zone-loss.led", 900).published();
     Source kafka =
@@ -386,17 +419,6 @@ final class ReviewTest {
             .setting(key, value)
             .time(KAFKA, "deployment", "zone-loss.led", 700)
             .published();
-
-    assertThat(kafkaBeside(both, kafka).isPresent()).isEqualTo(counts);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"100 appends/s, true", "2000 appends/s, false"})
-  void shouldSetKafkaAloneOnlyBesideARunWithItsRate(String load, boolean counts) {
-    Source both =
-        run.time(RAFT, "deployment", "zone-loss.led", 900).under("100 appends/s").published();
-    Source kafka =
-        new MadeUpRun('b').time(KAFKA, "deployment", "zone-loss.led", 700).under(load).published();
 
     assertThat(kafkaBeside(both, kafka).isPresent()).isEqualTo(counts);
   }
@@ -424,6 +446,31 @@ final class ReviewTest {
         .isEqualTo(tight);
   }
 
+  @ParameterizedTest
+  @CsvSource({"100, MET", "2000, MISSED"})
+  void shouldUseTheSecondRateOfARunOnlyForALoadThatNeedsIt(double rate, Status status) {
+    run.setting("ratePerSecond", "100")
+        .setting("highRatePerSecond", "2000")
+        .latency(RAFT, 10)
+        .time(RAFT, "latency", "high-rate.append.response.p99", 40)
+        .under("2000 appends/s");
+    Requirements wanted = new Requirements(Survival.USUAL, 0, 0, 20, 0, new Load(rate, 1_024));
+
+    assertThat(status(Family.RAFT, wanted, run.own())).isEqualTo(status);
+    assertThat(text(wanted, run.published()).contains("at 2000 appends/s")).isEqualTo(rate > 100);
+  }
+
+  @Test
+  void shouldNotRuleOutAMajorityInOneZoneByTheRoundTrip() {
+    Source source = run.setting(Conditions.ROUND_TRIP, "50ms").latency(RAFT, 120).own();
+    Requirements two =
+        new Requirements(new Survival(1, 1, 2, ZoneLoss.NONE, PowerLoss.NONE), 50, 0, 10, 0);
+    Requirements three = two.with(new Survival(1, 1, 3, ZoneLoss.NONE, PowerLoss.NONE));
+
+    assertThat(recommended(two, source)).containsExactly("raft");
+    assertThat(recommended(three, source)).isEmpty();
+  }
+
   @Test
   void shouldNotAdmitALimitWithAP99BelowTheLeastTimeOfAWrite() {
     Source source = run.setting(Conditions.ROUND_TRIP, "20ms").latency(RAFT, 22).own();
@@ -441,6 +488,45 @@ final class ReviewTest {
         .contains(
             "may be too long even with an election timeout of 500 ms",
             "250ms missed the stall limit");
+  }
+
+  @Test
+  void shouldNotCallATimerCautiousIfAnyOwnRunMissedTheLimit() {
+    Source met = run.setting("failureDetection", "600ms").stalls(RAFT, 20, 600).own();
+    Source missed =
+        new MadeUpRun('b').setting("failureDetection", "600ms").stalls(RAFT, 20, 1_500).own();
+    Sizing raft = Sizing.smallest(Family.RAFT.protocol, Survival.USUAL).orElseThrow();
+    Timers timers =
+        new Timing(new Library(List.of(met, missed)), raft, Requirements.USUAL).timers();
+
+    Limit theory = Limit.of(timers.verdicts(raft, false), List.of());
+
+    assertThat(theory.at(2_249).orElseThrow().reason().text()).contains("which no run confirms");
+    assertThat(theory.at(2_250).orElseThrow().reason().text()).startsWith("A cautious choice");
+  }
+
+  @Test
+  void shouldWarnOfShortTimersOnEveryPage() {
+    Source source = run.planning(RAFT).published();
+
+    assertThat(files(source).get(Review.HTML)).contains(Caveat.SHORT_TIMERS);
+    assertThat(new Review(List.of(source)).index()).contains(Caveat.SHORT_TIMERS);
+    assertThat(files(source).get(Review.MARKDOWN)).doesNotContain(Caveat.SHORT_TIMERS);
+  }
+
+  @Test
+  void shouldGiveTheTimerInTheTitleOfTheStallsAndSayIfControllersWereSpared() {
+    String chart = "figures/recommended.svg";
+    run.setting("failureDetection", "600ms").stalls(RAFT, 20, 600);
+    assertThat(words(files(run.published()).get(chart))).doesNotContain("controllers spared");
+
+    assertThat(words(files(run.stalls(KAFKA, 600, 700).published()).get(chart)))
+        .contains("Median write stall with failure detection 600ms", "controllers spared");
+  }
+
+  /** The text of a chart, whose lines may break anywhere. */
+  private static String words(@Nullable String svg) {
+    return String.join(" ", Jsoup.parse(Objects.requireNonNull(svg)).select("text").eachText());
   }
 
   @Test
