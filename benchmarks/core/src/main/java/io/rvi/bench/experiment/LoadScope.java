@@ -12,12 +12,23 @@ import org.jspecify.annotations.Nullable;
  * @param repetitions the number of fresh clusters per cell, 1 or more
  * @param oneJvm true if their nodes run in the client's JVM while under load; otherwise null
  * @param highRatePerSecond the rate of a second open loop on the same clusters; null for none
+ * @param haltsNodes true if crash trials may halt nodes in that JVM too; otherwise null
  */
 public record LoadScope(
     List<String> cells,
     int repetitions,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean oneJvm,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer highRatePerSecond) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer highRatePerSecond,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean haltsNodes) {
+  /** A scope whose crash trials kill processes. */
+  public LoadScope(
+      List<String> cells,
+      int repetitions,
+      @Nullable Boolean oneJvm,
+      @Nullable Integer highRatePerSecond) {
+    this(cells, repetitions, oneJvm, highRatePerSecond, null);
+  }
+
   /** A scope without a second rate. */
   public LoadScope(List<String> cells, int repetitions, @Nullable Boolean oneJvm) {
     this(cells, repetitions, oneJvm, null);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rvi.api.Flush;
+import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.lab.Topology;
@@ -12,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanTest {
   private static final Shape SHAPE =
@@ -113,5 +117,23 @@ class PlanTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new Cell("isr", 1, Flush.NONE, 8, Topology.EMBEDDED, Map.of(), true))
         .withMessageContaining("recordBytes must be at least 20");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mine, 16, true, true",
+    "brief, 16, , false",
+    "brief, 15, , true",
+    "mine, 15, , false"
+  })
+  void shouldHaltNodesIfThePlanSaysSoAndInOlderPlansOfBrief(
+      String name, int rules, @Nullable Boolean stored, boolean halts) {
+    Cell cell = new Cell("isr", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), true);
+    LoadScope load = new LoadScope(List.of(cell.name()), 1, true, null, stored);
+
+    Plan.Trials trials = new Plan.Trials(null, null, null, null, load);
+    Plan plan = Plan.ofAll(name, 1, 1, SHAPE, List.of(cell), trials).withRules(rules);
+
+    assertThat(Pairing.haltsNodes(plan)).isEqualTo(halts);
   }
 }

@@ -6,6 +6,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.internal.figures.PairedRatio.Series;
+import io.rvi.bench.internal.stored.legacy.LegacyPlans;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
@@ -47,8 +48,11 @@ public final class Pairing {
    * Disk-loss trials take over the crash clusters, and keep them on processes.
    */
   public static boolean haltsNodes(Plan plan) {
-    return Rules.of(plan).haltsNodesInBrief()
-        && plan.name().equals("brief")
+    boolean isAsked =
+        Rules.of(plan).storesHalting()
+            ? plan.load() != null && Objects.equals(plan.load().haltsNodes(), true)
+            : LegacyPlans.haltsNodes(plan);
+    return isAsked
         && isInOneJvm(plan)
         && Loads.lossRecords(plan.shape()) == 0
         && plan.cells().stream().anyMatch(Cell::crashes);

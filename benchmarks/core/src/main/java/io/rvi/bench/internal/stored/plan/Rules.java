@@ -151,6 +151,11 @@ public record Rules(int version) {
     return version >= 13;
   }
 
+  /** Whether a plan says itself that it halts nodes. */
+  public boolean storesHalting() {
+    return version >= 16;
+  }
+
   /** Whether a follower's power loss and the leader's crash have a fixed order, and do not race. */
   public boolean ordersFailures() {
     return version >= 14;

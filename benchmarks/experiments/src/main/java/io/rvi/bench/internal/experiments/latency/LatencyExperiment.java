@@ -3,6 +3,7 @@ package io.rvi.bench.internal.experiments.latency;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.Grid;
+import io.rvi.bench.config.Preset;
 import io.rvi.bench.config.RunConfig;
 import io.rvi.bench.config.internal.KeyChecks;
 import io.rvi.bench.config.internal.OneJvm;
@@ -282,11 +283,12 @@ public final class LatencyExperiment implements Experiment {
                   .filter(name -> chosen.isOfAll() || plain.contains(name))
                   .toList();
           Boolean oneJvm = config.value(OneJvm.KEY) ? true : null;
+          Boolean halts = oneJvm != null && config.preset() == Preset.BRIEF ? true : null;
           Integer highRate = hasHighRate(config) ? config.value(HIGH_RATE) : null;
           boolean isUsual = chosen.isOfAll() && names.size() == cells.size();
           return isUsual && oneJvm == null && highRate == null
               ? Optional.empty()
-              : Optional.of(new LoadScope(names, forks, oneJvm, highRate));
+              : Optional.of(new LoadScope(names, forks, oneJvm, highRate, halts));
         });
   }
 

@@ -1,0 +1,14 @@
+package io.rvi.bench.internal.stored.legacy;
+
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.stored.plan.Rules;
+
+/** Infers what older plans do not store. */
+public final class LegacyPlans {
+  private LegacyPlans() {}
+
+  /** Whether it asked for halted nodes, which only the preset brief did. */
+  public static boolean haltsNodes(Plan plan) {
+    return Rules.of(plan).haltsNodesInBrief() && plan.name().equals("brief");
+  }
+}
