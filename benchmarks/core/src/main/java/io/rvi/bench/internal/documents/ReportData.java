@@ -5,7 +5,6 @@ import io.rvi.bench.experiment.Claims;
 import io.rvi.bench.experiment.DecisionTable;
 import io.rvi.bench.experiment.DecisionTable.Row;
 import io.rvi.bench.experiment.Plan;
-import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.CellFilter;
@@ -150,13 +149,6 @@ public record ReportData(
         declarations,
         cells,
         lines);
-  }
-
-  /** The content of the experiments' sections with this title. */
-  public Stream<Block> blocks(String title) {
-    return tables.stream()
-        .filter(section -> section.title().equals(title))
-        .flatMap(section -> section.blocks().stream());
   }
 
   /** The marks of a row. */

@@ -85,7 +85,9 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
   }
 
   private Stream<Block> extras() {
-    return reports.stream().flatMap(one -> one.summary(data).stream());
+    return Stream.concat(
+        reports.stream().flatMap(one -> one.summary(data).stream()),
+        data.tables().stream().flatMap(section -> section.firstScreen().stream()));
   }
 
   /** A failed trial, an unread log or a fault schedule can hold a loss that no figure counts. */

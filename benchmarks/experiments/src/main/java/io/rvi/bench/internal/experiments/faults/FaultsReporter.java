@@ -3,8 +3,6 @@ package io.rvi.bench.internal.experiments.faults;
 import io.rvi.bench.campaign.FaultFinding;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.ExperimentReport;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RawCheck;
@@ -82,7 +80,10 @@ public final class FaultsReporter implements ExperimentReport {
     notes.add(LEGEND);
     long safe = findings.stream().filter(one -> one.conclusive() && !one.violated()).count();
     String finding = "All guarantees held in " + safe + " of " + findings.size() + " trials";
-    return findings.isEmpty() ? List.of() : List.of(columns().section(TITLE, finding, rows, notes));
+    // It has no figures, so its table takes their place on the first screen.
+    return findings.isEmpty()
+        ? List.of()
+        : List.of(columns().section(TITLE, finding, rows, notes).onFirstScreen());
   }
 
   @Override
@@ -98,12 +99,6 @@ public final class FaultsReporter implements ExperimentReport {
   public List<Section> tables(RunData run) {
     return sections(
         run.read(FaultFiles.JSON_PATH, Judged.class).map(Judged::trials).orElse(List.of()));
-  }
-
-  /** It has no figures, so its table takes their place. */
-  @Override
-  public List<Block> summary(ReportData data) {
-    return data.blocks(TITLE).toList();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.jmh;
 
 import io.rvi.bench.internal.documents.ExperimentReport;
-import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.RunData;
@@ -90,11 +89,8 @@ final class JmhReporter implements ExperimentReport {
     if (!asked.conditions().isEmpty()) {
       notes.add(new Block.Paragraph("JMH ran with " + String.join(", ", asked.conditions()) + "."));
     }
-    return notes.isEmpty() ? List.of() : List.of(new Section(Score.JMH, TITLE, notes));
-  }
-
-  @Override
-  public List<Block> summary(ReportData data) {
-    return data.blocks(TITLE).toList();
+    return notes.isEmpty()
+        ? List.of()
+        : List.of(new Section(Score.JMH, TITLE, notes).onFirstScreen());
   }
 }

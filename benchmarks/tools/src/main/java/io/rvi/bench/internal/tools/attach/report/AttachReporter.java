@@ -5,12 +5,8 @@ import io.rvi.bench.experiment.LoadFinding;
 import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.internal.documents.Columns;
 import io.rvi.bench.internal.documents.ExperimentReport;
-import io.rvi.bench.internal.documents.ReportData;
-import io.rvi.bench.internal.documents.render.Block;
-import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.documents.render.Sentence;
-import io.rvi.bench.internal.documents.render.Table;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.judgements.RawCheck;
@@ -30,8 +26,6 @@ final class AttachReporter implements ExperimentReport {
   static final String LOST = "records.lost";
   static final String UNREAD = "records.unread";
   static final String INTACT = "records.intact";
-
-  private static final int FIRST_SCREEN_EVENTS_MAX = 20;
 
   private static final String SOURCES =
       "Reported: the cluster said so. Declared: your files say so, or leave the client's default.";
@@ -111,18 +105,6 @@ final class AttachReporter implements ExperimentReport {
   private static String words(Fact fact) {
     String source = fact.source().name().toLowerCase(Locale.ROOT);
     return fact.value().isEmpty() ? source : fact.value() + " (" + source + ")";
-  }
-
-  @Override
-  public List<Block> summary(ReportData data) {
-    return data.blocks(StallTables.TIMELINE)
-        .map(
-            block ->
-                block instanceof Table table && table.rows().size() > FIRST_SCREEN_EVENTS_MAX
-                    ? new Paragraph("The report's timeline has " + table.rows().size() + " events.")
-                    : block)
-        .flatMap(block -> Stream.of(new Paragraph(""), block))
-        .toList();
   }
 
   @Override

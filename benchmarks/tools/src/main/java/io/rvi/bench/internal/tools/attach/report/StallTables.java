@@ -2,6 +2,8 @@ package io.rvi.bench.internal.tools.attach.report;
 
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.render.Block;
+import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.Section;
 import io.rvi.bench.internal.figures.LoadFigures;
 import io.rvi.bench.internal.figures.description.DescribedFigure;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 
 /** What a fault or a watched maintenance cost each existing cluster. */
 record StallTables(List<Measured> targets) {
-  static final String TIMELINE = "Timeline";
+  private static final int FIRST_SCREEN_EVENTS_MAX = 20;
 
   private static final double NS_PER_MS = 1e6;
 
@@ -275,6 +277,11 @@ record StallTables(List<Measured> targets) {
     c.show("time", EntryRow::time);
     c.show("cluster", row -> row.trial().of().name());
     c.show("event", row -> row.entry().text());
-    return Section.of(TIMELINE, c.table("", rows));
+    Block table = c.table("", rows);
+    Block brief =
+        rows.size() > FIRST_SCREEN_EVENTS_MAX
+            ? new Paragraph("The report's timeline has " + rows.size() + " events.")
+            : table;
+    return new Section("timeline", "Timeline", List.of(table), List.of(new Paragraph(""), brief));
   }
 }
