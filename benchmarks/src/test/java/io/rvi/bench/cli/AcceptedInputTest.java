@@ -197,7 +197,11 @@ final class AcceptedInputTest {
       assertThat(bundle.read("config/input.yaml")).isEqualTo(Files.readString(Path.of(source)));
       assertThat(bundle.read("config/resolved.json")).contains("file piped.yaml");
       for (String file :
-          List.of("config/resolved.json", "report/report.md", "report/report.html")) {
+          List.of(
+              "config/resolved.json",
+              "report/report.md",
+              "report/reference.md",
+              "report/report.html")) {
         assertThat(bundle.read(file)).doesNotContain(temp.getFileName().toString());
       }
     }

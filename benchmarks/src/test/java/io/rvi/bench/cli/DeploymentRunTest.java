@@ -7,6 +7,7 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.ResultId;
+import io.rvi.bench.testing.Reports;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -125,7 +126,7 @@ final class DeploymentRunTest {
 
     assertThat(value(bundle, cell, "records.at-risk")).isPositive();
     assertThat(value(bundle, cell, "records.lost")).isZero();
-    assertThat(bundle.read("report/report.md"))
+    assertThat(Reports.markdown(bundle))
         .contains("fsynced on a majority of 2", "| Median latency across zones")
         .contains("lose their leader in a node crash")
         .contains("Failures hit clusters of their own.")
@@ -170,7 +171,7 @@ final class DeploymentRunTest {
     assertThat(value(bundle, cell, "records.lost")).isZero();
     assertThat(found.path("trials")).hasSize(2 * trials);
     assertThat(found.path("pauseAudits")).hasSize(3);
-    assertThat(bundle.read("report/report.md"))
+    assertThat(Reports.markdown(bundle))
         .contains(
             "in a zone loss", "No acknowledged record was found missing", "nodes ran without C2");
   }

@@ -19,6 +19,7 @@ import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Json;
 import io.rvi.bench.result.Section;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.testing.Reports;
 import io.rvi.spi.LogBackend;
 import io.rvi.spi.StartException;
 import java.io.ByteArrayOutputStream;
@@ -59,7 +60,7 @@ final class FaultsRunTest {
     assertThat(bundle.read(FaultFiles.PLAN_PATH)).contains("400ms 300ms kill aim=leader");
     assertThat(bundle.read(RAW + "faults.json"))
         .contains("down, and their processes gone: [n1]", "\"healthAfter\" : \"whole after");
-    assertThat(bundle.read("report/report.md")).contains("## Faults under load", "kill \\[n1\\]");
+    assertThat(Reports.markdown(bundle)).contains("## Faults under load", "kill \\[n1\\]");
     assertThat(bundle.read("report/report.html"))
         .contains("<h3 id=\"faults-under-load\">", "All guarantees held in");
     assertThat(bundle.read(FaultFiles.CSV_PATH)).contains("memory-n1-none-1024,0,kill [n1],");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.rvi.bench.cli.internal.ExitCode;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ final class JmhBundleTest {
         .contains(id, "1 trial on 1 cluster", "ONE JVM", "relative to isr (averaged over forks)")
         .doesNotContain("Seconds=");
     assertThat(succeed("show", bundle.id(), "--all")).contains("Median latency (150 appends/s)");
-    assertThat(bundle.read("report/report.md"))
+    assertThat(Reports.markdown(bundle))
         .contains(
             "Median latency relative to isr", "./rvi jmh LatencyByReplicas -p backend=isr,memory")
         .contains("Median latency (150 appends/s) |")
@@ -137,7 +138,7 @@ final class JmhBundleTest {
   void shouldSuggestCitingAFigureThatWasMeasured() throws IOException {
     Bundle bundle = bundle(jmh(APPENDS + " -p backend=memory"));
 
-    assertThat(bundle.read("report/report.md"))
+    assertThat(Reports.markdown(bundle))
         .contains(
             "./rvi cite '" + BundleText.key(bundle) + "#jmh/memory-n1-none-1024/AppendLatency.");
   }

@@ -18,6 +18,7 @@ import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.Sha256;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -101,9 +102,7 @@ final class ResumeTest {
         .isSorted()
         .allMatch(kept -> kept > 0);
     assertThat(Bundle.open(bundle).conditions()).contains("3 interruptions");
-    assertThat(bundle.resolve(Rederivation.MARKDOWN_PATH))
-        .content(UTF_8)
-        .contains("resumed after 3 interruptions");
+    assertThat(Reports.markdown(Bundle.open(bundle))).contains("resumed after 3 interruptions");
     shell.run(ExitCode.USAGE, resume(bundle));
     assertThat(shell.errors()).contains("its run has ended");
 

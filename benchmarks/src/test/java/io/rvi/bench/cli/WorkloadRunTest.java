@@ -19,6 +19,7 @@ import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleShelf;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Json;
+import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,7 +72,7 @@ final class WorkloadRunTest {
             "rate/" + CELL + "/4500.end-to-end.p99");
     assertThat(summary).containsIgnoringWhitespaces("p50 time to a consumer", WORKLOAD);
     assertThat(bundle.read("report/report.html")).contains("End-to-end latency by rate");
-    assertThat(bundle.read("report/report.md"))
+    assertThat(Reports.markdown(bundle))
         .contains("(3000 appends/s", WORKLOAD, "3072 appends in flight");
     // A caption may wrap between any two words.
     assertThat(bundle.read("report/figures/throughput-by-replicas.svg").replaceAll("<[^>]*>", ""))

@@ -8,6 +8,7 @@ import io.rvi.bench.report.Rederivation;
 import io.rvi.bench.report.RunJson;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Validity;
+import io.rvi.bench.testing.Reports;
 import io.rvi.spi.LogBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,7 +115,7 @@ final class CrashEvidenceTest {
         .containsExactly(150.0, 20.0);
     assertThat(run.bundle().validity()).isEqualTo(Validity.DEGRADED);
     assertThat(run.bundle().read("derived/claims.json")).doesNotContain("REFUTED");
-    assertThat(run.bundle().read("report/report.md")).contains("undecided");
+    assertThat(Reports.markdown(run.bundle())).contains("undecided");
     assertThat(run.bundle().reasons())
         .anyMatch(reason -> reason.matches(".*lagging-n2.*undecided.*"));
     assertThat(run.output()).doesNotContainPattern("Crashes survived +\\d");

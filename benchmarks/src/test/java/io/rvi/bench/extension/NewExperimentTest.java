@@ -6,6 +6,7 @@ import io.rvi.bench.extension.firstappend.FirstAppendExperiment;
 import io.rvi.bench.internal.analysis.Registration;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.ResultId;
+import io.rvi.bench.testing.Reports;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -43,7 +44,7 @@ final class NewExperimentTest {
 
     Bundle bundle = rvi.bundle();
     assertThat(bundle.read("report/report.html")).contains("First appends", FIGURE);
-    assertThat(bundle.read("report/report.md")).contains("First appends");
+    assertThat(Reports.markdown(bundle)).contains("First appends");
     String id = "rvi:" + bundle.digest().orElseThrow().substring(0, ResultId.HEX_DIGITS);
     assertThat(rvi.run(0, "cite " + id + "#" + FIGURE))
         .contains("7 records", "1 trial on 1 cluster", "3 replicas", "one append at a time");

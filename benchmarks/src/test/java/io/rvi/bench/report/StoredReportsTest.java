@@ -7,13 +7,16 @@ import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.HtmlRenderer;
 import io.rvi.bench.internal.documents.render.TextRenderer;
 import io.rvi.bench.internal.documents.report.FirstScreen;
+import io.rvi.bench.internal.documents.report.ReportDocument;
 import io.rvi.bench.internal.documents.report.Summary;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.testing.Checkout;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
@@ -36,28 +39,40 @@ final class StoredReportsTest {
     }
     assertThat(page.select("details:not([open]) > summary > h3").eachAttr("id"))
         .contains("limits", "parity", "claims", "ids");
-    assertThat(
-            SharedRuns.rendered(id, ReportFiles.DECISION_RECORD)
-                .lines()
-                .filter(line -> line.startsWith("|"))
-                .skip(2))
-        .isNotEmpty()
-        .allMatch(SharedRuns.rendered(id, ReportFiles.MARKDOWN)::contains);
+    List<String> summary = firstTable(SharedRuns.rendered(id, ReportFiles.MARKDOWN));
+    List<String> decision = firstTable(SharedRuns.rendered(id, ReportFiles.DECISION_RECORD));
+    assertThat(decision).hasSizeGreaterThan(2).startsWith(summary.get(0));
+    assertThat(summary).containsSubsequence(decision);
+    assertThat(decision)
+        .as("the counts by which a size is chosen")
+        .containsAll(
+            summary.stream().filter(rows -> rows.startsWith("| Crashes survived")).toList());
+  }
+
+  /** Its heading, its rule, and then each metric with the rows of all its replica counts. */
+  private static List<String> firstTable(String markdown) {
+    String table =
+        markdown
+            .lines()
+            .dropWhile(line -> !line.startsWith("|"))
+            .takeWhile(line -> line.startsWith("|"))
+            .collect(Collectors.joining("\n"));
+    return Arrays.asList(table.split("\n(?!\\|  \\|)", -1));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {SharedRuns.STANDARD, SharedRuns.DEFAULT})
-  void shouldLeaveOnlyTheListOfFiguresOutOfTheMarkdown(String id) throws IOException {
+  void shouldKeepTheMarkdownShortAndLinkToTheRest(String id) throws IOException {
     String markdown = SharedRuns.rendered(id, ReportFiles.MARKDOWN);
+    String reference = SharedRuns.rendered(id, ReportDocument.REFERENCE);
 
+    assertThat(markdown.split("\\s+", -1).length).isLessThan(3_100);
+    assertThat(markdown)
+        .contains("(reference.md)", "(../derived/figures.csv)", "(figures/tolerance.csv)");
     assertThat(page(id).select("details h3:not(#ids)").eachText())
         .isNotEmpty()
-        .allMatch(title -> markdown.contains("### " + title));
-    assertThat(markdown.substring(0, markdown.indexOf("\n## Reference")).split("\\s+", -1))
-        .as("words before the reference sections")
-        .hasSizeLessThan(3_100);
-    assertThat(markdown).doesNotContain("### All figures");
-    assertThat(markdown).contains("(../derived/figures.csv)", "(figures/tolerance.csv)");
+        .allMatch(title -> reference.contains("### " + title));
+    assertThat(reference).doesNotContain("### All figures");
   }
 
   @Test

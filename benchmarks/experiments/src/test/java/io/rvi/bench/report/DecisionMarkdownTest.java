@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.experiment.DecisionTable;
+import io.rvi.bench.internal.documents.report.ReportDocument;
 import io.rvi.bench.report.Conditions.Standing;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.Validity;
@@ -81,7 +82,7 @@ final class DecisionMarkdownTest {
   }
 
   private static String text() {
-    return file(ReportFiles.MARKDOWN);
+    return file(ReportFiles.MARKDOWN) + file(ReportDocument.REFERENCE);
   }
 
   private static String file(String name) {

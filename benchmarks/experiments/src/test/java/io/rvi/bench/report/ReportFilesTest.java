@@ -16,6 +16,7 @@ import io.rvi.bench.result.BundleWriter;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import io.rvi.bench.result.Section;
+import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -314,7 +315,7 @@ final class ReportFilesTest {
           .doesNotContain("<script>alert");
     }
     assertThat(evil.read("report/report.html")).contains("&lt;script&gt;alert(1)&lt;/script&gt;");
-    assertThat(evil.read("report/report.md")).contains("&lt;script&gt;alert(1)&lt;/script&gt;");
+    assertThat(Reports.markdown(evil)).contains("&lt;script&gt;alert(1)&lt;/script&gt;");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.rvi.bench.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.analysis.StoredReport;
+import io.rvi.bench.internal.documents.report.ReportDocument;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.Citation;
@@ -70,7 +71,9 @@ final class SampleLimitsTest {
 
   @Test
   void shouldStateTheLimitsInTheReport() throws IOException {
-    assertThat(SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.MARKDOWN))
+    assertThat(
+            SharedRuns.rendered(SharedRuns.HEADLINE, ReportFiles.MARKDOWN)
+                + SharedRuns.rendered(SharedRuns.HEADLINE, ReportDocument.REFERENCE))
         .contains("| none (16.9 ms)")
         .contains("| 21.6 ms (range 20.7 to 67.0) |")
         .contains("covers only the clusters measured", "SHORT STEPS means that");

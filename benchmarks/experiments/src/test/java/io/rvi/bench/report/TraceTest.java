@@ -6,6 +6,7 @@ import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.result.Bundle;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
+import io.rvi.bench.testing.Reports;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,7 @@ final class TraceTest {
 
   @Test
   void shouldTraceTheMarkdownSummary() throws IOException {
-    String markdown = bundle.read("report/report.md");
+    String markdown = Reports.markdown(bundle);
     List<Element> rows =
         Jsoup.parse(bundle.read("report/report.html")).expectFirst(".summary").select("tbody tr");
 

@@ -15,7 +15,8 @@ final class BundleReadme {
         "\n",
         "# Result bundle " + id,
         "",
-        "- `report/report.md`: the decision table, its conditions and its limits",
+        "- `report/report.md`: the decision table, its conditions and its charts",
+        "- `report/reference.md`: the method, the limits, and all tables and settings",
         "- `derived/`: every figure as JSON and CSV, computed from `plan.json` and `raw/`",
         "- `raw/`: histogram logs (`.hlog`, HdrHistogram log format 1.3, nanoseconds),"
             + " append and read histories (`.history`), and one line per operation"

@@ -53,22 +53,28 @@ record Appendix(ReportData data, Summary summary) {
   }
 
   /**
-   * The same for Markdown, which links to the figures instead of listing them.
+   * What the Markdown report has in its place.
    *
    * @param bundle the address of the bundle's directory, from that of the report
    */
-  Section withLinks(String bundle) {
+  Section links(String bundle) {
     Sentence links =
-        Sentence.of("The main figures are in the bundle's ")
+        Sentence.of(
+                "The method, the meaning of each mark, all tables and settings, and the command that repeats the run are in ")
+            .file(ReportDocument.REFERENCE, ReportDocument.REFERENCE)
+            .say(". The main figures are in the bundle's ")
             .file("figures.csv", bundle + "/" + FigureFiles.CSV_PATH)
             .say(", and the rest in the other CSV files of ")
             .file("derived", bundle + "/derived")
             .say(". Prefix ids with ")
             .code(data.conditions().standing().citation() + "#")
             .say(".");
-    List<Block> blocks = new ArrayList<>(List.of(new Paragraph(Style.PLAIN, links)));
-    sections().forEach(section -> blocks.add(new Details(section)));
-    return new Section("reference", "Reference", blocks);
+    return new Section("reference", "Reference", new Paragraph(Style.PLAIN, links));
+  }
+
+  /** The same as {@link #section} for Markdown, which links to the figures instead. */
+  Section withoutFigures() {
+    return new Section("reference", "Reference", List.<Block>copyOf(sections()));
   }
 
   private List<Section> sections() {

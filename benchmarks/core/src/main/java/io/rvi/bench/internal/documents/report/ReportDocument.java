@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 public final class ReportDocument {
   public static final String HTML = "report.html";
   public static final String MARKDOWN = "report.md";
+  public static final String REFERENCE = "reference.md";
   public static final String DECISION_RECORD = "decision-record.md";
 
   private final ReportData data;
@@ -52,7 +53,7 @@ public final class ReportDocument {
 
     Map<String, String> files = new LinkedHashMap<>();
     files.put(HTML, HtmlRenderer.render(document(head, page)));
-    files.put(MARKDOWN, text(".."));
+    files.putAll(texts(".."));
     files.put(
         DECISION_RECORD,
         DecisionRecord.markdown(
@@ -67,15 +68,22 @@ public final class ReportDocument {
    * @param bundle the address of the bundle's directory, from that directory
    */
   public Map<String, String> markdown(String bundle) {
-    Map<String, String> files = new LinkedHashMap<>(Map.of(MARKDOWN, text(bundle)));
+    Map<String, String> files = texts(bundle);
     files.putAll(chartFiles());
     return files;
   }
 
-  private String text(String bundle) {
+  /** Markdown is read and pasted whole, so the reference sections have a file of their own. */
+  private Map<String, String> texts(String bundle) {
+    Appendix appendix = new Appendix(data, first.summary());
     List<Block> text = new ArrayList<>(answers());
-    text.add(new Appendix(data, first.summary()).withLinks(bundle));
-    return MarkdownRenderer.render(document(firstScreen(), text));
+    text.add(appendix.links(bundle));
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put(MARKDOWN, MarkdownRenderer.render(document(firstScreen(), text)));
+    files.put(
+        REFERENCE,
+        MarkdownRenderer.render(document(List.of(), List.of(appendix.withoutFigures()))));
+    return files;
   }
 
   private Map<String, String> chartFiles() {

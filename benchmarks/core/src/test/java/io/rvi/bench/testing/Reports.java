@@ -1,0 +1,16 @@
+package io.rvi.bench.testing;
+
+import io.rvi.bench.internal.documents.report.ReportDocument;
+import io.rvi.bench.result.Bundle;
+import io.rvi.bench.result.BundleException;
+
+/** Reads the reports that a run stored. */
+public final class Reports {
+  private Reports() {}
+
+  /** The Markdown report, followed by its reference sections. */
+  public static String markdown(Bundle bundle) throws BundleException {
+    return bundle.read("report/" + ReportDocument.MARKDOWN)
+        + bundle.read("report/" + ReportDocument.REFERENCE);
+  }
+}
