@@ -47,9 +47,9 @@ public interface LogBackend {
   }
 
   /**
-   * The maximum heap that a replica retains per log entry (one client batch) if the backend never
-   * truncates its log, and otherwise 0. Run plans use it to warn of loads that would exhaust the
-   * heap or the disk.
+   * The maximum heap that a replica retains per log entry (one client batch) if the backend indexes
+   * its whole retained log in the heap, and otherwise 0. Run plans use it to warn of loads that
+   * would exhaust the heap or the disk.
    */
   default int heapBytesPerEntry() {
     return 0;
