@@ -96,7 +96,7 @@ public record Caveats(ReportData data) {
     Basis basis = data.meanings().basis(figure);
     boolean isOfGrid =
         basis.has(Basis.Trait.UNDER_LOAD)
-            && Set.of("latency", "tolerance").contains(basis.subject().experiment());
+            && SettingPhrases.BOOK.inOneJvm().contains(basis.subject().experiment());
     return (isOfGrid && !new ConditionsText(data).oneJvm().isEmpty())
         || data.rows(List.of(figure)).stream()
             .anyMatch(row -> data.marks(row).contains(Mark.ONE_JVM));

@@ -1,12 +1,11 @@
 package io.rvi.bench.internal.documents;
 
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.Phrasebook.Phrase;
 import io.rvi.bench.report.Conditions;
 import io.rvi.bench.report.Conditions.Fact;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -82,66 +81,7 @@ public final class SettingPhrases {
 
   private static final String EXPERIMENT = "experiment";
 
-  private static final String[] LOADS = {"latency", "deployment", "distance", "rate", "slow"};
-
-  private static final Map<String, Phrase> PHRASES = new LinkedHashMap<>();
-
-  /** When a setting is stated. */
-  private enum When {
-    /** A figure of its experiment has no meaning without it. */
-    ALWAYS,
-    /** A preset or the user set it. */
-    SET,
-    /** The user set it. It is part of the method, for which every preset has a value. */
-    SET_BY_USER
-  }
-
-  /**
-   * The words for a setting.
-   *
-   * @param words with {@code #} for the value
-   * @param neutral a value that changes nothing, and is therefore not stated; may be empty
-   * @param experiments those whose figures it can affect; empty for all
-   */
-  private record Phrase(When when, String words, String neutral, List<String> experiments) {}
-
-  static {
-    String delay = "links delayed by # each way (only in the latency and deployment experiments)";
-    add("linkDelay", When.SET, delay, "0ms", "latency", "deployment");
-    add("arrivals", When.SET, "# arrivals", "constant", "latency");
-    add("duration", When.ALWAYS, "loads measured for #", "", "latency", "deployment", "distance");
-    add("warmup", When.SET_BY_USER, "# of unmeasured load", "", LOADS);
-    add("warmupMax", When.SET_BY_USER, "a warm-up of at most #", "0ms", LOADS);
-    add("latencyRounds", When.SET_BY_USER, "# turns per load", "", LOADS);
-    add("saturation", When.SET_BY_USER, "bursts of #", "0ms", "latency");
-    add("compileThresholdPercent", When.SET, "JIT thresholds at #%", "100");
-    add("optimizingCompiler", When.SET, "no optimizing compiler", "true");
-    add("nodeHeap", When.SET, "a heap of # per node", "");
-    add("zookeeper", When.SET, "an external ZooKeeper", "own");
-    add("seed", When.SET, "seed #", "1");
-    add("resumeMax", When.SET_BY_USER, "at least # for writes to resume", "");
-    add("lossRecords", When.SET_BY_USER, "# records per disk-loss trial", "0", "tolerance");
-    add("writeBack", When.SET, "simulated write-back every #", "kernel", "durability");
-    add("detectionPause", When.ALWAYS, "pauses of #", "", "detection");
-    add("deploymentPause", When.ALWAYS, "pauses of #", "0ms", "deployment");
-    add("slowFollowers", When.SET, "# slow followers", "1", "slow");
-    add("slowTime", When.ALWAYS, "slowdowns of #", "", "slow");
-    add("linkCut", When.SET, "a link cut for #", "0ms", "slow");
-    add("rates", When.SET_BY_USER, "a sweep of # appends/s", "", "rate");
-    add("rateSteps", When.SET_BY_USER, "# bisections of the sweep", "", "rate");
-    add("rateTime", When.ALWAYS, "# at each rate", "", "rate");
-    add("rateLatencyMax", When.ALWAYS, "a rate sustained up to a p99 of #", "", "rate");
-    add("faults", When.SET, "faults #", "[]");
-    add("linger", When.SET, "linger #", "");
-    add("inFlight", When.SET, "requests in flight limited to #", "");
-    add("batchBytes", When.SET, "batches of up to #", "");
-    add("pendingBytes", When.SET, "up to # of unfinished appends", "");
-    add("record.bytes.max", When.SET, "records limited to #", "");
-    add("replicationWindow", When.SET, "a replication window of #", "0");
-    add("request.deadline", When.SET, "a request deadline of #", "");
-    add("storage.stall.max", When.SET, "disk stalls tolerated for #", "");
-    add("leader.imbalance.check.interval", When.SET, "leader balancing interval #", "");
-  }
+  static final Phrasebook BOOK = Phrasebook.registered();
 
   private final Conditions conditions;
   private final List<String> backends;
@@ -152,22 +92,19 @@ public final class SettingPhrases {
     this.backends = List.copyOf(backends);
   }
 
-  private static void add(String key, When when, String words, String neutral, String... in) {
-    PHRASES.put(key, new Phrase(when, words, neutral, List.of(in)));
-  }
-
   /** The settings that apply to all backends. */
   public List<String> shared() {
     List<String> phrases = new ArrayList<>();
     if (conditions.value("warmupMax").filter(SettingPhrases::isZero).isPresent()
-        && ran(List.of(LOADS))) {
+        && ran(BOOK.withLoads())) {
       phrases.add("a fixed warm-up");
     }
-    PHRASES.forEach(
-        (key, phrase) ->
-            conditions.facts().stream()
-                .filter(fact -> fact.name().equals(key) && isStated(fact, phrase))
-                .forEach(fact -> phrases.add(phrase.words().replace("#", fact.value()))));
+    BOOK.phrases()
+        .forEach(
+            (key, phrase) ->
+                conditions.facts().stream()
+                    .filter(fact -> fact.name().equals(key) && isStated(fact, phrase))
+                    .forEach(fact -> phrases.add(phrase.words().replace("#", fact.value()))));
     set()
         .filter(fact -> !isListed(fact.name()))
         .filter(fact -> backends.stream().noneMatch(name -> fact.name().startsWith(name + ".")))
@@ -192,7 +129,7 @@ public final class SettingPhrases {
   private static boolean isListed(String key) {
     return key.startsWith(JMH_PREFIX)
         || key.equals(Cell.MIN_IN_SYNC)
-        || Stream.of(PHRASES.keySet(), IN_TABLE, AS_IN_EFFECT, WITHOUT_EFFECT)
+        || Stream.of(BOOK.phrases().keySet(), IN_TABLE, AS_IN_EFFECT, WITHOUT_EFFECT)
             .anyMatch(keys -> keys.contains(key));
   }
 

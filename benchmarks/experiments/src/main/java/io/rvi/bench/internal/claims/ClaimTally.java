@@ -31,7 +31,7 @@ final class ClaimTally {
    *
    * @param about the protocols that the claim is about, one or both
    */
-  public ClaimTally(Replication... about) {
+  ClaimTally(Replication... about) {
     for (Replication protocol : about) {
       trials.put(protocol, 0);
     }

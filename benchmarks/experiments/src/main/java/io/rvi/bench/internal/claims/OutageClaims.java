@@ -53,6 +53,7 @@ public final class OutageClaims {
   private final OutageTable table;
   private final boolean detectsUnequally;
 
+  /** Reads the outage trials of a run. */
   public OutageClaims(RunData run) {
     this.plan = run.plan();
     this.findings = run.findings();
@@ -61,6 +62,7 @@ public final class OutageClaims {
     this.table = run.derived(OutageTable.class, OutageTables::of);
   }
 
+  /** The verdicts on its claims. */
   public List<Claim> judge() {
     return List.of(
         ofDetection(failover()),

@@ -1,0 +1,48 @@
+package io.rvi.bench.internal.documents;
+
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+
+/**
+ * The words for settings, and the experiments that each affects. The module of the experiments
+ * provides it. A key without a phrase is stated as {@code key=value}.
+ */
+public interface Phrasebook {
+  /** When a setting is stated. */
+  enum When {
+    /** A figure of its experiment has no meaning without it. */
+    ALWAYS,
+    /** A preset or the user set it. */
+    SET,
+    /** The user set it. It is part of the method, for which every preset has a value. */
+    SET_BY_USER
+  }
+
+  /**
+   * The words for a setting.
+   *
+   * @param words with {@code #} for the value
+   * @param neutral a value that changes nothing, and is therefore not stated; may be empty
+   * @param experiments those whose figures it can affect; empty for all
+   */
+  record Phrase(When when, String words, String neutral, List<String> experiments) {}
+
+  /** The phrases by key, in the order in which they are stated. */
+  Map<String, Phrase> phrases();
+
+  /** The experiments that warm up and measure a steady load. */
+  List<String> withLoads();
+
+  /** The experiments whose loads follow {@code latencyInOneJvm}. */
+  List<String> inOneJvm();
+
+  /** The one that is listed in {@code META-INF/services}. */
+  static Phrasebook registered() {
+    return ServiceLoader.load(Phrasebook.class, Phrasebook.class.getClassLoader())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException("reports need benchmarks-experiments on the class path"));
+  }
+}

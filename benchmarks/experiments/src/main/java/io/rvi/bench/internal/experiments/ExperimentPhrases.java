@@ -1,0 +1,71 @@
+package io.rvi.bench.internal.experiments;
+
+import io.rvi.bench.internal.documents.Phrasebook;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** How a table's conditions state each setting. */
+public final class ExperimentPhrases implements Phrasebook {
+  private static final String[] LOADS = {"latency", "deployment", "distance", "rate", "slow"};
+
+  private static final Map<String, Phrase> PHRASES = new LinkedHashMap<>();
+
+  static {
+    String delay = "links delayed by # each way (only in the latency and deployment experiments)";
+    add("linkDelay", When.SET, delay, "0ms", "latency", "deployment");
+    add("arrivals", When.SET, "# arrivals", "constant", "latency");
+    add("duration", When.ALWAYS, "loads measured for #", "", "latency", "deployment", "distance");
+    add("warmup", When.SET_BY_USER, "# of unmeasured load", "", LOADS);
+    add("warmupMax", When.SET_BY_USER, "a warm-up of at most #", "0ms", LOADS);
+    add("latencyRounds", When.SET_BY_USER, "# turns per load", "", LOADS);
+    add("saturation", When.SET_BY_USER, "bursts of #", "0ms", "latency");
+    add("compileThresholdPercent", When.SET, "JIT thresholds at #%", "100");
+    add("optimizingCompiler", When.SET, "no optimizing compiler", "true");
+    add("nodeHeap", When.SET, "a heap of # per node", "");
+    add("zookeeper", When.SET, "an external ZooKeeper", "own");
+    add("seed", When.SET, "seed #", "1");
+    add("resumeMax", When.SET_BY_USER, "at least # for writes to resume", "");
+    add("lossRecords", When.SET_BY_USER, "# records per disk-loss trial", "0", "tolerance");
+    add("writeBack", When.SET, "simulated write-back every #", "kernel", "durability");
+    add("detectionPause", When.ALWAYS, "pauses of #", "", "detection");
+    add("deploymentPause", When.ALWAYS, "pauses of #", "0ms", "deployment");
+    add("slowFollowers", When.SET, "# slow followers", "1", "slow");
+    add("slowTime", When.ALWAYS, "slowdowns of #", "", "slow");
+    add("linkCut", When.SET, "a link cut for #", "0ms", "slow");
+    add("rates", When.SET_BY_USER, "a sweep of # appends/s", "", "rate");
+    add("rateSteps", When.SET_BY_USER, "# bisections of the sweep", "", "rate");
+    add("rateTime", When.ALWAYS, "# at each rate", "", "rate");
+    add("rateLatencyMax", When.ALWAYS, "a rate sustained up to a p99 of #", "", "rate");
+    add("faults", When.SET, "faults #", "[]");
+    add("linger", When.SET, "linger #", "");
+    add("inFlight", When.SET, "requests in flight limited to #", "");
+    add("batchBytes", When.SET, "batches of up to #", "");
+    add("pendingBytes", When.SET, "up to # of unfinished appends", "");
+    add("record.bytes.max", When.SET, "records limited to #", "");
+    add("replicationWindow", When.SET, "a replication window of #", "0");
+    add("request.deadline", When.SET, "a request deadline of #", "");
+    add("storage.stall.max", When.SET, "disk stalls tolerated for #", "");
+    add("leader.imbalance.check.interval", When.SET, "leader balancing interval #", "");
+  }
+
+  private static void add(String key, When when, String words, String neutral, String... in) {
+    PHRASES.put(key, new Phrase(when, words, neutral, List.of(in)));
+  }
+
+  @Override
+  public Map<String, Phrase> phrases() {
+    return Collections.unmodifiableMap(PHRASES);
+  }
+
+  @Override
+  public List<String> withLoads() {
+    return List.of(LOADS);
+  }
+
+  @Override
+  public List<String> inOneJvm() {
+    return List.of("latency", "tolerance");
+  }
+}
