@@ -14,6 +14,7 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <dependency><groupId>io.rvi</groupId><artifactId>common-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-lab</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.rvi</groupId><artifactId>benchmarks-experiments</artifactId><type>test-jar</type><scope>test</scope></dependency>

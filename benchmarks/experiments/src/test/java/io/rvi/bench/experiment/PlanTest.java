@@ -132,7 +132,9 @@ class PlanTest {
     LoadScope load = new LoadScope(List.of(cell.name()), 1, true, null, stored);
 
     Plan.Trials trials = new Plan.Trials(null, null, null, null, load);
-    Plan plan = Plan.ofAll(name, 1, 1, SHAPE, List.of(cell), trials).withRules(rules);
+    Duration second = Duration.ofSeconds(1);
+    Shape withoutLosses = new Shape(500, second, second, second, second, 0);
+    Plan plan = Plan.ofAll(name, 1, 1, withoutLosses, List.of(cell), trials).withRules(rules);
 
     assertThat(Pairing.haltsNodes(plan)).isEqualTo(halts);
   }

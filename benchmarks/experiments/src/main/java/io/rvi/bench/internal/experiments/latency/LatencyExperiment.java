@@ -283,7 +283,7 @@ public final class LatencyExperiment implements Experiment {
                   .filter(name -> chosen.isOfAll() || plain.contains(name))
                   .toList();
           Boolean oneJvm = config.value(OneJvm.KEY) ? true : null;
-          Boolean halts = oneJvm != null && config.preset() == Preset.BRIEF ? true : null;
+          Boolean halts = (oneJvm != null && config.preset() == Preset.BRIEF) ? true : null;
           Integer highRate = hasHighRate(config) ? config.value(HIGH_RATE) : null;
           boolean isUsual = chosen.isOfAll() && names.size() == cells.size();
           return isUsual && oneJvm == null && highRate == null
