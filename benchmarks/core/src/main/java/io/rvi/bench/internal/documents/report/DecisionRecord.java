@@ -2,7 +2,6 @@ package io.rvi.bench.internal.documents.report;
 
 import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.documents.render.Block;
-import io.rvi.bench.internal.documents.render.Block.Items;
 import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import io.rvi.bench.internal.documents.render.Block.Style;
 import io.rvi.bench.internal.documents.render.Document;
@@ -20,11 +19,8 @@ final class DecisionRecord {
       "---\nstatus: proposed\ndate:\ndecision-makers:\n---\n\n";
   private static final String PROBLEM =
       "Which replication protocol, replica count and flush class should the log use?";
-  private static final List<String> DRIVERS =
-      List.of(
-          "Crashes and disk losses to survive:",
-          "p99 latency budget and longest acceptable outage:",
-          "Machines available:");
+  private static final String DRIVERS =
+      "Failures to survive: ... Limits on p99 latency and stalls: ... Machines available: ...";
 
   private DecisionRecord() {}
 
@@ -32,7 +28,7 @@ final class DecisionRecord {
     Conditions.Standing standing = data.conditions().standing();
     Sentence source =
         Sentence.of(
-                "Times and ratios apply to this setup only. The report has every figure and its id. Prefix ids with ")
+                "Times and ratios apply to this setup only. The report defines each row, and has every id. Prefix ids with ")
             .code(standing.citation() + "#")
             .say(" and check the data with ")
             .code("./rvi verify " + standing.id())
@@ -43,7 +39,7 @@ final class DecisionRecord {
             Section.of(
                 "Context and Problem Statement",
                 new Paragraph(isAttached ? "Do these clusters meet our requirements?" : PROBLEM)),
-            Section.of("Decision Drivers", Items.of(DRIVERS)),
+            Section.of("Decision Drivers", new Paragraph(DRIVERS)),
             new Section("considered-options", "Considered Options", options),
             Section.of("Decision Outcome", new Paragraph("Chosen option: ..., because ...")),
             Section.of("More Information", new Paragraph(Style.PLAIN, source)));

@@ -50,10 +50,15 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
 
   /** The table in Markdown, any losses and problems, its notes, and its conditions and source. */
   public String quotation(String source) {
-    return MarkdownRenderer.fragment(quoted(source));
+    return MarkdownRenderer.fragment(quoted(notes(), source));
   }
 
-  List<Block> quoted(String source) {
+  /** The same for a decision record, which leaves the definitions of the rows to its report. */
+  List<Block> options() {
+    return quoted(conditions().differences(), "");
+  }
+
+  private List<Block> quoted(String notes, String source) {
     Caveats caveats = new Caveats(data);
     List<Block> blocks = new ArrayList<>(results());
     blocks.add(
@@ -62,7 +67,7 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
                     summary.warnings(countsEveryLoss()).stream().map(Sentence::text),
                     caveats.problems().stream())
                 .toList()));
-    blocks.add(new Paragraph(join(notes(), intervals())));
+    blocks.add(new Paragraph(join(notes, intervals())));
     blocks.add(
         new Paragraph(
             join(

@@ -57,7 +57,7 @@ public final class ReportDocument {
     files.put(
         DECISION_RECORD,
         DecisionRecord.markdown(
-            data, new FirstScreen(first.reports(), data, first.summary().forSizing()).quoted("")));
+            data, new FirstScreen(first.reports(), data, first.summary().forSizing()).options()));
     files.putAll(chartFiles());
     return files;
   }
