@@ -3,6 +3,7 @@ package io.rvi.bench.cli;
 import io.rvi.bench.cli.internal.CliException;
 import io.rvi.bench.cli.internal.Context;
 import io.rvi.bench.cli.internal.ExitCode;
+import io.rvi.bench.internal.documents.report.ReportDocument;
 import io.rvi.bench.internal.engine.BundleCloser;
 import io.rvi.bench.report.Renewal;
 import io.rvi.bench.report.ReportFiles;
@@ -76,6 +77,10 @@ final class ReportCommand implements Callable<Integer> {
     BundleText.warnIfUnusable(bundle, context.terminal());
     if (to == null) {
       context.terminal().out().print(files.get(printed));
+      if (printed.equals(ReportFiles.MARKDOWN)) {
+        // No file stands beside standard output, so the reference sections follow.
+        context.terminal().out().print("\n" + files.get(ReportDocument.REFERENCE));
+      }
     } else {
       Path directory = options.expand(to);
       note("replaced in " + directory, OutputFiles.write(directory, files));
