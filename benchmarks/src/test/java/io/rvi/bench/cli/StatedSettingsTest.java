@@ -44,7 +44,7 @@ final class StatedSettingsTest {
       List.of(
           "backend=isr,raft",
           "replicas=3",
-          "flush=none",
+          "flush=group",
           "flushReplicas=3",
           "experiment=latency,tolerance",
           "repetitions=3",
