@@ -86,7 +86,7 @@ final class BriefRunTest {
             "ratio/memory-n3-none-100/p50.against-boastful.within-run",
             "ratio/memory-n3-none-4096/p50.against-boastful.within-run",
             "ratio/memory-n3-none-4096/p50.against-baseline.within-run");
-    assertThat(output).containsPattern("memory, 100 B +memory, 4096 B");
+    assertThat(output).containsPattern("memory +memory\\R.*min ISR 1 +100 B +4096 B");
   }
 
   @Test
