@@ -15,7 +15,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -78,14 +77,7 @@ final class NodeRuntime {
     this.dispatcher = new RequestDispatcher(settings.recordBytesMax(), view);
     this.transport = Transport.start("isr-" + spec.id(), 1, Transport.FRAME_BYTES_MAX);
     this.loop = transport.eventLoop();
-    this.pool =
-        new ThreadPoolExecutor(
-            DISK_THREADS,
-            DISK_THREADS,
-            0,
-            TimeUnit.MILLISECONDS,
-            new LinkedBlockingQueue<>(),
-            work -> thread("disk", work));
+    this.pool = NodeThreads.diskPool(spec.id(), DISK_THREADS);
     this.disk = new WatchedDisk(beneath);
     this.watch =
         new DiskWatch(

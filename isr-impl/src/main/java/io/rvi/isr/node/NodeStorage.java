@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -252,7 +251,7 @@ final class NodeStorage {
 
   /**
    * Deletes a renamed directory, one file per task, so that fsyncs in the same thread pool are not
-   * delayed.
+   * delayed. If the node stops meanwhile, its next start deletes the rest.
    */
   private void delete(Path removed) {
     try {
@@ -275,8 +274,6 @@ final class NodeStorage {
       }
     } catch (IOException e) {
       warnOf(removed, e);
-    } catch (RejectedExecutionException e) {
-      // The node is stopping. Its next start deletes the rest.
     }
   }
 

@@ -1,6 +1,9 @@
 package io.rvi.isr.node;
 
 import io.rvi.api.NodeId;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /** Creates and awaits a node's helper threads. */
 final class NodeThreads {
@@ -10,6 +13,23 @@ final class NodeThreads {
     Thread thread = new Thread(work, "isr-" + node + "-" + name);
     thread.setDaemon(true);
     return thread;
+  }
+
+  /**
+   * The pool for work that blocks on the disk. A stopping node shuts it down while its event loop
+   * may still be handling a request. Work that arrives then is dropped, as a crash would drop it,
+   * and so is never acknowledged. The queue is unbounded because each lane submits one task at a
+   * time.
+   */
+  static ThreadPoolExecutor diskPool(NodeId node, int threads) {
+    return new ThreadPoolExecutor(
+        threads,
+        threads,
+        0,
+        TimeUnit.MILLISECONDS,
+        new LinkedBlockingQueue<>(),
+        work -> daemon(node, "disk", work),
+        new ThreadPoolExecutor.DiscardPolicy());
   }
 
   static boolean hasEnded(Thread thread, long msMax) {
