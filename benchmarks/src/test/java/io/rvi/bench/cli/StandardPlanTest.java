@@ -153,6 +153,15 @@ final class StandardPlanTest {
   }
 
   @Test
+  void shouldSweepEachBackendInTheFlushClassOfItsDeployment() {
+    Plan plan = planned("experiment=rate", "flush=none,group", "deployments=raft/group");
+
+    assertThat(Objects.requireNonNull(plan.rate()).cells())
+        .map(Cell::name)
+        .containsExactly("isr-n3-none-1024", "raft-n3-group-1024");
+  }
+
+  @Test
   void shouldHeadTheExpectedFiguresOnlyIfThereAreAny() {
     assertThat(Typed.rvi("plan", "--preset", "smoke", "--verbose").out())
         .contains("\nExpected:\n  ");

@@ -13,14 +13,17 @@ import java.util.stream.Stream;
 public final class FlushChoices {
   private static final String EVERY = "every";
 
-  /** Experiment {@code deployment} lists and checks it, and {@code distance} borrows it. */
+  /**
+   * Experiment {@code deployment} lists and checks it, and {@code distance} and {@code rate} borrow
+   * it.
+   */
   public static final Setting<List<String>> KEY =
       new Setting<>(
           "deployments",
           KeyChecks.listOf(SettingType.TEXT),
           EVERY,
-          "The flush classes that each backend runs in the deployment and distance experiments,"
-              + " written like raft/group. A backend that is not listed runs every class.",
+          "The flush classes that each backend runs in the deployment, distance and rate experiments,"
+              + " written like raft/group. A backend that is not listed runs every class, but only the first in a rate sweep.",
           KeyChecks::validateList);
 
   private FlushChoices() {}
@@ -53,6 +56,16 @@ public final class FlushChoices {
                 chosen.contains(point)
                     || chosen.stream().noneMatch(one -> one.backend().equals(point.backend())))
         .toList();
+  }
+
+  /** The run's classes that were chosen for a backend; only the run's first if there are none. */
+  public static List<Flush> orFirst(RunConfig config, String backend) {
+    List<String> choices = choices(config);
+    List<Flush> chosen =
+        config.grid().flushes().stream()
+            .filter(flush -> choices.contains(backend + "/" + label(flush)))
+            .toList();
+    return chosen.isEmpty() ? List.of(config.grid().mainFlush()) : chosen;
   }
 
   private static List<String> choices(RunConfig config) {

@@ -138,13 +138,13 @@ public final class PlanDraft {
 
   /** A cell for each replica count, record size and backend that supports the experiment. */
   public List<Cell> cells(List<Integer> counts, Flush flush) {
-    return atEverySize(configuredCells(counts, flush));
+    return atEverySize(configuredCells(config.grid().backends(), counts, flush));
   }
 
-  private List<Cell> configuredCells(List<Integer> counts, Flush flush) {
+  private List<Cell> configuredCells(List<String> backends, List<Integer> counts, Flush flush) {
     List<Cell> cells = new ArrayList<>();
     for (int count : counts) {
-      config.grid().backends().stream()
+      backends.stream()
           .map(name -> new Grid.Point(name, count, flush))
           .filter(this::supports)
           .forEach(point -> cells.add(cell(point, Map.of())));
@@ -154,8 +154,15 @@ public final class PlanDraft {
 
   /** {@link #cells}, each followed by its other {@link #designs(Cell)}. */
   public List<Cell> designs(List<Integer> counts, Flush flush) {
+    return designs(config.grid().backends(), counts, flush);
+  }
+
+  /** The same for some of the backends. */
+  public List<Cell> designs(List<String> backends, List<Integer> counts, Flush flush) {
     return atEverySize(
-        configuredCells(counts, flush).stream().flatMap(cell -> designs(cell).stream()).toList());
+        configuredCells(backends, counts, flush).stream()
+            .flatMap(cell -> designs(cell).stream())
+            .toList());
   }
 
   /** The cells at each of the run's record sizes, the smallest size first. */

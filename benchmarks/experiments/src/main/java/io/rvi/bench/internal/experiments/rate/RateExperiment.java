@@ -1,10 +1,13 @@
 package io.rvi.bench.internal.experiments.rate;
 
+import io.rvi.api.Flush;
 import io.rvi.bench.config.ConfigException;
 import io.rvi.bench.config.ExperimentChoice;
 import io.rvi.bench.config.ExperimentKind;
 import io.rvi.bench.config.RunConfig;
+import io.rvi.bench.config.internal.FlushChoices;
 import io.rvi.bench.config.internal.KeyChecks;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Figure;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.RateFinding;
@@ -97,7 +100,7 @@ public final class RateExperiment implements Experiment {
 
   @Override
   public Set<String> borrowedKeys() {
-    return Set.of("minInSync", "latencyRepetitions");
+    return Set.of("minInSync", "latencyRepetitions", FlushChoices.KEY.key());
   }
 
   @Override
@@ -136,7 +139,7 @@ public final class RateExperiment implements Experiment {
     ExperimentChoice.Rate chosen = config.experiments().rate();
     RatePlan plan =
         new RatePlan(
-            draft.designs(chosen.replicas(), config.grid().mainFlush()),
+            cells(draft, chosen.replicas()),
             chosen.rates(),
             chosen.time(),
             config.load().warmup(),
@@ -150,6 +153,22 @@ public final class RateExperiment implements Experiment {
               + " appends that a p99 takes in two thirds of it; raise it, or add a higher rate");
     }
     draft.trials(all -> new Plan.Trials(all.outages(), all.durability(), all.slow(), plan));
+  }
+
+  /**
+   * Each backend in the flush classes that key {@code deployments} gives it, or else in the first.
+   */
+  private static List<Cell> cells(PlanDraft draft, List<Integer> counts) {
+    RunConfig config = draft.config();
+    List<Cell> cells = new ArrayList<>();
+    for (Flush flush : config.grid().flushes()) {
+      List<String> backends =
+          config.grid().backends().stream()
+              .filter(backend -> FlushChoices.orFirst(config, backend).contains(flush))
+              .toList();
+      cells.addAll(draft.designs(backends, counts, flush));
+    }
+    return cells;
   }
 
   /** A sweep that holds every rate but the last, and then bisects just below that. */
