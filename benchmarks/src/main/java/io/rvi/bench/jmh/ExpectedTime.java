@@ -26,8 +26,8 @@ final class ExpectedTime {
   /** Starting and ending a fork's JVM. */
   private static final double FORK_S = 2;
 
-  /** Settling, one event, and the restart of the node that it hit. */
-  private static final double EVENT_S = 4;
+  /** Settling, a trial without a fault, one event, and the restart of the node that it hit. */
+  private static final double EVENT_S = 7;
 
   /** The baseline before and after the cluster, and the cluster itself. */
   private static final int LOADS_AROUND_BASELINE = 3;

@@ -50,6 +50,7 @@ import org.openjdk.jmh.annotations.Warmup;
  *
  * <ul>
  *   <li>{@code outage}: the gap in acknowledgements
+ *   <li>{@code healthyGap}: the longest gap in a trial without a fault just before the event
  *   <li>{@code timer}: the mean time for the failure detector to fire, computed from the settings;
  *       absent if unknown
  *   <li>{@code overhead}: {@code outage} minus {@code timer}
@@ -91,14 +92,12 @@ public class Failover {
 
   private static OutageFinding.Trial measure(UnderLoad under)
       throws TrialException, StartException, InterruptedException {
-    OutageFinding.Trial trial = under.session().trial(under.event);
-    OutageFinding.Gap gap = trial.gap();
-    if (gap == null || !gap.ended()) {
-      throw new IllegalStateException(
-          under.event.label()
-              + ": "
-              + (gap == null ? trial.voidBecause() : "writes did not resume"));
+    if (under.event != OutageEvent.NONE) {
+      OutageFinding.Gap healthy = gapOf(under.session().trial(OutageEvent.NONE));
+      TrialFigures.report("healthyGap", healthy.lengthNs() / NS_PER_MS, "ms");
     }
+    OutageFinding.Trial trial = under.session().trial(under.event);
+    OutageFinding.Gap gap = gapOf(trial);
     TrialFigures.report("outage", gap.lengthNs() / NS_PER_MS, "ms");
     OutageFinding.Setup setup = Objects.requireNonNull(trial.setup());
     TrialFigures.report("phase", setup.phaseNs() / NS_PER_MS, "ms");
@@ -112,6 +111,17 @@ public class Failover {
       TrialFigures.report("back", backNs / NS_PER_MS, "ms");
     }
     return trial;
+  }
+
+  private static OutageFinding.Gap gapOf(OutageFinding.Trial trial) {
+    OutageFinding.Gap gap = trial.gap();
+    if (gap == null || !gap.ended()) {
+      throw new IllegalStateException(
+          trial.event().label()
+              + ": "
+              + (gap == null ? trial.voidBecause() : "writes did not resume"));
+    }
+    return gap;
   }
 
   /** A cluster under open-loop load, shared by all iterations of a fork. */
