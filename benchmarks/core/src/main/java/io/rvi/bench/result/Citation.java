@@ -164,7 +164,9 @@ public record Citation(Bundle bundle) {
   private String digest() throws BundleException {
     if (bundle.digest().isEmpty()) {
       throw new BundleException(
-          "bundle " + bundle.id() + " cannot be cited: " + bundle.incompleteness(), null);
+          ("bundle " + bundle.id() + " cannot be cited: " + bundle.incompleteness())
+              + " Run it again, or name a complete bundle.",
+          null);
     }
     return bundle.digest().get();
   }

@@ -10,6 +10,7 @@ import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.description.Deployments;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.tools.predict.Design;
@@ -313,7 +314,7 @@ final class FigureTable {
     if (reading.source().isPooled(figure)) {
       notes.add("pooled");
     }
-    if (reading.hasValue() && figure.forks() < Source.SAMPLE_MIN) {
+    if (reading.hasValue() && figure.forks() < CitingRule.MEASUREMENTS_MIN) {
       Sample sample = reading.source().data().meanings().basis(figure).sample();
       notes.add(sample == null ? "sample of " + figure.forks() : sample.words());
     }

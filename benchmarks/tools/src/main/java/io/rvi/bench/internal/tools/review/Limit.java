@@ -2,6 +2,7 @@ package io.rvi.bench.internal.tools.review;
 
 import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
 import io.rvi.bench.result.CitedFigure;
 import java.util.Comparator;
 import java.util.List;
@@ -50,7 +51,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
       boolean isSound =
           isSound(source, figure)
               && Figures.hasInterval(figure)
-              && figure.forks() >= Source.SAMPLE_MIN;
+              && figure.forks() >= CitingRule.MEASUREMENTS_MIN;
       return new Measured(
           figure, words, isSound && !figure.atLeast(), isSound && !source.isPooled(figure), 0);
     }
@@ -61,7 +62,10 @@ record Limit(NavigableMap<Double, Verdict> steps) {
       return new Measured(
           figure,
           words,
-          isSound && source.decides() && !figure.atLeast() && figure.forks() >= Source.SAMPLE_MIN,
+          isSound
+              && source.decides()
+              && !figure.atLeast()
+              && figure.forks() >= CitingRule.MEASUREMENTS_MIN,
           isSound,
           timerMs);
     }

@@ -31,9 +31,6 @@ import java.util.stream.Stream;
 
 /** A bundle that a review draws on. */
 public final class Source {
-  /** Fewer trials or clusters say nothing about the spread of a time. */
-  static final int SAMPLE_MIN = 3;
-
   /** What can be slow to obtain, and is therefore asked only for the figures on a page. */
   public interface Details {
     /** A figure with the kind of its interval, which older bundles do not store. */
