@@ -7,6 +7,7 @@ import io.rvi.bench.lab.Topology;
 import io.rvi.spi.SettingType;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,22 +79,45 @@ final class Combinations {
   static List<Cell> cells(Map<String, String> params) {
     UnaryOperator<String> value = name -> Objects.requireNonNull(params.get(name), name);
     boolean isPaired = params.containsKey(Combination.BACKENDS);
+    List<Integer> counts =
+        LatencyByReplicas.split(value.apply(isPaired ? Combination.REPLICA_COUNTS : "replicas"))
+            .stream()
+            .map(Integer::valueOf)
+            .toList();
     List<Cell> cells = new ArrayList<>();
-    for (String count :
-        LatencyByReplicas.split(value.apply(isPaired ? Combination.REPLICA_COUNTS : "replicas"))) {
-      for (String backend :
-          LatencyByReplicas.split(value.apply(isPaired ? Combination.BACKENDS : "backend"))) {
-        cells.add(
-            new Cell(
-                backend,
-                Integer.parseInt(count),
-                SettingType.oneOf(Flush.class).parse(value.apply("flush")),
-                Integer.parseInt(value.apply("recordBytes")),
-                SettingType.oneOf(Topology.class).parse(value.apply("topology")),
-                ClusterParams.settingsOf(backend, value.apply("settings")),
-                false));
+    for (String flush : LatencyByReplicas.split(value.apply(Combination.FLUSH))) {
+      for (int count : counts) {
+        for (String backend :
+            LatencyByReplicas.split(value.apply(isPaired ? Combination.BACKENDS : "backend"))) {
+          Map<String, String> settings = ClusterParams.settingsOf(backend, value.apply("settings"));
+          cells.add(
+              new Cell(
+                  backend,
+                  count,
+                  SettingType.oneOf(Flush.class).parse(flush),
+                  Integer.parseInt(value.apply("recordBytes")),
+                  SettingType.oneOf(Topology.class).parse(value.apply("topology")),
+                  fitted(settings, count, Collections.max(counts)),
+                  false));
+        }
       }
     }
     return cells;
+  }
+
+  /**
+   * The settings for one of a fork's replica counts. As in Kafka, min ISR is limited to the count,
+   * so that a comparison of counts can start at one replica. A min ISR that not even the largest
+   * count reaches is kept, and thus refused.
+   */
+  static Map<String, String> fitted(Map<String, String> settings, int count, int largestCount) {
+    Map<String, String> fitted = new TreeMap<>(settings);
+    fitted.computeIfPresent(
+        Cell.MIN_IN_SYNC,
+        (key, text) -> {
+          int wanted = SettingType.INT.parse(text);
+          return count < wanted && wanted <= largestCount ? Integer.toString(count) : text;
+        });
+    return fitted;
   }
 }

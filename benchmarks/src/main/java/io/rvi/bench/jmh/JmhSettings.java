@@ -24,6 +24,7 @@ import io.rvi.bench.lab.internal.backend.BackendPath;
 import io.rvi.bench.lab.internal.disk.FsyncDelay;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ParityItem;
+import io.rvi.spi.SettingType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,11 +78,28 @@ final class JmhSettings {
               .filter(one -> settings.equals(one.params().get(SettingsParameter.NAME)))
               .flatMap(one -> one.cells().stream())
               .toList();
-      read(cells, refusals).ifPresent(configs::add);
+      read(withGivenMinInSync(cells, settings), refusals).ifPresent(configs::add);
     }
     if (configs.isEmpty()) {
       throw refusals.get(0);
     }
+  }
+
+  /** Leaves out the replica counts whose min ISR was {@linkplain Combinations#fitted lowered}. */
+  private static List<Cell> withGivenMinInSync(List<Cell> cells, String settings) {
+    int largestLowered =
+        cells.stream()
+            .filter(
+                cell ->
+                    Optional.ofNullable(
+                            ClusterParams.settingsOf(cell.backend(), settings)
+                                .get(Cell.MIN_IN_SYNC))
+                        .filter(text -> SettingType.INT.parse(text) > cell.minInSync())
+                        .isPresent())
+            .mapToInt(Cell::replicas)
+            .max()
+            .orElse(0);
+    return cells.stream().filter(cell -> cell.replicas() > largestLowered).toList();
   }
 
   private static List<String> union(List<String> some, List<String> more) {

@@ -47,8 +47,10 @@ import org.openjdk.jmh.annotations.Warmup;
  * then take short slices in random order, so that the machine's changing speed meets them all.
  *
  * <p>The primary score is only the trial's duration. The secondary results, here for three
- * replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50},
- * and the paired ratio {@code raft.n3.p50.against-isr}.
+ * replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50} and
+ * {@code isr.n3.floor.p99}, and the paired ratio {@code raft.n3.p50.against-isr}. With several
+ * flush classes, the class follows the replica count, as in {@code
+ * raft.n3.group.p50.against-isr-flush-none}.
  *
  * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
  * backend=isr,raft -p replicas=1,3,5}
@@ -147,6 +149,7 @@ public class LatencyByReplicas {
     @Param("1024")
     public int recordBytes;
 
+    /** The flush class. Classes that are joined by "+" take turns in each fork. */
     @Param("none")
     public String flush = "";
 
@@ -199,7 +202,7 @@ public class LatencyByReplicas {
               replicaCounts,
               "recordBytes",
               Integer.toString(recordBytes),
-              "flush",
+              Combination.FLUSH,
               flush,
               "topology",
               topology,

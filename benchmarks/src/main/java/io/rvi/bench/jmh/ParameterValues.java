@@ -16,6 +16,7 @@ import io.rvi.spi.Setting;
 import io.rvi.spi.SettingException;
 import io.rvi.spi.SettingType;
 import java.time.Duration;
+import java.util.stream.Collectors;
 
 /**
  * Parses {@code -p} values with the syntax of {@code rvi run}, and converts them to the form that
@@ -49,7 +50,11 @@ final class ParameterValues {
       case "floorSeconds", "warmUpMaxSeconds" -> value.atLeast(0, time("s"));
       case "warmUpSeconds" -> value.atLeast(JmhWarmUp.AUTOMATIC, time("s"));
       case "resumeMaxMs" -> value.atLeast(1, time("ms"));
-      case "flush" -> new KeyNames.Match(name, value.oneOf(Flush.class), "").normalize(text);
+      case "flush" ->
+          LatencyByReplicas.split(text).stream()
+              .map(new KeyNames.Match(name, value.oneOf(Flush.class), "")::normalize)
+              .distinct()
+              .collect(Collectors.joining(LatencyByReplicas.AND));
       case "topology" -> value.oneOf(Topology.class).normalize(text);
       case "operation" -> value.oneOf(Workload.Kind.class).normalize(text);
       case "arrivals" -> value.oneOf(Workload.Rhythm.class).normalize(text);

@@ -64,6 +64,7 @@ final class Preflight {
     Preflight preflight = new Preflight(options, selection);
     selection.check(options, preflight.problems);
     preflight.normalize();
+    preflight.checkFlushLists();
     preflight.problems.throwIfAny();
     preflight.warnings.addAll(OptionChecks.check(options, selection, preflight.problems));
     preflight.checkClusters();
@@ -111,19 +112,39 @@ final class Preflight {
         new SettingsParameter(values("backend"), problems, warnings)::normalize);
   }
 
+  /** Whether every selected benchmark measures several clusters in each fork. */
+  private boolean isPaired() {
+    return selection.entries().stream()
+        .allMatch(entry -> entry.getParams().orElse(Map.of()).containsKey(Combination.BACKENDS));
+  }
+
+  private void checkFlushLists() {
+    if (!isPaired()
+        && values(Combination.FLUSH).stream()
+            .anyMatch(text -> LatencyByReplicas.split(text).size() > 1)) {
+      problems.add(
+          "-p flush: only LatencyByReplicas measures classes together; separate them with commas");
+    }
+  }
+
   private void checkClusters() {
+    List<String> flushes =
+        values(Combination.FLUSH).stream()
+            .flatMap(text -> LatencyByReplicas.split(text).stream())
+            .distinct()
+            .toList();
     for (String name : values("backend")) {
       LogBackend backend = Lab.backend(name);
       BackendSupport support = new BackendSupport(backend);
       checkSupport(support);
       for (String text : values(SettingsParameter.NAME)) {
         Map<String, String> given = ClusterParams.settingsOf(name, text);
-        for (String flush : values("flush")) {
+        for (String flush : flushes) {
           given.put(CommonSettings.FLUSH.key(), flush);
           Optional<String> lacking = support.lacks(CommonSettings.FLUSH.parse(flush));
           refuse(name, "-p flush=" + flush, lacking);
           if (lacking.isEmpty()) {
-            checkCluster(backend, Settings.resolve(backend.settings(), given));
+            checkCluster(backend, given);
           }
         }
       }
@@ -215,9 +236,17 @@ final class Preflight {
     }
   }
 
-  private void checkCluster(LogBackend backend, Settings settings) {
+  private void checkCluster(LogBackend backend, Map<String, String> given) {
     for (String count : values("replicas")) {
       int replicas = Integer.parseInt(count);
+      Map<String, String> fitted =
+          isPaired() ? Combinations.fitted(given, replicas, largest("replicas")) : given;
+      if (!fitted.equals(given)) {
+        warnings.add(
+            "%s cannot reach %s with replicas=%d, so that count runs at min ISR %d"
+                .formatted(backend.name(), Cell.MIN_IN_SYNC, replicas, replicas));
+      }
+      Settings settings = Settings.resolve(backend.settings(), fitted);
       checkEvents(backend.name(), replicas);
       try {
         KeyChecks.checkCluster(backend, settings, replicas, largest("recordBytes"));

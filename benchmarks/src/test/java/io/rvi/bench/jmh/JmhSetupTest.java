@@ -8,6 +8,7 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.internal.engine.PlannedRun;
 import io.rvi.bench.internal.experiments.jmh.Combination;
+import io.rvi.bench.internal.experiments.jmh.Labels;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.lab.internal.agent.HostSpec;
 import java.io.ByteArrayOutputStream;
@@ -85,6 +86,48 @@ final class JmhSetupTest {
     JmhOptions options = options(line);
 
     assertThat(ExpectedTime.sharesClasses(options, new Selection(options))).isEqualTo(shares);
+  }
+
+  @Test
+  void shouldMeasureJoinedFlushClassesInTheSameFork() throws Exception {
+    List<Combination> joined = combinations(options("LatencyByReplicas -p flush=None+group"));
+
+    assertThat(joined).hasSize(1);
+    List<Cell> cells = joined.get(0).cells();
+    assertThat(cells)
+        .map(cell -> Labels.of(cell, cells, "p50"))
+        .containsExactly(
+            "isr.n3.none.p50", "raft.n3.none.p50", "isr.n3.group.p50", "raft.n3.group.p50");
+    assertThat(Labels.denominators(cells.get(3), cells))
+        .map(other -> Labels.against(cells.get(3), other))
+        .containsExactly("p50.against-isr-flush-none", "p50.against-isr");
+    assertThat(combinations(options("LatencyByReplicas -p flush=none,group"))).hasSize(2);
+  }
+
+  @Test
+  void shouldRefuseJoinedFlushClassesForOtherBenchmarks() {
+    assertThatThrownBy(() -> options("LatencyByReplicas FailuresTolerated -p flush=none+group"))
+        .hasMessageContaining("separate them with commas");
+  }
+
+  @Test
+  void shouldLowerMinInSyncForTheSmallerCountsOfAForkAndSaySo() throws Exception {
+    JmhOptions options =
+        new JmhOptions(
+            List.of(
+                "LatencyByReplicas -p replicas=3,1,2 -p settings=min.insync.replicas=2"
+                    .split(" ", -1)));
+    assertThat(options.configure(null, Map.of(), true)).isEmpty();
+
+    assertThat(Preflight.prepare(options, new Selection(options)))
+        .containsExactly(
+            "isr cannot reach min.insync.replicas with replicas=1, so that count runs at min ISR 1");
+    assertThat(combinations(options).get(0).cells())
+        .filteredOn(cell -> cell.backend().equals("isr"))
+        .map(Cell::name)
+        .containsExactly("isr-n3-m2-none-1024", "isr-n1-none-1024", "isr-n2-m2-none-1024");
+    assertThat(new JmhSettings(options, new Selection(options), null).parity().differences())
+        .isEmpty();
   }
 
   @Test

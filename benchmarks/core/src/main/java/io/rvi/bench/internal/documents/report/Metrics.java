@@ -276,7 +276,8 @@ public final class Metrics {
     row("p99 latency", "latency/append.response.p99", JMH_LATENCY + "p99")
         .underLoad()
         .summary(Kind.LATENCY);
-    row(ALONE + "baseline's p99", "floor/floor.response.p99").summary(Kind.BASELINE);
+    row(ALONE + "baseline's p99", "floor/floor.response.p99", JMH_LATENCY + "floor.p99")
+        .summary(Kind.BASELINE);
     row("Median latency", HIGH_RATE + "50").underLoad().summary(Kind.QUEUED_LATENCY);
     row("p99 latency", HIGH_RATE + "99").underLoad().summary(Kind.QUEUED_LATENCY);
     row("Baseline's median", "floor/floor.response.p50", JMH_LATENCY + "floor.p50")
@@ -474,6 +475,10 @@ public final class Metrics {
         .summary(Kind.CONTROL)
         .everySize()
         .onlyIf(isControl);
+    row("#: longest gap without a failure", "jmh/*.healthyGap")
+        .summary(Kind.CONTROL)
+        .everySize()
+        .onlyIf(isOther);
     row("#: stall", "jmh/*.outage")
         .summary(Kind.STALL)
         .everySize()

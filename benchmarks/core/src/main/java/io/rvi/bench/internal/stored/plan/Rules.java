@@ -166,6 +166,11 @@ public record Rules(int version) {
     return version >= 16;
   }
 
+  /** Whether the forks of a paired JMH benchmark report their baselines' p99. */
+  public boolean reportsBaselineP99UnderJmh() {
+    return version >= 16;
+  }
+
   /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */
   public boolean observesRecovery() {
     return version >= 11;

@@ -26,6 +26,9 @@ public record Combination(
 
   public static final String REPLICA_COUNTS = "replicaCounts";
 
+  /** The parameter for the flush class, of which a paired benchmark can take a list too. */
+  public static final String FLUSH = "flush";
+
   /** Parameters that say where files are, and not what is measured. */
   public static final Set<String> LOCATIONS = Set.of("dataDir", "rawDir", "hostsFile");
 

@@ -95,7 +95,8 @@ public final class JmhAnalysis implements ExperimentAnalysis {
           new Warning(Mark.FAILED, "acknowledged records could not be read back"));
       cell.addIf(
           entry.isSet(EndToEnd.UNRECEIVED), Severity.DEGRADED, "some records reached no consumer");
-      cell.addIfApart(entry.isSet(Labels.of(measured, Labels.UNPAIRED)));
+      cell.addIfApart(
+          entry.isSet(Labels.of(measured, entry.combination().cells(), Labels.UNPAIRED)));
     }
   }
 

@@ -134,7 +134,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     List<Score> scores = new ArrayList<>();
     for (Cell cell : combination.cells()) {
       Stream<MainFigure> ratios =
-          Labels.denominators(cell, combination.cells()).stream().map(MainFigure::against);
+          Labels.denominators(cell, combination.cells()).stream()
+              .map(other -> MainFigure.against(cell, other));
       Stream.concat(MainFigure.SECONDARY.stream(), ratios)
           .forEach(main -> fromSecondary(cell, main).ifPresent(scores::add));
     }
@@ -143,7 +144,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
   }
 
   private String label(Cell cell, MainFigure main) {
-    return combination.isPaired() ? Labels.of(cell, main.name()) : main.name();
+    return combination.isPaired() ? Labels.of(cell, combination.cells(), main.name()) : main.name();
   }
 
   private Optional<Score> fromSecondary(Cell cell, MainFigure main) {

@@ -31,7 +31,7 @@ public final class JmhResults {
       Set.of(
           "backend",
           "replicas",
-          "flush",
+          Combination.FLUSH,
           "recordBytes",
           Combination.BACKENDS,
           Combination.REPLICA_COUNTS);

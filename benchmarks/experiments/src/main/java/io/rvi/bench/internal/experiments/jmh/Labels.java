@@ -1,7 +1,6 @@
 package io.rvi.bench.internal.experiments.jmh;
 
 import io.rvi.bench.experiment.Cell;
-import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Locale;
@@ -18,22 +17,46 @@ public final class Labels {
 
   private Labels() {}
 
-  /** A figure of one of the cells of a paired benchmark, such as {@code isr.n3.p50}. */
-  public static String of(Cell cell, String figure) {
-    return cell.backend() + ".n" + cell.replicas() + "." + figure;
+  /**
+   * A figure of one of the cells of a paired benchmark, such as {@code isr.n3.p50}, or {@code
+   * isr.n3.group.p50} if the cells differ in their flush class.
+   */
+  public static String of(Cell cell, List<Cell> all, String figure) {
+    boolean hasOneClass = all.stream().allMatch(other -> other.flush() == cell.flush());
+    return cell.backend()
+        + ".n"
+        + cell.replicas()
+        + (hasOneClass ? "" : "." + flush(cell))
+        + "."
+        + figure;
   }
 
-  /** The figure that is a median over another backend's. */
-  public static String against(Cell other) {
-    return "p50.against-" + other.backend();
+  /** The figure that is a cell's median over another backend's, named as in a run. */
+  public static String against(Cell cell, Cell other) {
+    return "p50.against-"
+        + other.backend()
+        + (other.flush() == cell.flush() ? "" : "-flush-" + flush(other));
   }
 
-  /** The cells that a cell's median is divided by: as in a run, those earlier in the alphabet. */
+  /**
+   * The cells that a cell's median is divided by. As in a run, these are the other backends in a
+   * weaker flush class, and those in the same class that are earlier in the alphabet.
+   */
   public static List<Cell> denominators(Cell cell, List<Cell> all) {
     return all.stream()
-        .filter(other -> Pairing.areCounterparts(cell, other))
-        .filter(other -> other.backend().compareTo(cell.backend()) < 0)
+        .filter(
+            other -> other.replicas() == cell.replicas() && !other.backend().equals(cell.backend()))
+        .filter(
+            other ->
+                other.flush() == cell.flush()
+                    ? other.backend().compareTo(cell.backend()) < 0
+                    : other.flush().compareTo(cell.flush()) < 0)
         .toList();
+  }
+
+  /** A cell's flush class as a value of the parameter {@code flush}. */
+  static String flush(Cell cell) {
+    return cell.flush().name().toLowerCase(Locale.ROOT);
   }
 
   /** A mark on one figure. */

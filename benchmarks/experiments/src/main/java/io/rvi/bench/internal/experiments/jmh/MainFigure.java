@@ -2,6 +2,7 @@ package io.rvi.bench.internal.experiments.jmh;
 
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.EndToEnd;
+import io.rvi.bench.internal.figures.description.Figures;
 import java.util.List;
 
 /**
@@ -77,8 +78,11 @@ record MainFigure(String name, Kind kind, String meaning) {
     return new MainFigure(name, kind, meaning);
   }
 
-  static MainFigure against(Cell other) {
+  static MainFigure against(Cell cell, Cell other) {
+    String flush = other.flush() == cell.flush() ? "" : " " + Figures.flush(other.flush());
     return new MainFigure(
-        Labels.against(other), Kind.LATENCY, "Median latency relative to " + other.backend());
+        Labels.against(cell, other),
+        Kind.LATENCY,
+        "Median latency relative to " + other.backend() + flush);
   }
 }

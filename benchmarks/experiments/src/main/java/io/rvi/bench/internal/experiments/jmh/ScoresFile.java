@@ -76,6 +76,7 @@ final class ScoresFile {
     params.values().removeIf(String::isEmpty);
     params.put("backend", score.cell().backend());
     params.put("replicas", Integer.toString(score.cell().replicas()));
+    params.replace(Combination.FLUSH, Labels.flush(score.cell()));
     params.put(MODE, score.entry().json().path("mode").asString(""));
     return params;
   }

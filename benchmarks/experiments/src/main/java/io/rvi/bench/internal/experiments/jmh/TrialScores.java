@@ -19,9 +19,12 @@ import io.rvi.bench.internal.figures.PairedRatio;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
 import io.rvi.bench.stats.Mark;
+import io.rvi.bench.stats.SampleSize;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,7 +34,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,22 +68,39 @@ public final class TrialScores {
         cell -> Objects.requireNonNull(loads.get(cell.name()));
     for (Cell cell : plan.cells()) {
       Figure p50 = load.apply(cell).p50();
-      scores.add(cell, "p50", p50);
-      scores.add(cell, "p99", load.apply(cell).p99());
-      scores.add(cell, "floor.p50", load.apply(cell).floorP50());
+      UnaryOperator<String> label = name -> Labels.of(cell, plan.cells(), name);
+      scores.add(label.apply("p50"), p50);
+      scores.add(label.apply("p99"), load.apply(cell).p99());
+      scores.add(label.apply("floor.p50"), load.apply(cell).floorP50());
+      if (Rules.of(plan).reportsBaselineP99UnderJmh()) {
+        scores.put(label.apply("floor.p99"), baselineP99Ms(plan, findings, cell), "ms");
+      }
       for (Cell other : Labels.denominators(cell, plan.cells())) {
         List<Mark> marks = Mark.union(p50.marks(), load.apply(other).p50().marks());
         Figure ratio =
             PairedRatio.of(Pairing.medians(findings, cell), Pairing.medians(findings, other))
                 .map(paired -> paired.figure().withMarks(marks))
                 .orElse(Figure.missing("x", Labels.UNPAIRED));
-        scores.add(cell, Labels.against(other), ratio);
+        scores.add(label.apply(Labels.against(cell, other)), ratio);
       }
       if (Pairing.wasApart(plan, findings, cell)) {
-        scores.put(Labels.of(cell, Labels.UNPAIRED), 1, "trials");
+        scores.put(label.apply(Labels.UNPAIRED), 1, "trials");
       }
     }
     return scores.values;
+  }
+
+  /** Null if the baseline failed, or had too few appends for a p99. */
+  private static @Nullable Double baselineP99Ms(Plan plan, Findings findings, Cell cell) {
+    return Floors.measured(cell, plan.shape(), findings).stream()
+        .filter(
+            found ->
+                Objects.requireNonNullElse(found.pacedOperations(), 0L)
+                    >= SampleSize.carriedFrom(0.99))
+        .flatMap(found -> Stream.ofNullable(found.pacedP99Ns()))
+        .map(ns -> ns / NS_PER_MS)
+        .findFirst()
+        .orElse(null);
   }
 
   /** The results of a trial of one cell, by label. */
@@ -178,8 +200,8 @@ public final class TrialScores {
     put(Labels.UNEXPLAINED_LOSS, loss.promiseBroken() ? 1 : 0, "trials");
   }
 
-  private void add(Cell cell, String name, Figure figure) {
-    add(Labels.of(cell, name), figure.value(), figure.unit(), figure.marks());
+  private void add(String label, Figure figure) {
+    add(label, figure.value(), figure.unit(), figure.marks());
   }
 
   private void add(String label, Percentile percentile, List<Mark> marks) {

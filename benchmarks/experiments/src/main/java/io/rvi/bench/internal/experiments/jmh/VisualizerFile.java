@@ -60,6 +60,9 @@ final class VisualizerFile {
         params.put(name, one.getValue().isEmpty() ? "none" : ScoresFile.label(one.getValue()));
       }
     }
+    if (params.has(Combination.FLUSH)) {
+      params.put(Combination.FLUSH, Labels.flush(score.cell()));
+    }
     if (results.entriesOf(combination).size() > 1) {
       params.put(ScoresFile.MODE, score.entry().json().path("mode").asString(""));
     }
