@@ -2,6 +2,7 @@ package io.rvi.bench.cli;
 
 import io.rvi.bench.internal.analysis.PublishedReports;
 import io.rvi.bench.internal.stored.Catalog;
+import io.rvi.bench.internal.tools.review.Review;
 import io.rvi.bench.internal.tools.review.StoredReview;
 import io.rvi.bench.result.BundleIndex;
 import io.rvi.bench.result.BundleShelf;
@@ -34,7 +35,9 @@ final class ResultsPage {
     if (published.isEmpty()) {
       return;
     }
-    Map<String, String> files = new HashMap<>(Map.of(NAME, StoredReview.of(published).index()));
+    Review review = StoredReview.of(published);
+    Map<String, String> files = new HashMap<>(review.indexCharts());
+    files.put(NAME, review.index());
     files.putAll(PublishedReports.of(root, published));
     OutputFiles.write(root, files);
     for (Path bundle : new BundleShelf(root).directories()) {

@@ -6,6 +6,8 @@ public enum Subject {
   LATENCY,
   /** Append latency at several added round trips. */
   ROUND_TRIPS,
+  /** Append latency at rising rates. */
+  RATES,
   /** Latency, stalls and losses in three zones. */
   ZONES,
   /** Write stalls after a crash. */

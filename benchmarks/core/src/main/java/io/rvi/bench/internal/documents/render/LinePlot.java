@@ -6,10 +6,15 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
-/** Curves in panels that share both scales. Each panel keys its curves by line samples. */
+/**
+ * Curves in panels. Panels with the same axis share its scale. Each panel keys its curves by line
+ * samples.
+ */
 public final class LinePlot extends Plot {
   private static final int PANEL_HEIGHT = 190;
   private static final int TITLE_HEIGHT = 26;
@@ -22,9 +27,11 @@ public final class LinePlot extends Plot {
 
   private final Axis across;
   private final Axis up;
+  private final Map<String, Axis> ownAxes = new HashMap<>();
   private final List<Curve> curves = new ArrayList<>();
+  private int curvesMax = CURVES_MAX;
 
-  /** An axis. The title of the vertical one is its unit. */
+  /** An axis. The title of the vertical one is its unit, or empty for a count. */
   public record Axis(String title, boolean isLog) {}
 
   /** Curves of one series share its colour and differ in their dashes, by variant. */
@@ -42,17 +49,46 @@ public final class LinePlot extends Plot {
     Stream<String> siblings =
         curves.stream().filter(one -> one.series().equals(owner)).map(Curve::name);
     int variant = Stream.concat(siblings, Stream.of(name)).distinct().toList().indexOf(name);
+    curve(panel, owner, name, variant, points);
+  }
+
+  /** The same with a chosen kind of line, of which 0 is solid. */
+  public void curve(String panel, String owner, String name, int variant, List<Point> points) {
     if (!points.isEmpty()) {
       curves.add(new Curve(panel, owner, name, variant, points));
     }
+  }
+
+  /** Gives a panel another vertical axis than the plot's. */
+  public void axis(String panel, Axis own) {
+    ownAxes.put(panel, own);
+  }
+
+  /** Keeps more curves in one panel than usual. */
+  public void allowCurves(int count) {
+    curvesMax = count;
+  }
+
+  private Axis axisOf(Curve curve) {
+    return ownAxes.getOrDefault(curve.panel(), up);
+  }
+
+  private Scale scaleOf(Axis axis) {
+    List<Double> values =
+        curves.stream()
+            .filter(curve -> axisOf(curve).equals(axis))
+            .flatMap(curve -> curve.points().stream())
+            .flatMap(point -> Plot.extent(point.figure()))
+            .toList();
+    return axis.isLog() ? Scale.log(values) : Scale.linear(Collections.max(values), true, 6);
   }
 
   private List<List<Curve>> panels() {
     List<List<Curve>> panels = new ArrayList<>();
     for (String title : curves.stream().map(Curve::panel).distinct().toList()) {
       List<Curve> own = curves.stream().filter(one -> one.panel().equals(title)).toList();
-      for (int from = 0; from < own.size(); from += CURVES_MAX) {
-        panels.add(own.subList(from, Math.min(own.size(), from + CURVES_MAX)));
+      for (int from = 0; from < own.size(); from += curvesMax) {
+        panels.add(own.subList(from, Math.min(own.size(), from + curvesMax)));
       }
     }
     return panels;
@@ -69,9 +105,6 @@ public final class LinePlot extends Plot {
 
   @Override
   void draw(Canvas canvas) {
-
-    List<Double> values = figures().stream().flatMap(Plot::extent).toList();
-    Scale y = up.isLog() ? Scale.log(values) : Scale.linear(Collections.max(values), true, 6);
     Scale x =
         Scale.of(points().map(one -> new Scale.Tick(one.x(), one.name())).toList(), across.isLog());
     List<List<Curve>> panels = panels();
@@ -93,7 +126,7 @@ public final class LinePlot extends Plot {
                 canvas,
                 new Rectangle2D.Double(left, top, step - TICK_WIDTH - 12, PANEL_HEIGHT),
                 x,
-                y);
+                scaleOf(axisOf(row.get(i).get(0))));
         panel.axes(across.title());
 
         panel.curves(row.get(i));
@@ -103,7 +136,9 @@ public final class LinePlot extends Plot {
 
   /** Draws a panel's title and a line sample for each curve, and returns their height. */
   private int head(Canvas canvas, List<Curve> panel, double left, int top, double width) {
-    String unit = up.isLog() ? " (" + up.title() + ", log scale)" : " (" + up.title() + ")";
+    Axis axis = axisOf(panel.get(0));
+    String unit =
+        axis.title().isEmpty() ? "" : " (" + axis.title() + (axis.isLog() ? ", log scale)" : ")");
     List<String> title = Font.STRONG.wrap(panel.get(0).panel() + unit, width);
     canvas.shapes("ink").lines(Font.STRONG, left, top + 8, "start", title);
 

@@ -9,12 +9,14 @@ import io.rvi.bench.experiment.RungVerdict;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.analysis.ExperimentAnalysis;
 import io.rvi.bench.internal.analysis.StepOrder;
+import io.rvi.bench.internal.analysis.Subject;
 import io.rvi.bench.internal.documents.ExperimentReport;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.plan.Rules;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Orders the rate sweeps, and judges their loads. */
@@ -25,6 +27,11 @@ public final class RateAnalysis implements ExperimentAnalysis {
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public Optional<Subject> subject() {
+    return Optional.of(Subject.RATES);
   }
 
   @Override

@@ -35,6 +35,16 @@ enum Family {
     return cell.flush() != Flush.NONE;
   }
 
+  /** Whether a cell has its protocol's usual flush class: Raft needs fsync, and ISR skips it. */
+  static boolean isAsDeployed(Cell cell) {
+    return syncs(cell) == RAFT.includes(cell);
+  }
+
+  /** Whether a cell ran one of rvi's own backends. */
+  static boolean isOwn(Cell cell) {
+    return cell.backend().equals(RAFT.key) || cell.backend().equals(ISR.key);
+  }
+
   /** Whether a cell has the protocol, replicas and min ISR of a sizing. */
   static boolean hasSize(Cell cell, Sizing sizing) {
     return of(sizing).includes(cell)

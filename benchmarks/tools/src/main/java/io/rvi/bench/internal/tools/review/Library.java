@@ -79,6 +79,21 @@ final class Library {
         .findFirst();
   }
 
+  /** The preferred network on which several replica counts of rvi's own backends were timed. */
+  Optional<Network> byReplicas() {
+    return networks.stream()
+        .filter(network -> !network.source().hasSimulatedDisk())
+        .filter(
+            network ->
+                network.read("p50").stream()
+                        .filter(one -> one.hasValue() && Family.isOwn(one.cell()))
+                        .map(one -> one.cell().replicas())
+                        .distinct()
+                        .count()
+                    > 1)
+        .findFirst();
+  }
+
   /** The crashes of replicas after which writes resumed. */
   Stream<Reading> crashes() {
     return counts("writes-resume.measured", "FailuresTolerated.writesResumeAfter");

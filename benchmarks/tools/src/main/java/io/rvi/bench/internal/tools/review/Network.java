@@ -69,6 +69,13 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return source.read(subject, prefix + percentile);
   }
 
+  /** The medians of the baseline under each cell's acknowledgement rule. */
+  List<Reading> baselineMedians() {
+    return subject == Subject.LATENCY
+        ? source.read("floor", "floor.response.p50")
+        : read("floor.p50");
+  }
+
   /** The same links at the run's second rate. They have no readings if it had none. */
   Network atHighRate() {
     return new Network(source, subject, "high-rate." + prefix, roundTripMs, source.highRate());

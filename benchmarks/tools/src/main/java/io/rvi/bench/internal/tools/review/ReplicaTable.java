@@ -1,46 +1,63 @@
 package io.rvi.bench.internal.tools.review;
 
-import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.internal.documents.render.Block.Matrix;
 import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.model.internal.Sizing;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What each replica count survives and costs. Counts that no run measured come from theory. */
 record ReplicaTable(Library library) {
-  private static final int REPLICAS_MAX = 5;
+  static final int REPLICAS_MAX = 5;
 
-  /** From the preferred run that timed several counts. */
-  private List<Reading> medians() {
-    return library.networks.stream()
-        .filter(one -> !one.source().hasSimulatedDisk())
-        .map(
-            network ->
-                network.read("p50").stream().filter(one -> !Family.syncs(one.cell())).toList())
-        .filter(run -> run.stream().map(one -> one.cell().replicas()).distinct().count() > 1)
-        .findFirst()
+  /**
+   * A family's medians from the preferred run that timed several counts. They have the flush class
+   * with the most counts, and of equal ones that with which the protocol is deployed.
+   */
+  private List<Reading> medians(Family family) {
+    List<Reading> own =
+        library.byReplicas().stream()
+            .flatMap(network -> network.read("p50").stream())
+            .filter(one -> one.cell().backend().equals(family.key))
+            .toList();
+    return Groups.by(own, one -> one.cell().flush()).stream()
+        .max(
+            Comparator.comparingLong(
+                    (List<Reading> same) ->
+                        same.stream().map(one -> one.cell().replicas()).distinct().count())
+                .thenComparing(same -> Family.isAsDeployed(same.get(0).cell())))
         .orElse(List.of());
+  }
+
+  /** The columns of times. */
+  private List<List<Reading>> medians() {
+    return Stream.of(Family.values()).map(this::medians).filter(own -> !own.isEmpty()).toList();
   }
 
   String note() {
     return "ISR reaches these counts only while its coordinators keep a majority. At min ISR 1, a"
         + " record may have a single copy."
         + medians().stream()
+            .map(own -> own.get(0))
             .findFirst()
             .map(
                 one ->
-                    " Latencies are without fsync ("
-                        + ConditionsText.join(one.load(), "run " + one.source().name())
-                        + ").")
+                    " Latencies are "
+                        + (one.load().isEmpty() ? "" : "at " + one.load() + ", ")
+                        + "from run "
+                        + one.source().name()
+                        + ".")
             .orElse("");
   }
 
   Matrix table() {
-    List<Reading> medians = medians();
+    List<List<Reading>> medians = medians();
     List<Sentence> head =
         new ArrayList<>(
             List.of(
@@ -48,11 +65,10 @@ record ReplicaTable(Library library) {
                 Sentence.of("Raft").label("crashes survived", "crashes survived"),
                 Sentence.of("Min ISR 2").label("crashes survived", "crashes survived"),
                 Sentence.of("Min ISR 1").label("crashes survived", "crashes survived")));
-
-    if (!medians.isEmpty()) {
-      Stream.of("Raft", "rvi's ISR")
-          .forEach(
-              name -> head.add(Sentence.of(name).label("median, no fsync", "median, no fsync")));
+    for (List<Reading> own : medians) {
+      Cell cell = own.get(0).cell();
+      String label = Family.syncs(cell) ? "median, fsync" : "median, no fsync";
+      head.add(Sentence.of(Words.backend(cell)).label(label, label));
     }
     List<List<Sentence>> rows =
         IntStream.rangeClosed(1, REPLICAS_MAX)
@@ -61,7 +77,7 @@ record ReplicaTable(Library library) {
     return new Matrix("By replica count", head, rows);
   }
 
-  private List<Sentence> row(int replicas, List<Reading> medians) {
+  private List<Sentence> row(int replicas, List<List<Reading>> medians) {
     List<Sentence> row =
         new ArrayList<>(
             List.of(
@@ -69,18 +85,13 @@ record ReplicaTable(Library library) {
                 crashes(Family.RAFT, replicas, replicas / 2 + 1),
                 crashes(Family.ISR, replicas, 2),
                 crashes(Family.ISR, replicas, 1)));
-    if (!medians.isEmpty()) {
-      for (Family family : Family.values()) {
-        row.add(
-            medians.stream()
-                .filter(
-                    one ->
-                        one.cell().replicas() == replicas
-                            && one.cell().backend().equals(family.key))
-                .findFirst()
-                .map(ReplicaTable::median)
-                .orElseGet(FigureTable::missing));
-      }
+    for (List<Reading> own : medians) {
+      row.add(
+          own.stream()
+              .filter(one -> one.cell().replicas() == replicas)
+              .findFirst()
+              .map(ReplicaTable::median)
+              .orElseGet(FigureTable::missing));
     }
     return row;
   }

@@ -81,7 +81,11 @@ public final class Review {
     List<Block> details = details(answer, appendix);
 
     List<Block> page = new ArrayList<>(List.of(lead(answer)));
-    page.addAll(body(answer, form(wanted, appendix, box(answer, wanted)), Caveat.ofPage(wanted)));
+    page.addAll(
+        body(
+            answer,
+            form(wanted, appendix, box(answer, wanted), Stream.empty()),
+            Caveat.ofPage(wanted)));
     page.add(new Paragraph(Style.SOFT, origin));
     page.add(new Details(new Section("appendix", "Appendix", details)));
 
@@ -119,10 +123,21 @@ public final class Review {
     Answer answer = answer(wanted);
     Appendix appendix = new Appendix(library, wanted);
     List<Block> blocks = new ArrayList<>();
-    blocks.add(Group.of("finding", new Paragraph(Style.HEADLINE, FINDING), appendix.losses()));
+    Optional<ReplicaChart> replicas = ReplicaChart.of(library);
+    Optional<RateChart> rates = RateChart.of(library);
+    List<Block> finding = new ArrayList<>(List.of(new Paragraph(Style.HEADLINE, FINDING)));
+    replicas.ifPresent(one -> finding.add(one.chart()));
+    finding.add(appendix.losses());
+    blocks.add(new Group("finding", finding));
+    Stream<Reading> drawn =
+        Stream.concat(
+            replicas.stream().flatMap(ReplicaChart::readings),
+            rates.stream().flatMap(RateChart::readings));
     blocks.add(
-        Section.of("Recommendation", form(wanted, appendix, box(answer, wanted, lead(answer)))));
+        Section.of(
+            "Recommendation", form(wanted, appendix, box(answer, wanted, lead(answer)), drawn)));
     blocks.addAll(appendix.tables());
+    rates.ifPresent(one -> blocks.add(Section.of("By rate", one.chart())));
     blocks.add(
         limits(
             Stream.of(Caveat.ofPage(wanted), List.of(Caveat.TIMES), appendix.limits())
@@ -130,6 +145,20 @@ public final class Review {
                 .toList()));
     blocks.add(Appendix.runs(library.sources, Review::link));
     return HtmlRenderer.render(document("Raft versus ISR: results", blocks));
+  }
+
+  /** The charts of the {@link #index} that documents show, by their paths from its directory. */
+  public Map<String, String> indexCharts() {
+    Map<String, String> files = new LinkedHashMap<>();
+    Stream.concat(
+            ReplicaChart.of(library).map(ReplicaChart::chart).stream(),
+            RateChart.of(library).map(RateChart::chart).stream())
+        .map(Conclusion::chart)
+        .forEach(
+            chart ->
+                files.put(
+                    PublishedReports.DIRECTORY + "/" + chart.id() + ".svg", chart.adaptiveSvg()));
+    return files;
   }
 
   private static Sentence link(Source source) {
@@ -151,9 +180,12 @@ public final class Review {
     return new Group("answer-box", blocks);
   }
 
-  private Form form(Requirements wanted, Appendix appendix, Block box) {
+  /** {@code drawn} are the points of the page's own charts, whose citations the form carries. */
+  private Form form(Requirements wanted, Appendix appendix, Block box, Stream<Reading> drawn) {
     Controls controls = new Controls(wanted);
-    Stream<Sentence> cited = Stream.concat(appendix.cited(), bars(answer(wanted)));
+    Stream<Sentence> cited =
+        Stream.concat(
+            Stream.concat(appendix.cited(), bars(answer(wanted))), drawn.map(Reading::cite));
     return new Form(
         controls.fieldsets(), new PageData(library, controls).text(cited), List.of(box));
   }

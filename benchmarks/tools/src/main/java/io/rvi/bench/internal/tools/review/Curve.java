@@ -1,0 +1,57 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.render.LinePlot;
+import io.rvi.bench.internal.documents.render.Plot;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * One line of a chart, with the readings that its points cite.
+ *
+ * @param line the kind of line, of which 0 is solid
+ * @param readings by their positions on the horizontal axis, ascending
+ */
+record Curve(
+    String panel,
+    String backend,
+    String name,
+    int line,
+    List<Map.Entry<Integer, Reading>> readings) {
+  /** A design's line is solid if it has the flush class with which its protocol is deployed. */
+  static int lineOf(Cell cell) {
+    return Family.isAsDeployed(cell) ? 0 : 1;
+  }
+
+  static Stream<Reading> readings(List<Curve> curves) {
+    return curves.stream().flatMap(curve -> curve.readings.stream()).map(Map.Entry::getValue);
+  }
+
+  /** A plot of times against a horizontal axis. */
+  static LinePlot plot(List<Curve> curves, LinePlot.Axis across) {
+    LinePlot plot =
+        new LinePlot(
+            curves.stream().map(Curve::backend).distinct().toList(),
+            across,
+            new LinePlot.Axis("ms", true));
+    for (Curve curve : curves) {
+      plot.curve(
+          curve.panel,
+          curve.backend,
+          curve.name,
+          curve.line,
+          curve.readings.stream().map(Curve::point).toList());
+    }
+    return plot;
+  }
+
+  private static Plot.Point point(Map.Entry<Integer, Reading> at) {
+    Reading reading = at.getValue();
+    return new Plot.Point(
+        at.getKey(),
+        String.format(Locale.ROOT, "%,d", at.getKey()),
+        reading.source().details().shown(reading.figure()));
+  }
+}

@@ -1,0 +1,137 @@
+package io.rvi.bench.internal.tools.review;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.internal.documents.ConditionsText;
+import io.rvi.bench.internal.documents.render.Block.Conclusion;
+import io.rvi.bench.internal.documents.render.Chart;
+import io.rvi.bench.internal.documents.render.LinePlot;
+import io.rvi.bench.internal.documents.render.Sentence;
+import io.rvi.bench.internal.figures.Groups;
+import io.rvi.bench.internal.figures.description.Figures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The main result as a picture: crashes survived and latency against the replica count. */
+final class ReplicaChart {
+  private static final String ID = "replicas";
+  private static final String TITLE = "What each replica count survives and costs";
+  private static final String CRASHES = "Crashes survived";
+
+  /** Both protocols, with and without fsync. */
+  private static final int DESIGNS = 4;
+
+  private final Network timed;
+  private final List<Curve> counts = new ArrayList<>();
+  private final List<Curve> times = new ArrayList<>();
+
+  private ReplicaChart(Library library, Network timed) {
+    this.timed = timed;
+    addCrashes(library, Family.RAFT, 0, 0);
+    addCrashes(library, Family.ISR, 2, 0);
+    addCrashes(library, Family.ISR, 1, 2);
+    addTimes("Protocol alone: median", timed.baselineMedians(), ReplicaChart::rule);
+    addTimes("Our backends: median", timed.read("p50"), ReplicaChart::design);
+    addTimes("Our backends: p99", timed.read("p99"), ReplicaChart::design);
+  }
+
+  /** Empty if no run timed several replica counts of rvi's own backends. */
+  static Optional<ReplicaChart> of(Library library) {
+    return library.byReplicas().map(timed -> new ReplicaChart(library, timed));
+  }
+
+  /** The min ISR of Raft is 0. */
+  private void addCrashes(Library library, Family family, int minInSync, int line) {
+    List<Map.Entry<Integer, Reading>> points =
+        IntStream.rangeClosed(1, ReplicaTable.REPLICAS_MAX)
+            .boxed()
+            .flatMap(
+                replicas ->
+                    library
+                        .crashes()
+                        .filter(one -> one.hasValue() && one.cell().backend().equals(family.key))
+                        .filter(one -> one.cell().replicas() == replicas)
+                        .filter(one -> family == Family.RAFT || one.cell().minInSync() == minInSync)
+                        .limit(1)
+                        .map(one -> Map.entry(replicas, one)))
+            .toList();
+    String name = family == Family.RAFT ? family.title : "ISR at min ISR " + minInSync;
+    counts.add(new Curve(CRASHES, family.key, name, line, points));
+  }
+
+  private void addTimes(String panel, List<Reading> readings, Function<Cell, String> name) {
+    List<Reading> own =
+        readings.stream()
+            .filter(one -> one.hasValue() && Family.isOwn(one.cell()))
+            .sorted(
+                Comparator.comparing((Reading one) -> !Family.RAFT.includes(one.cell()))
+                    .thenComparingInt(one -> Curve.lineOf(one.cell()))
+                    .thenComparingInt(one -> one.cell().replicas()))
+            .toList();
+    for (List<Reading> design :
+        Groups.by(own, one -> List.of(one.cell().backend(), one.cell().flush()))) {
+      // A run may have several values of min ISR or record size, but a line has one point per
+      // count.
+      List<Map.Entry<Integer, Reading>> points =
+          Groups.by(design, one -> one.cell().replicas()).stream()
+              .map(same -> Map.entry(same.get(0).cell().replicas(), same.get(0)))
+              .toList();
+      Cell widest = points.get(points.size() - 1).getValue().cell();
+      times.add(
+          new Curve(panel, widest.backend(), name.apply(widest), Curve.lineOf(widest), points));
+    }
+  }
+
+  private static String rule(Cell cell) {
+    return (Family.RAFT.includes(cell) ? "Waiting for a majority, " : "Waiting for all, ")
+        + Figures.flush(cell.flush());
+  }
+
+  private static String design(Cell cell) {
+    return Family.RAFT.includes(cell)
+        ? Words.design(cell)
+        : "ISR " + Figures.flush(cell.flush()) + ", min ISR " + cell.minInSync();
+  }
+
+  Stream<Reading> readings() {
+    return Stream.concat(Curve.readings(counts), Curve.readings(times));
+  }
+
+  Conclusion chart() {
+    Source run = timed.source();
+    LinePlot.Axis across = new LinePlot.Axis("replicas", false);
+    // The conditions and the sample are those of the times, because the counts hold on any machine.
+    Chart ofTimes =
+        new ConditionsText(run.data())
+            .chart(
+                ID,
+                Sentence.of(TITLE),
+                TITLE,
+                Curve.plot(times, across),
+                "cluster",
+                Curve.readings(times).findFirst().orElseThrow().load());
+    LinePlot plot = Curve.plot(Stream.concat(counts.stream(), times.stream()).toList(), across);
+    plot.axis(CRASHES, new LinePlot.Axis("", false));
+    plot.allowCurves(DESIGNS);
+    plot.colourAs(List.of(Family.ISR.key, Family.RAFT.key));
+    List<String> counted =
+        Curve.readings(counts).map(one -> one.source().key()).distinct().toList();
+    List<String> footer = new ArrayList<>(ofTimes.footer());
+    footer.add(
+        0,
+        "Solid lines are the usual settings. The protocol alone is a baseline on bare sockets and files.");
+    if (!counted.isEmpty()) {
+      footer.add(
+          "ISR survives its crashes only while ZooKeeper stays up. Counts: "
+              + String.join(", ", counted));
+    }
+    return new Conclusion(
+        Stream.concat(Stream.of(run.key()), counted.stream()).distinct().toList(),
+        new Chart(ID, ofTimes.finding(), TITLE, ofTimes.warning(), footer, plot));
+  }
+}
