@@ -28,10 +28,10 @@ final class BackendPagesTest {
   @CsvSource({
     "isr, isr-protocol.md",
     "raft, raft.md",
-    "kafka, reference-backends.md",
-    "mysql, reference-backends.md",
-    "etcd, reference-backends.md",
-    "zookeeper, reference-backends.md"
+    "kafka, ../guide/backends.md",
+    "mysql, ../guide/backends.md",
+    "etcd, ../guide/backends.md",
+    "zookeeper, ../guide/backends.md"
   })
   void shouldListEachSettingWithItsDefaultAndDescription(String name, String page)
       throws IOException {
