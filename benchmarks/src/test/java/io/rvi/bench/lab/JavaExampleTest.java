@@ -25,6 +25,28 @@ import org.xml.sax.InputSource;
 /** Compiles and runs the Java examples of the README and the manual. */
 final class JavaExampleTest {
   private static final String MANUAL = "docs/reference/java-api.md";
+  private static final String JMH_GUIDE = "docs/guide/jmh.md";
+
+  /** Calls a benchmark as JMH would. Java's source launcher runs the first class of a file. */
+  private static final String BENCHMARK_DRIVER =
+      """
+      class Driver {
+        public static void main(String[] args) throws Exception {
+          AppendThenRead benchmark = new AppendThenRead();
+          benchmark.backend = "raft";
+          benchmark.replicas = 1;
+          benchmark.start();
+          try {
+            for (int call = 0; call < 2; call++) {
+              LogRecord read = benchmark.appendThenRead();
+              System.out.println("offset " + read.offset() + ": " + read.payload().length);
+            }
+          } finally {
+            benchmark.stop();
+          }
+        }
+      }
+      """;
 
   @TempDir Path directory;
 
@@ -46,8 +68,23 @@ final class JavaExampleTest {
     }
   }
 
+  /** {@code .ci/install library} builds the benchmark with its {@code pom.xml}. */
+  @Test
+  void shouldRunTheBenchmarkOfTheGuide() throws Exception {
+    Path source = Files.createDirectory(directory.resolve("example")).resolve("Driver.java");
+    String benchmark = block(JMH_GUIDE, "java");
+    Files.writeString(source, benchmark.replace("@State", BENCHMARK_DRIVER + "@State"));
+
+    assertThat(run(source, List.of()).lines()).contains("offset 0: 1024", "offset 1: 1024");
+  }
+
   private void assertAppendsReadsAndExits(String page, List<String> arguments) throws Exception {
     Path source = Files.writeString(directory.resolve("Example.java"), block(page, "java"));
+    assertThat(run(source, arguments).lines()).contains("offset 0: hello");
+  }
+
+  /** Requires the program to exit with code 0, and returns what it printed. */
+  private String run(Path source, List<String> arguments) throws Exception {
     Path output = directory.resolve("output.txt");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -65,7 +102,7 @@ final class JavaExampleTest {
       String printed = Files.readString(output);
       assertThat(exited).as("exited after printing: %s", printed).isTrue();
       assertThat(example.exitValue()).as("exit code after printing: %s", printed).isZero();
-      assertThat(printed.lines()).contains("offset 0: hello");
+      return printed;
     } finally {
       example.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
     }
@@ -96,6 +133,22 @@ final class JavaExampleTest {
         .isEqualTo(value(parent, "/project/properties/junit.version"));
     assertThat(value(example, "//dependency[artifactId='assertj-core']/version"))
         .isEqualTo(value(parent, "/project/properties/assertj.version"));
+  }
+
+  @Test
+  void shouldBuildTheBenchmarkWithTheToolsOfThisBuild() throws Exception {
+    String example = block(JMH_GUIDE, "xml");
+    String parent = Files.readString(Path.of("../pom.xml"));
+    String compiler = "//plugin[artifactId='maven-compiler-plugin']/version";
+    String jmh = value(parent, "/project/properties/jmh.version");
+
+    assertThat(value(example, compiler)).isEqualTo(value(parent, compiler));
+    assertThat(value(example, "//dependency[artifactId='jmh-core']/version")).isEqualTo(jmh);
+    assertThat(value(example, "//annotationProcessorPaths/path/version")).isEqualTo(jmh);
+    for (String module : List.of("benchmarks-lab", "isr-impl", "raft-impl")) {
+      assertThat(value(example, "//dependency[artifactId='" + module + "']/version"))
+          .isEqualTo(value(parent, "/project/version"));
+    }
   }
 
   private static String value(String xml, String path) throws Exception {
