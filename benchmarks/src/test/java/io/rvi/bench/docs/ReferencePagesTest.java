@@ -2,6 +2,7 @@ package io.rvi.bench.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rvi.bench.config.Assignment;
 import io.rvi.bench.config.ConfigSources;
 import io.rvi.bench.config.RunConfigReader;
 import io.rvi.bench.experiment.Claims;
@@ -30,20 +31,81 @@ final class ReferencePagesTest {
 
   private static final String NEVER_JUDGED = "C(17|2[2-7]|29|3[0-2])";
 
+  /**
+   * One paragraph for each section of configuration.md: its heading, and then its keys. The main
+   * keys are those that {@code rvi config} lists first.
+   */
+  private static final String KEY_GROUPS =
+      """
+      Main keys
+      preset backend replicas flush isr.min.insync.replicas recordBytes ratePerSecond experiment
+      repetitions work
+
+      The run
+      backendPath allow flushReplicas minInSync fsyncDelay seed output
+
+      Load and warm-up
+      partitions producers consumers workload duration warmup warmupMax
+
+      Servers and clients
+      failureDetection storage.stall.max replicationWindow leader.imbalance.check.interval
+      record.bytes.max request.deadline linger batchBytes inFlight pendingBytes
+
+      Where nodes run
+      topology zookeeper nodeHeap optimizingCompiler compileThresholdPercent hosts inventory
+      inventoryGroup sshConfig hostWork hostJava hostSudo kubeContext kubeNamespace kubeSelector
+
+      Latency and throughput
+      latencyReplicas latencyRepetitions latencyRounds latencyInOneJvm highRatePerSecond arrivals
+      linkDelay saturation jmh
+
+      Crashes, disk losses and custom faults
+      crashes resumeMax lossRecords colocatedReplicas faults
+
+      Outages and failure detection
+      outageEvents outageReplicas outageTrials outageFlush outageRatePerSecond outageMinorEvents
+      outageEventsElsewhere outageTrialsElsewhere detectionTimes detectionPause detectionPauses
+      detectionKills
+
+      Power loss
+      durabilityEvents durabilityReplicas durabilityFlush durabilityTrials writeBack
+
+      Slow followers
+      slowReplicas slowDelays slowFollowers slowPause slowTime slowMatchedWindows linkCut
+
+      Rate sweep
+      rates rateReplicas rateTime rateLatencyMax rateSteps
+
+      Zones and distance
+      deployments deploymentPause deploymentTrials roundTrips distanceFollower
+      distanceMatchedWindows
+      """;
+
+  private record KeyGroup(String heading, List<String> keys) {
+    static KeyGroup parse(String paragraph) {
+      String[] parts = paragraph.strip().split("\n", 2);
+      return new KeyGroup(parts[0], List.of(parts[1].split("\\s+", -1)));
+    }
+  }
+
   @Test
-  void shouldListTheSettingsOfTheDefaultRun() throws IOException {
+  void shouldListTheSettingsOfTheDefaultRunInGroups() throws IOException {
+    List<KeyGroup> groups = Stream.of(KEY_GROUPS.split("\n\n", -1)).map(KeyGroup::parse).toList();
+    List<String> grouped = groups.stream().flatMap(group -> group.keys().stream()).toList();
+    ConfigSources defaults = new ConfigSources(null, Map.of(), List.of());
+    List<Assignment> all = new RunConfigReader(Lab.backends()).read(defaults).assignments();
+    // A backend's own page lists its keys, so they need no group here.
+    List<Assignment> settings =
+        all.stream()
+            .filter(one -> grouped.contains(one.key()) || !one.key().matches("(isr|raft)\\..*"))
+            .toList();
+
+    assertThat(grouped)
+        .as("KEY_GROUPS must list each key exactly once")
+        .containsExactlyInAnyOrderElementsOf(settings.stream().map(Assignment::key).toList());
     check(
         "docs/reference/configuration.md",
-        "| Key | Default | Description |\n|---|---|---|\n",
-        new RunConfigReader(Lab.backends())
-            .read(new ConfigSources(null, Map.of(), List.of())).assignments().stream()
-                .filter(setting -> !setting.key().matches("(isr|raft)\\..*"))
-                .map(
-                    setting ->
-                        row(
-                            "`" + setting.key() + "`",
-                            "`" + setting.text() + "`",
-                            setting.meaning())));
+        groups.stream().map(group -> section(group, settings)).collect(Collectors.joining("\n")));
   }
 
   @Test
@@ -53,12 +115,21 @@ final class ReferencePagesTest {
     Plan plan = RunJson.plan(shelf.find("rvi:560f7540229d").read(RunJson.PLAN_PATH));
     Claims claims = Claims.of(plan, new Findings(List.of(), List.of(), List.of(), false));
 
-    check(
-        "docs/reference/claims.md",
-        "| Id | Claim |\n|---|---|\n",
+    String rows =
         claims.claims().stream()
             .filter(claim -> !claim.id().matches(NEVER_JUDGED))
-            .map(claim -> row(claim.id(), claim.claim())));
+            .map(claim -> row(claim.id(), claim.claim()))
+            .collect(Collectors.joining());
+    check("docs/reference/claims.md", "| Id | Claim |\n|---|---|\n" + rows);
+  }
+
+  private static String section(KeyGroup group, List<Assignment> settings) {
+    String rows =
+        group.keys().stream()
+            .flatMap(key -> settings.stream().filter(one -> one.key().equals(key)))
+            .map(one -> row("`" + one.key() + "`", "`" + one.text() + "`", one.meaning()))
+            .collect(Collectors.joining());
+    return "## " + group.heading() + "\n\n| Key | Default | Description |\n|---|---|---|\n" + rows;
   }
 
   private static String row(String... cells) {
@@ -67,12 +138,12 @@ final class ReferencePagesTest {
         .collect(Collectors.joining(" | ", "| ", " |\n"));
   }
 
-  private static void check(String page, String header, Stream<String> rows) throws IOException {
+  private static void check(String page, String generated) throws IOException {
     Path file = Page.ROOT.resolve(page);
     String text = Files.readString(file);
     assertThat(text).as(page).contains(MARKER);
     String introduction = text.substring(0, text.indexOf(MARKER));
-    String expected = introduction + MARKER + "\n" + header + rows.collect(Collectors.joining());
+    String expected = introduction + MARKER + "\n" + generated;
     if (System.getenv("UPDATE_DOCS") != null) {
       Files.writeString(file, expected);
     }
