@@ -17,7 +17,13 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Implements {@code rvi verify}, which checks the integrity and derived values of bundles. */
+/**
+ * Implements {@code rvi verify}, which checks the integrity and derived values of bundles.
+ *
+ * <p>The numbers and marks that stored sentences quote are checked too. If a figure is removed from
+ * a file, {@code verify} notices only because the file's hash has changed, or because {@code
+ * basis.json} still lists the figure.
+ */
 @Command(
     description = {
       "Check the hashes and derived values of bundles.",

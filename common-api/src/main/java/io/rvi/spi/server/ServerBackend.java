@@ -11,7 +11,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** A backend whose nodes are processes of another program. */
+/**
+ * A backend whose nodes are processes of another program.
+ *
+ * <p>The harness starts, signals, measures and kills the processes. If a server cannot apply a
+ * common setting, the parity check accepts that difference, whereas other backends must explain it
+ * in {@code missingFeatures()}.
+ *
+ * <p>Methods that only describe the backend must work even if the program is not installed. Connect
+ * to peers through {@code ServerSite.route}, or list {@code LINK_FAULTS} in {@code
+ * missingFeatures()}.
+ */
 public interface ServerBackend extends LogBackend {
   /** The name of the port that the addresses in {@link io.rvi.spi.ClientSpec#nodes} lead to. */
   String CLIENT_PORT = "client";

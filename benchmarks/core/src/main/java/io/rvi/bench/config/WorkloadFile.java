@@ -25,7 +25,19 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Translates an OpenMessaging Benchmark workload into run keys, and names what it cannot. */
+/**
+ * Translates an OpenMessaging Benchmark workload into run keys, and names what it cannot.
+ *
+ * <p>{@code partitionsPerTopic}, {@code producersPerTopic} and {@code consumerPerSubscription} set
+ * {@code partitions}, {@code producers} and {@code consumers}. {@code messageSize} sets {@code
+ * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is 0 or above 20,000.
+ * {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets {@code
+ * warmup}, which replaces the automatic warm-up.
+ *
+ * <p>The file's topics are merged into one topic, and its subscriptions into one consumer group.
+ * The counts are capped at the limits of their keys, and the times are shortened so that a load has
+ * at most 4,000,000 appends.
+ */
 final class WorkloadFile {
   private static final String TOPICS = "topics";
   private static final String PARTITIONS = "partitionsPerTopic";

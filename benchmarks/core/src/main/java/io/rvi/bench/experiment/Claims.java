@@ -7,7 +7,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdicts of a run on claims C01 to C40. {@code docs/reference/claims.md} has the rules.
+ * The verdicts of a run on claims C01 to C40. {@code docs/reference/claims.md} lists the claims,
+ * and the package {@code internal.claims} describes the rules.
  *
  * @param claims ordered by id
  */

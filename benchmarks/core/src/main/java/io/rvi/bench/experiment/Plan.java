@@ -46,8 +46,8 @@ public record Plan(
     int rules,
     List<Extra> extras) {
   /**
-   * The rules of new runs; docs/reference/compatibility.md lists what each version changed. A
-   * bundle is always derived under the rules it was recorded with.
+   * The rules of new runs; {@code Rules} and docs/reference/compatibility.md list what each version
+   * changed. A bundle is always derived under the rules it was recorded with.
    */
   public static final int RULES = 16;
 

@@ -7,7 +7,12 @@ import org.apache.commons.math3.distribution.ExponentialDistribution;
 import org.apache.commons.math3.distribution.NormalDistribution;
 import org.apache.commons.math3.distribution.RealDistribution;
 
-/** A distribution of one node's response time, by quantile. Times use the unit of the inputs. */
+/**
+ * A distribution of one node's response time, by quantile. Times use the unit of the inputs.
+ *
+ * <p>The tail outside the given quantiles can change which design looks faster: the p99 of waiting
+ * for four followers is about the p99.75 of one link.
+ */
 public interface Delay {
   /**
    * Returns the quantile of one node's response time.

@@ -6,7 +6,12 @@ import io.rvi.spi.CommonSettings;
 import io.rvi.spi.Settings;
 import java.util.Locale;
 
-/** Estimates the heap that a load takes from a backend that keeps an index of its log there. */
+/**
+ * Estimates the heap that a load takes from a backend that keeps an index of its log there.
+ *
+ * <p>{@code doctor}, {@code run} and {@code plan} warn if the log would outgrow the disk, or if its
+ * entries would take over two thirds of the heap.
+ */
 public record LogHeap(PlannedLoad load, Workload.Layout layout, Settings settings) {
   /** About what a client sends to a partition on two cores. Higher rates make batches larger. */
   public static final double BATCHES_PER_SECOND_MAX = 1_000;

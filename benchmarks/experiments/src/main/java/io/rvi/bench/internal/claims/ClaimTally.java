@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 
 /**
  * Counts the trials that could have contradicted an "always" or "never" claim, and gives the
- * verdict by the rule in {@code Claims}. Trials of all cells of a protocol are added up, because
- * the claim covers each of them. Trials of one protocol are no evidence for the other.
+ * verdict by the rule in the description of this package. Trials of all cells of a protocol are
+ * added up, because the claim covers each of them. Trials of one protocol are no evidence for the
+ * other.
  */
 final class ClaimTally {
   /**

@@ -11,7 +11,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The median time by which a round trip through a delayed link exceeds the configured delay. */
+/**
+ * The median time by which a round trip through a delayed link exceeds the configured delay.
+ *
+ * <p>If {@code environment.json} lacks this section, {@code review} assumes that proxies add only
+ * the configured delay.
+ */
 public record LinkOverhead(int version, double medianUs) {
   /** It is no whole number of milliseconds, so that a coarse timer shows. */
   private static final long DELAY_NS = 400_000;

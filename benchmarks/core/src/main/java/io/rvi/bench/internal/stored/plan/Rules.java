@@ -6,6 +6,35 @@ import io.rvi.bench.experiment.Plan;
  * What differs between the {@linkplain Plan#RULES rules versions}. A bundle is always derived under
  * the version that recorded it. Only a change to a stored value or to the order of steps needs a
  * new version; a new figure or column does not.
+ *
+ * <p>The methods name most differences, and {@code docs/reference/compatibility.md} lists those
+ * that matter for citing. Older bundles also differ in these ways:
+ *
+ * <ul>
+ *   <li>Before version 5, claim C34 compares median stalls instead of mean stalls.
+ *   <li>Before version 7, a drift in latency within a single load was enough for the mark {@code
+ *       NOT STEADY}, rounds in which the hypervisor stole CPU time were repeated, and a median
+ *       needed ten repetitions for a confidence interval.
+ *   <li>Before version 9, a median needed six repetitions for an interval, and a rate sweep judged
+ *       the latency drift of each load separately.
+ *   <li>Before version 11, the nodes that survived a disk loss were restarted only in the third and
+ *       fourth of every four repetitions. A figure did not store its kind of interval, whether a
+ *       stall equals its control, or the mark {@code SHORT STEPS}. The commands derive these from
+ *       intact raw files, but {@code Bundle.figures()} does not.
+ *   <li>Before version 13, {@code brief} killed processes and timed one leader kill, so its crash
+ *       findings have no {@code leaders}. The size of a preview's shared crash cluster lengthened
+ *       Raft's election timeout.
+ *   <li>Before version 14, there was no event {@code acker-last}.
+ *   <li>Before version 15, a baseline stored no single times ({@code slowest}), so it has a p99
+ *       only if each repetition was long enough for one.
+ *   <li>Before version 16, a crash trial did not time the gap without a failure ({@code
+ *       healthyGapNs}).
+ *   <li>A plan may lack its workload, and a load may lack {@code endToEnd}, {@code slowest} and
+ *       {@code steal}.
+ *   <li>In older JMH bundles, only {@code LatencyByReplicas} stored findings. For {@code
+ *       FailuresTolerated}, {@code verify} then recounts records and disk losses, but not crashes
+ *       or stalls.
+ * </ul>
  */
 public record Rules(int version) {
   /** The rules that a plan was made under. */

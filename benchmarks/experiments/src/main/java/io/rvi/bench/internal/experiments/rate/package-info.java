@@ -2,6 +2,18 @@
  * Measures latency as a function of the offered rate, and finds the highest rate that a cluster
  * sustains. Start with {@code RateExperiment}, which plans the trials, and then read {@code
  * RateRun}.
+ *
+ * <p>One cluster receives the rates in ascending order, and its backlog drains before each new
+ * rate. The sweep stops climbing at the first missed rate. It then bisects the gap between the
+ * highest rate that held and the next higher rate tried, {@code rateSteps} times.
+ *
+ * <p>A sweep is meant to fill the CPUs, so sustained rates are never marked {@code CPU STARVED}. A
+ * rate that held is not marked {@code SENDER BUSY} either. If a replica drops out at a rate that
+ * did not hold, the bundle's validity is not affected.
+ *
+ * <p>{@code isr} and {@code raft} reuse the warm JVMs of the {@code latency} experiment for the
+ * sweep. They do so only if {@code latency} measures burst throughput, uses the default workload
+ * and has no {@code linkDelay}.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments.rate;

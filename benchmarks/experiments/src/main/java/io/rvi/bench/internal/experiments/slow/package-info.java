@@ -1,6 +1,11 @@
 /**
  * Measures the effect of delaying, pausing or partitioning followers under load. Start with {@code
  * SlowExperiment}, which plans the trials, and then read {@code SlowRun}.
+ *
+ * <p>Each slowdown lasts for {@code slowTime}, and they come in seeded random order. The
+ * undisturbed period before each lasts half as long, and all replicas catch up between slowdowns.
+ *
+ * <p>Evictions and leader changes are found by polling every 50 ms.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments.slow;

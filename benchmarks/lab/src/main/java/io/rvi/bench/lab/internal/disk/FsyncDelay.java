@@ -7,7 +7,12 @@ import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The time added to each fsync: {@code usual}, plus {@code stall} for a fraction of them. */
+/**
+ * The time added to each fsync: {@code usual}, plus {@code stall} for a fraction of them.
+ *
+ * <p>Each wait is drawn independently, whatever the run's {@code seed}. The calibration measures
+ * the delayed fsync, and stops the run if the delay has no effect.
+ */
 public record FsyncDelay(Delay usual, Delay stall, double stallShare) {
   private static final Pattern WITH_STALLS =
       Pattern.compile("([^+]+)\\+(.+) at +(\\d*\\.?\\d+) *%");

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /**
  * The one run that would add most to a recommendation.
  *
+ * <p>It has at most 20,000 records per second and records of 1 MiB. The advice says so if that is
+ * too light to confirm the reader's p99 limit.
+ *
  * @param settings what it changes in the preset, as {@code key=value}
  */
 record Advice(String purpose, List<String> settings) {

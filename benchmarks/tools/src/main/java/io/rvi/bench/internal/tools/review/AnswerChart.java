@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 /**
  * Chooses the one chart of a review, from the runs that its text may quote. That is the latency if
  * the reader limits it, and otherwise the stalls, in which the protocols differ most.
+ *
+ * <p>Latencies are charted only if they were measured side by side. If no run is like the reader's
+ * system, there is no chart.
  */
 record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) {
   /** A chart of all designs is preferred. There is none if no run is like the reader's system. */

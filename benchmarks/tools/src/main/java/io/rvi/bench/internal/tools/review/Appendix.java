@@ -16,7 +16,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The measurements of all designs, whether or not they are recommended. */
+/**
+ * The measurements of all designs, whether or not they are recommended.
+ *
+ * <p>Its figures are those of the measured size nearest to three replicas. Kafka's published times
+ * in zones, and those with one request in flight, come from runs of their own, and stand only
+ * beside a run with the same delay between zones, disk and load.
+ */
 final class Appendix {
   private final Library library;
   private final FigureTable figures;

@@ -24,7 +24,22 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What trials say of a sizing. They can confirm or veto it, on any hardware, but not change it. */
+/**
+ * What trials say of a sizing. They can confirm or veto it, on any hardware, but not change it.
+ *
+ * <p>Some trials are too weak to decide:
+ *
+ * <ul>
+ *   <li>A count rules out nothing if it is a lower bound, has a mark, or is affected by a problem
+ *       in its run.
+ *   <li>A power-loss trial confirms nothing if the log could not be read back. From three replicas
+ *       on, only the event {@code acker-last} confirms {@code power=one}.
+ *   <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
+ * </ul>
+ *
+ * <p>The terminal and {@code review.md} name every design that lost records in the reader's own
+ * runs, or in breach of its promise. The appendix names every backend that lost records.
+ */
 final class Evidence {
   private final Library library;
   private final Sizing sizing;

@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 /**
  * A cluster that the reader runs, as the bundles of {@code rvi attach} measured it. It is judged as
  * it is deployed, under the loads and faults of those runs.
+ *
+ * <p>Its p99 meets a limit only if the run had about the reader's rate and record size or more, and
+ * misses one only if it had about those or less. It meets a stall limit only if it always recovered
+ * and its longest stall is unmarked.
  */
 record ExistingCluster(List<Source> sources, String name) {
   private static final String LOST = "records.lost";

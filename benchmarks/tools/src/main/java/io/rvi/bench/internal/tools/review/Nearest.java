@@ -13,6 +13,23 @@ import java.util.stream.Stream;
 /**
  * The times that a review may quote for a cluster: those of the nearest size that was measured with
  * its flush class, on a system like the reader's.
+ *
+ * <p>A p99 is quoted only from a run that meets these conditions:
+ *
+ * <ul>
+ *   <li>It has the recommended flush class, and its median is not below the physical bound of the
+ *       reader's writes.
+ *   <li>Its round trip, and its fsync time if writes wait for one, are within 1 ms or a factor of
+ *       1.25 of the reader's. A simulated disk counts only if the reader gives {@code --fsync}, and
+ *       only if that is within a factor of two of its median.
+ *   <li>If the reader has several zones, it is not a run over plain loopback.
+ *   <li>The reader's rate and record size are at most 1.25 times its own. If the rate is too high
+ *       for its {@code ratePerSecond}, its {@code highRatePerSecond} counts.
+ * </ul>
+ *
+ * <p>Among such runs, the reader's VALID ones come first, then Kafka before rvi's ISR, and then the
+ * nearest replica count. Stalls are quoted from any network, unless the reader's round trip and
+ * fsync add up to over 5 ms.
  */
 record Nearest(Library library, Sizing sizing, Requirements wanted) {
   /** A p99 and the links over which it was measured. */

@@ -6,7 +6,12 @@ import io.rvi.bench.model.internal.Survival;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What can still go wrong for a cluster in the reader's zones, whether or not the reader asked. */
+/**
+ * What can still go wrong for a cluster in the reader's zones, whether or not the reader asked.
+ *
+ * <p>For example, {@code --zones 3 --survive crashes=2} places ISR's replicas as 2+1+1 at min ISR
+ * 2, so both copies of a record can be in one zone.
+ */
 record Risk(Sizing sizing, Survival wanted) {
   boolean survivesZone() {
     return sizing.keepsWritingWithoutZone(wanted.zones())

@@ -17,6 +17,26 @@ import java.util.stream.Stream;
 /**
  * Finds the times of a sizing. Only physical bounds, timers and the reader's own VALID runs decide
  * a limit. Other measurements are shown with their conditions.
+ *
+ * <p>A time from the reader's own run has these restrictions:
+ *
+ * <ul>
+ *   <li>It decides nothing if it has a mark. It meets a limit only with three or more repetitions
+ *       or trials. A pooled p99 rules out nothing. If the reader's runs disagree, the review shows
+ *       both.
+ *   <li>It meets a limit only if the reader's round trip and fsync time are at most 1.25 times
+ *       those of the run. It rules out a design only if the run's are at most 1.25 times the
+ *       reader's. Faster hardware therefore never gets a worse verdict. For a p99, the same holds
+ *       for the rate and the record size.
+ *   <li>A stall is the longest of all trials. It rules out a design only if the run's timer was
+ *       already the shortest practical one; otherwise, the review names a shorter timer. A limit
+ *       below four times the shortest practical timer rules out the design. If a zone may be lost,
+ *       only a zone trial meets the limit.
+ *   <li>If a run has both Kafka and rvi's ISR, Kafka's time decides.
+ * </ul>
+ *
+ * <p>In two zones, a Raft leader in the zone that holds a majority commits without the round trip.
+ * With {@code --round-trip}, no measured p99 then rules Raft out.
  */
 record Timing(Library library, Sizing sizing, Requirements wanted) {
   private static final String LOCAL_COMMIT = "A leader in the larger zone needs no round trip. ";

@@ -11,6 +11,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The clusters that {@code rvi attach} measured. The run's plan holds the load, and has no cells.
  *
+ * <p>Earlier versions of {@code attach.json} differ in these ways:
+ *
+ * <ul>
+ *   <li>Version 1 has no clock times. Its stalls include the heal, its failed appends include rvi's
+ *       own, and a leader move or a pause of rvi confirms its faults. {@code report --renew} adds
+ *       whether writes waited for the heal.
+ *   <li>Version 2 counts a full buffer as a stall, counts no failure after the load's end, and
+ *       counts writes as stopped even before {@code request.timeout.ms}.
+ *   <li>Up to version 3, an unconfirmed fault or watch has no stall, and a load does not record the
+ *       brokers that led no partition.
+ * </ul>
+ *
  * @param sweep null if the run had none
  */
 public record AttachPlan(
