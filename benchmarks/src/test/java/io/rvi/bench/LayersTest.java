@@ -25,10 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Holds each module to its layers in {@code docs/internals/architecture.md}. Maven orders the
- * modules.
- */
+/** Holds each module to its layers in {@code benchmarks/README.md}. Maven orders the modules. */
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = Sources.MainCode.class)
 final class LayersTest {
   private static final String ROOT = "io.rvi.bench.";
@@ -145,8 +142,7 @@ final class LayersTest {
         .map(Table.LAYERS::get)
         .filter(Objects::nonNull)
         .findFirst()
-        .orElseThrow(
-            () -> new AssertionError(name + " has no layer in docs/internals/architecture.md"));
+        .orElseThrow(() -> new AssertionError(name + " has no layer in benchmarks/README.md"));
   }
 
   /** The name and then each enclosing one, so that the most specific entry wins. */
@@ -167,7 +163,7 @@ final class LayersTest {
 
   private static List<String> rows() {
     List<String> rows =
-        lines("../docs/internals/architecture.md")
+        lines("../benchmarks/README.md")
             .dropWhile(line -> !line.startsWith("| Module | Layer |"))
             .takeWhile(line -> line.startsWith("|"))
             .skip(2)

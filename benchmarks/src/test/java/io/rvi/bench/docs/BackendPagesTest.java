@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keeps the backends' pages consistent with their code. */
 @NullMarked
@@ -56,9 +57,8 @@ final class BackendPagesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"R, isr-protocol.md", "G, testing.md"})
-  void shouldDefineEachRuleAndInvariantThatTheCodeCites(String prefix, String page)
-      throws IOException {
+  @ValueSource(strings = {"R", "G"})
+  void shouldDefineEachRuleAndInvariantThatTheCodeCites(String prefix) throws IOException {
     Pattern id = Pattern.compile("\\b" + prefix + "\\d{1,2}\\b");
     Set<String> cited = new TreeSet<>();
     try (Stream<Path> files = Files.walk(Path.of("../isr-impl/src"))) {
@@ -67,7 +67,7 @@ final class BackendPagesTest {
       }
     }
 
-    String text = Files.readString(DOCS.resolve(page));
+    String text = Files.readString(Path.of("../isr-impl/README.md"));
     assertThat(cited).isNotEmpty().allMatch(each -> text.contains("\n| " + each + " | "));
   }
 }

@@ -3,8 +3,7 @@
  * after a crash or to detect that they were lost. Start with {@link io.rvi.isr.log.PartitionLog},
  * which is one log. {@link io.rvi.isr.log.StorageDirectory} is a node's data directory, and {@link
  * io.rvi.isr.log.LogDump} prints a log. A <em>side file</em> is a small checksummed text file,
- * whose format is given below. Rules such as R12 are listed in {@code
- * docs/internals/isr-protocol.md}.
+ * whose format is given below. Rules such as R12 are listed in {@code isr-impl/README.md}.
  *
  * <h2>A node's directory</h2>
  *
@@ -15,8 +14,8 @@
  * <tr><td>{@code identity}</td><td>side file, version 2: lines {@code cluster <name>}, {@code node
  * <n>}, {@code storage-id <uuid>}, {@code boot-token <text>}, then a line {@code replica <name>}
  * for each replica that may have acknowledged records under that storage id. The node replaces the
- * storage id if recovery finds that such records may be lost (rule R12 in {@code
- * docs/internals/isr-protocol.md}). Version 1 has no replica lines. The node adds a replica's
+ * storage id if recovery finds that such records may be lost (R12).
+ * Version 1 has no replica lines. The node adds a replica's
  * line after creating the replica's log and before using that log. It removes the line before
  * deleting the log. The boot token identifies the most recent boot of the machine in which the node
  * opened all logs and checked them for lost data</td></tr>

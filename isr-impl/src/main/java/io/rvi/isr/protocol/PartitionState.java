@@ -144,7 +144,7 @@ public record PartitionState(
    * otherwise the unchanged ISR. The leader, rather than the controller, removes the outgoing
    * replicas, because a leader that writes is known to be alive. A controller with a stale view
    * could leave only a wiped replica in the ISR (simulator schedule S8a in {@code
-   * docs/internals/testing.md}).
+   * isr-impl/README.md}).
    */
   List<Member> withoutLeaving() {
     Placement goal = placement;

@@ -17,9 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the protocol's invariants, numbered as in {@code docs/internals/testing.md}, from the view
- * of an omniscient observer. The observer remembers every acknowledged record, and the longest
- * prefix that any leader has ever considered committed.
+ * Checks the protocol's invariants, numbered as in {@code isr-impl/README.md}, from the view of an
+ * omniscient observer. The observer remembers every acknowledged record, and the longest prefix
+ * that any leader has ever considered committed.
  */
 final class Invariants {
   private final boolean cleanMode;

@@ -79,7 +79,7 @@ public final class RaftParity {
     return Map.of();
   }
 
-  /** Lists the changes to Ratis that affect measured requests. docs/internals/raft.md has all. */
+  /** Lists the changes to Ratis that affect measured requests. raft-impl/README.md has all. */
   private static String implementation(Settings settings, boolean isGrpc) {
     return "Ratis "
         + RatisInternals.VERSION
