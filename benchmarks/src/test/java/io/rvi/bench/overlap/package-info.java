@@ -14,6 +14,12 @@
  *   <li>At the end, the history shows no violation, and each disk holds the log that the cluster
  *       served.
  * </ul>
+ *
+ * <p>The system property {@code campaign.rollbacks} is the number of rollback scenes, and six cover
+ * every kind. With {@code campaign.faults=0}, only those scenes run. The campaign runs with fsync
+ * unless you set {@code campaign.flush=none}, and Raft uses TCP unless you set {@code
+ * campaign.transport=grpc}. With {@code campaign.retention=16KiB}, replicas delete old records, and
+ * the campaign fails unless every partition does so.
  */
 @NullMarked
 package io.rvi.bench.overlap;

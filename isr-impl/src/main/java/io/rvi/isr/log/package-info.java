@@ -14,11 +14,10 @@
  * <tr><td>{@code identity}</td><td>side file, version 2: lines {@code cluster <name>}, {@code node
  * <n>}, {@code storage-id <uuid>}, {@code boot-token <text>}, then a line {@code replica <name>}
  * for each replica that may have acknowledged records under that storage id. The node replaces the
- * storage id if recovery finds that such records may be lost (R12).
- * Version 1 has no replica lines. The node adds a replica's
- * line after creating the replica's log and before using that log. It removes the line before
- * deleting the log. The boot token identifies the most recent boot of the machine in which the node
- * opened all logs and checked them for lost data</td></tr>
+ * storage id if recovery finds that such records may be lost (R12). Version 1 has no replica lines.
+ * The node adds a replica's line after creating the replica's log and before using that log. It
+ * removes the line before deleting the log. The boot token identifies the most recent boot of the
+ * machine in which the node opened all logs and checked them for lost data</td></tr>
  * <tr><td>{@code clean-stop}</td><td>side file, written only after every log was closed cleanly;
  * removed at startup before any log is opened</td></tr>
  * <tr><td>{@code departed}</td><td>a directory with one side file per replica that was ever
