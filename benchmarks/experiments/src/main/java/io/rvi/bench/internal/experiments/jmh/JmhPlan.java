@@ -58,6 +58,11 @@ public record JmhPlan(
     return version > 1;
   }
 
+  /** From version 4 on, forks that are too short for a p99 of their own get a pooled one. */
+  boolean poolsTails() {
+    return version > 3;
+  }
+
   /** From version 3 on, each trial stores its findings, and JMH has every result that they give. */
   boolean storesFindings() {
     return version > 2;

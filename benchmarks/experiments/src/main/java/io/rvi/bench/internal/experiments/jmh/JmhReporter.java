@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The figures, tables and score files of a JMH bundle. */
 final class JmhReporter implements ExperimentReport {
@@ -21,16 +22,21 @@ final class JmhReporter implements ExperimentReport {
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
     JmhPlan asked = JmhPlan.of(run);
-    return JmhResults.of(run).scores().stream().map(score -> describe(score, asked)).toList();
+    return Stream.concat(
+            JmhResults.of(run).scores().stream().map(score -> describe(score, 0, asked)),
+            PooledTail.of(run).stream()
+                .map(tail -> describe(tail.score(), tail.operations(), asked)))
+        .toList();
   }
 
-  private static DescribedFigure describe(Score score, JmhPlan asked) {
+  private static DescribedFigure describe(Score score, long pooledOperations, JmhPlan asked) {
     Combination combination = score.entry().combination();
 
     Measurement how =
         Measurement.ofTrials(
                 JmhAnalysis.NAME, score.cell().name(), Math.max(1, score.figure().forks()))
             .onClusters(Math.min(score.entry().forks(), Math.max(1, score.figure().forks())))
+            .pooledOver(pooledOperations)
             .on(score.cell())
             .part(score.entry().name())
             .load(run -> ParameterWords.load(combination))
@@ -50,7 +56,11 @@ final class JmhReporter implements ExperimentReport {
 
   @Override
   public Map<FigureId, String> variants(RunData run) {
-    return JmhResults.of(run).variantsInWords();
+    return JmhResults.of(run).variantsInWords(pooled(run));
+  }
+
+  private static List<Score> pooled(RunData run) {
+    return PooledTail.of(run).stream().map(PooledTail::score).toList();
   }
 
   @Override
@@ -85,7 +95,8 @@ final class JmhReporter implements ExperimentReport {
   @Override
   public List<Section> tables(RunData run) {
     JmhPlan asked = JmhPlan.of(run);
-    List<Block> notes = new ArrayList<>(JmhResults.of(run).notes(asked.changedParameters()));
+    List<Block> notes =
+        new ArrayList<>(JmhResults.of(run).notes(asked.changedParameters(), pooled(run)));
     if (!asked.conditions().isEmpty()) {
       notes.add(new Block.Paragraph("JMH ran with " + String.join(", ", asked.conditions()) + "."));
     }

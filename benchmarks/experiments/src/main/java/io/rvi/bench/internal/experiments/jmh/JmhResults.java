@@ -134,15 +134,20 @@ public final class JmhResults {
   }
 
   /** The variant of each figure in words, with its mode if its benchmark ran in several. */
-  Map<FigureId, String> variantsInWords() {
+  Map<FigureId, String> variantsInWords(List<Score> pooled) {
     Map<FigureId, String> words = new HashMap<>();
     for (JmhEntry entry : entries) {
       String mode =
           entriesOf(entry.combination()).size() > 1 ? entry.json().path("mode").asString("") : "";
       String own = ConditionsText.join(variantInWords(entry.combination()), mode);
-      entry.scores().forEach(score -> words.put(score.cited().id(), own));
+      scoresOf(entry, pooled).forEach(score -> words.put(score.cited().id(), own));
     }
     return words;
+  }
+
+  private static Stream<Score> scoresOf(JmhEntry entry, List<Score> pooled) {
+    return Stream.concat(
+        entry.scores().stream(), pooled.stream().filter(one -> one.entry().equals(entry)));
   }
 
   /** A combination's benchmark and variant, for readers. */
@@ -191,18 +196,18 @@ public final class JmhResults {
         Summary.of(
                 planned.stream().flatMap(one -> one.cells().stream()).toList(),
                 new FigureIndex(scores().stream().map(Score::cited).toList())
-                    .withVariants(variantsInWords()),
+                    .withVariants(variantsInWords(List.of())),
                 figure -> reasons.getOrDefault(figure.id(), Set.of()))
             .ofEverySize();
     List<Block> blocks = new ArrayList<>(summary.table());
-    blocks.addAll(notes(changed));
+    blocks.addAll(notes(changed, List.of()));
     blocks.add(new Block.Paragraph(summary.definitions()));
     blocks.add(new Block.Items(summary.warnings(isSound)));
     return blocks;
   }
 
   /** What the table cannot show: the parameters behind its rows, and why a value is missing. */
-  List<Block> notes(List<String> changed) {
+  List<Block> notes(List<String> changed, List<Score> pooled) {
     Set<String> notes = new LinkedHashSet<>();
     for (Combination one : planned) {
       List<String> words = new ArrayList<>(List.of(ParameterWords.load(one)));
@@ -225,7 +230,7 @@ public final class JmhResults {
       }
       if (entry.combination().params().containsKey("seconds")
           && entry.combination().params().containsKey("ratePerSecond")
-          && entry.scores().stream().noneMatch(score -> score.main().equals(MainFigure.P99))) {
+          && scoresOf(entry, pooled).noneMatch(score -> score.main().equals(MainFigure.P99))) {
         notes.add("There were too few operations for a p99.");
       }
     }

@@ -34,6 +34,7 @@ record MainFigure(String name, Kind kind, String meaning) {
 
   static final MainFigure P50 = of("p50", Kind.LATENCY, "Median latency");
   static final MainFigure P99 = of("p99", Kind.TAIL, "p99 latency");
+  static final MainFigure BASELINE_P99 = of("floor.p99", Kind.TAIL, "p99 latency of the baseline");
   static final MainFigure MEAN = of("mean", Kind.LATENCY, "Mean time of an operation");
   static final MainFigure THROUGHPUT = of("throughput", Kind.RATE, "Throughput");
   static final MainFigure RECORDS = of("records", Kind.RATE, "Records read");
@@ -57,7 +58,7 @@ record MainFigure(String name, Kind kind, String meaning) {
           of(EndToEnd.P50, Kind.LATENCY, "Median time until a consumer had a record"),
           of(EndToEnd.P99, Kind.TAIL, "p99 of the time until a consumer had a record"),
           of("floor.p50", Kind.LATENCY, "Median latency of the baseline"),
-          of("floor.p99", Kind.TAIL, "p99 latency of the baseline"),
+          BASELINE_P99,
           of("p50.ratio", Kind.LATENCY, "Median latency relative to the baseline"),
           of("p99.ratio", Kind.TAIL, "p99 latency relative to the baseline"),
           of("achieved", Kind.RATE, "Operations completed per second under the open loop"),

@@ -1,0 +1,122 @@
+package io.rvi.bench.internal.experiments.jmh;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.Findings;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.experiment.Plan;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.PooledPercentile;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.judgements.RawCheck;
+import io.rvi.bench.internal.stored.RunFiles;
+import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.load.SlowestTimes;
+import io.rvi.bench.stats.SampleSize;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A p99 of all forks of a paired benchmark together. As in a run, it is reported where one
+ * repetition has too few appends for its own. JMH's own results cannot hold it, because a fork does
+ * not see the others.
+ *
+ * @param operations the number of appends that it is pooled over
+ */
+record PooledTail(Score score, long operations) {
+  private static final double QUANTILE = 0.99;
+
+  private record Fork(Plan plan, Findings findings) {}
+
+  private record All(List<PooledTail> tails) {}
+
+  /** The pooled figures of a bundle's backends and baselines. */
+  static List<PooledTail> of(RunData run) {
+    return run.derived(
+            All.class,
+            (plan, findings) -> {
+              List<PooledTail> tails = new ArrayList<>();
+              for (JmhEntry entry : JmhResults.of(run).entries()) {
+                List<Fork> forks = forks(run, entry);
+                if (!forks.isEmpty()) {
+                  LoadFigures rules = new LoadFigures(plan);
+                  for (Cell cell : entry.combination().cells()) {
+                    ofBackend(entry, cell, forks, rules).ifPresent(tails::add);
+                    ofBaseline(entry, cell, forks, rules).ifPresent(tails::add);
+                  }
+                }
+              }
+              return new All(tails);
+            })
+        .tails();
+  }
+
+  /**
+   * Empty unless every stored trial is the only one of its fork. Otherwise the trials include
+   * warm-ups or failures, or they are not independent.
+   */
+  private static List<Fork> forks(RunData run, JmhEntry entry) {
+    Combination combination = entry.combination();
+    String parent = "jmh/" + Combination.directory(combination.benchmark(), combination.params());
+    if (!combination.isPaired()
+        || !JmhPlan.of(run).poolsTails()
+        || entry.trials() != entry.forks()
+        || run.hasDirectory(RawCheck.directory(parent, entry.forks()))) {
+      return List.of();
+    }
+    List<Fork> forks = new ArrayList<>();
+    for (int i = 0; i < entry.forks(); i++) {
+      String directory = RawCheck.directory(parent, i);
+      Optional<Plan> plan =
+          run.read(directory + TrialScores.PLAN, JsonNode.class)
+              .map(json -> RunFiles.plan(json.toString()));
+      Optional<Findings> findings = run.read(directory + TrialScores.FINDINGS, Findings.class);
+      if (plan.isEmpty() || findings.isEmpty()) {
+        return List.of();
+      }
+      forks.add(new Fork(plan.get(), findings.get()));
+    }
+    return forks;
+  }
+
+  private static Optional<PooledTail> ofBackend(
+      JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
+    List<LoadFinding> loads =
+        forks.stream().flatMap(fork -> Loads.found(fork.findings, cell.name()).stream()).toList();
+    return PooledPercentile.p99(loads, rules)
+        .flatMap(
+            p99 ->
+                of(entry, cell, MainFigure.P99, p99, PooledPercentile.operations(QUANTILE, loads)));
+  }
+
+  private static Optional<PooledTail> ofBaseline(
+      JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
+    List<SlowestTimes> times =
+        forks.stream()
+            .flatMap(fork -> Floors.measured(cell, fork.plan.shape(), fork.findings).stream())
+            .flatMap(found -> Stream.ofNullable(found.slowest()))
+            .toList();
+    long operations = times.stream().mapToLong(SlowestTimes::operations).sum();
+    if (times.size() < forks.size() || !SampleSize.carries(QUANTILE, operations)) {
+      return Optional.empty();
+    }
+    // A baseline has no deadline, because one failed append fails its whole repetition.
+    Figure p99 = PooledPercentile.ofTimes(QUANTILE, times, Duration.ZERO, rules);
+    return of(entry, cell, MainFigure.BASELINE_P99, p99, operations);
+  }
+
+  /** Empty if the forks reported the figure themselves. */
+  private static Optional<PooledTail> of(
+      JmhEntry entry, Cell cell, MainFigure main, Figure p99, long operations) {
+    return entry.reported(Labels.of(cell, entry.combination().cells(), main.name())).isEmpty()
+        ? Optional.of(
+            new PooledTail(
+                new Score(entry, cell, main, p99, List.of(), "all forks pooled"), operations))
+        : Optional.empty();
+  }
+}
