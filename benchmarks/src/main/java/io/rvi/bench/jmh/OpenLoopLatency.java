@@ -95,7 +95,7 @@ public class OpenLoopLatency {
   public LoadFinding trial(ClusterParams params, Load shape) throws Exception {
     Cell cell = params.cell(false);
     try (Lab unused = Lab.open(params.base(), params.testbed())) {
-      Optional<LoadResult> floorBefore = shape.floor(cell, params);
+      Optional<LoadResult> baselineBefore = shape.baseline(cell, params);
       CellFinding finding =
           new TrialRun(params.testbed(), params.base(), shape.rawDir).of(cell, shape.shape());
       LoadFinding load = Objects.requireNonNull(finding.load());
@@ -103,10 +103,10 @@ public class OpenLoopLatency {
       requireFigures(load);
       JmhWarmUp.report(Objects.requireNonNull(load.warmUp()));
       TrialFigures.report(TrialScores.of(finding));
-      if (floorBefore.isPresent()) {
+      if (baselineBefore.isPresent()) {
         shape
-            .floor(cell, params)
-            .ifPresent(after -> report(new PacedFloor(floorBefore.get(), after), load));
+            .baseline(cell, params)
+            .ifPresent(after -> report(new PacedFloor(baselineBefore.get(), after), load));
       }
       return load;
     }
@@ -147,14 +147,14 @@ public class OpenLoopLatency {
     }
   }
 
-  private static void report(PacedFloor floor, LoadFinding load) {
-    if (floor.carries(P50)) {
-      TrialFigures.report("floor.p50", floor.ns(P50) / NS_PER_MS, "ms");
+  private static void report(PacedFloor baseline, LoadFinding load) {
+    if (baseline.carries(P50)) {
+      TrialFigures.report("floor.p50", baseline.ns(P50) / NS_PER_MS, "ms");
     }
-    if (floor.carries(P99)) {
-      TrialFigures.report("floor.p99", floor.ns(P99) / NS_PER_MS, "ms");
+    if (baseline.carries(P99)) {
+      TrialFigures.report("floor.p99", baseline.ns(P99) / NS_PER_MS, "ms");
       if (load.p99().carried()) {
-        TrialFigures.report("p99.ratio", load.p99().valueNs() / floor.ns(P99), "x");
+        TrialFigures.report("p99.ratio", load.p99().valueNs() / baseline.ns(P99), "x");
       }
     }
   }
@@ -200,7 +200,7 @@ public class OpenLoopLatency {
      * Measures the baseline at the target rate. Returns empty if the baseline is disabled, does not
      * apply to this workload, or fails with an I/O error.
      */
-    Optional<LoadResult> floor(Cell cell, ClusterParams params) throws InterruptedException {
+    Optional<LoadResult> baseline(Cell cell, ClusterParams params) throws InterruptedException {
       if (floorSeconds == 0
           || !operation.equals("append")
           || !arrivals.equals("constant")

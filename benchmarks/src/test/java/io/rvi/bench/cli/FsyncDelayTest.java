@@ -70,7 +70,7 @@ final class FsyncDelayTest {
     assertThat(median.value()).isGreaterThan(40);
     assertThat(RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).floors())
         .isNotEmpty()
-        .allMatch(floor -> floor.closedP50Ns() > 40_000_000);
+        .allMatch(baseline -> baseline.closedP50Ns() > 40_000_000);
     assertThat(new FigureBasis(bundle).citation(median)).contains(WORDS);
     assertThat(bundle.conditions()).contains(WORDS);
     assertThat(new Rederivation(bundle).verify()).isEmpty();

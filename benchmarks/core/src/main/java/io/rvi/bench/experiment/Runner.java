@@ -19,10 +19,10 @@ public final class Runner {
   private final TrialRunner runner;
   private final Progress progress;
 
-  /** {@code floorBase} is an existing directory on the lab's file system. */
+  /** {@code baselineDirectory} is an existing directory on the lab's file system. */
   public Runner(
-      Lab lab, Path floorBase, UnaryOperator<ClusterSpec> tuning, RawFiles raw, Progress progress) {
-    this.runner = new TrialRunner(lab, floorBase, tuning, raw);
+      Lab lab, Path baselineDirectory, UnaryOperator<ClusterSpec> tuning, RawFiles raw, Progress progress) {
+    this.runner = new TrialRunner(lab, baselineDirectory, tuning, raw);
     this.progress = progress;
   }
 

@@ -3,7 +3,7 @@ package io.rvi.bench.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.lab.internal.Testbed;
@@ -37,7 +37,7 @@ final class BaselinesTest {
 
     FloorFinding found =
         new Baselines(Testbed.LOCAL, base)
-            .measure(new Step.FloorStep(Floors.under(ISR), 0), shape, 1);
+            .measure(new Step.FloorStep(BaselineSpecs.under(ISR), 0), shape, 1);
 
     assertThat(found.failure()).isNull();
     assertThat(found.floor()).isEqualTo("floor-n3-a2-none-100-delayed");

@@ -18,7 +18,7 @@ final class PacedFloorTest {
   private static final int ENOUGH_S = 3;
 
   /** A load of 1,000 operations per second, served one at a time in {@code serviceMs} each. */
-  private static LoadResult floor(double serviceMs, int seconds) throws InterruptedException {
+  private static LoadResult baseline(double serviceMs, int seconds) throws InterruptedException {
     VirtualClock clock = new VirtualClock();
     OpenLoopPlan plan =
         new OpenLoopPlan(
@@ -32,16 +32,16 @@ final class PacedFloorTest {
 
   @Test
   void shouldTellTheMeanOfBoth() throws Exception {
-    PacedFloor floor = new PacedFloor(floor(0.2, ENOUGH_S), floor(0.6, ENOUGH_S));
+    PacedFloor baseline = new PacedFloor(baseline(0.2, ENOUGH_S), baseline(0.6, ENOUGH_S));
 
-    assertThat(floor.carries(P99)).isTrue();
-    assertThat(floor.ns(P99)).isEqualTo(0.4 * MS_NS);
+    assertThat(baseline.carries(P99)).isTrue();
+    assertThat(baseline.ns(P99)).isEqualTo(0.4 * MS_NS);
   }
 
   @Test
-  void shouldCarryNothingWhereAFloorMissedTheRate() throws Exception {
-    LoadResult fine = floor(0.2, ENOUGH_S);
-    LoadResult missed = floor(1.5, ENOUGH_S);
+  void shouldCarryNothingWhereABaselineMissedTheRate() throws Exception {
+    LoadResult fine = baseline(0.2, ENOUGH_S);
+    LoadResult missed = baseline(1.5, ENOUGH_S);
 
     assertThat(new PacedFloor(fine, missed).carries(P99)).isFalse();
     assertThat(new PacedFloor(missed, fine).carries(P99)).isFalse();
@@ -49,6 +49,6 @@ final class PacedFloorTest {
 
   @Test
   void shouldCarryNoPercentileOfTooFewOperations() throws Exception {
-    assertThat(new PacedFloor(floor(0.2, ENOUGH_S), floor(0.2, 1)).carries(P99)).isFalse();
+    assertThat(new PacedFloor(baseline(0.2, ENOUGH_S), baseline(0.2, 1)).carries(P99)).isFalse();
   }
 }

@@ -48,7 +48,7 @@ class PlanTest {
   }
 
   @Test
-  void shouldRunEachCellOncePerRepetitionBetweenItsFloors() {
+  void shouldRunEachCellOncePerRepetitionBetweenItsBaselines() {
     // when
     List<Step> steps = Plan.of("quick", 1, 2, SHAPE, cells(), null).steps();
 
@@ -56,15 +56,15 @@ class PlanTest {
     int next = 0;
     while (next < steps.size()) {
       int replicas = ((Step.FloorStep) steps.get(next)).spec().replicas();
-      int floors = replicas < 3 ? 1 : 2; // below 3, both backends wait for the same followers
-      List<Step> before = steps.subList(next, next + floors);
-      Cell first = ((Step.CellStep) steps.get(next + floors)).cell();
-      Cell second = ((Step.CellStep) steps.get(next + floors + 1)).cell();
-      List<Step> after = steps.subList(next + floors + 2, next + 2 * floors + 2);
+      int baselines = replicas < 3 ? 1 : 2; // below 3, both backends wait for the same followers
+      List<Step> before = steps.subList(next, next + baselines);
+      Cell first = ((Step.CellStep) steps.get(next + baselines)).cell();
+      Cell second = ((Step.CellStep) steps.get(next + baselines + 1)).cell();
+      List<Step> after = steps.subList(next + baselines + 2, next + 2 * baselines + 2);
       assertThat(first.replicas()).isEqualTo(replicas).isEqualTo(second.replicas());
       assertThat(first.backend()).isNotEqualTo(second.backend());
       assertThat(before).doesNotHaveDuplicates().isEqualTo(after);
-      next += 2 * floors + 2;
+      next += 2 * baselines + 2;
     }
     assertThat(steps.stream().filter(step -> step instanceof Step.CellStep))
         .doesNotHaveDuplicates();

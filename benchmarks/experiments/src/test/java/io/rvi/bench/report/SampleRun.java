@@ -228,14 +228,14 @@ public final class SampleRun {
         node.putNull("failure");
       }
     }
-    ArrayNode floors = root.putArray("floors");
+    ArrayNode baselines = root.putArray("floors");
     for (int replicas : new int[] {2, 3, 5}) {
       for (int acks : List.of(replicas - 1, replicas / 2)) {
-        ObjectNode floor = floors.addObject();
-        floor.put("floor", "floor-n" + replicas + "-a" + acks + "-none-1024").put("fork", 0);
-        floor.put("closedP50Ns", 50_000).put("closedP99Ns", 90_000);
-        floor.put("pacedP50Ns", 40_000 + 10_000L * acks).put("operations", 1_000);
-        floor.putNull("failure");
+        ObjectNode baseline = baselines.addObject();
+        baseline.put("floor", "floor-n" + replicas + "-a" + acks + "-none-1024").put("fork", 0);
+        baseline.put("closedP50Ns", 50_000).put("closedP99Ns", 90_000);
+        baseline.put("pacedP50Ns", 40_000 + 10_000L * acks).put("operations", 1_000);
+        baseline.putNull("failure");
       }
     }
     root.set("outages", trials.outages());

@@ -66,7 +66,7 @@ class FloorTest {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () ->
-                FloorChain.startPipelined(
+                BaselineChain.startPipelined(
                     new FloorSpec(3, 1, Flush.NONE, 100), List.of(new LocalHost().place(base))))
         .withMessageContaining("floor-n3-a1-none-100");
   }

@@ -7,7 +7,7 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.SharedClusters;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.internal.stored.plan.Rules;
@@ -84,12 +84,12 @@ public final class StepOrder {
     List<Step> steps = new ArrayList<>();
     for (int fork = 0; fork < repetitions.most(); fork++) {
       Map<Cell, List<Cell>> clusters = new LinkedHashMap<>();
-      List<FloorSpec> floors = new ArrayList<>();
+      List<FloorSpec> baselines = new ArrayList<>();
       List<Step> crashes = new ArrayList<>();
       for (Cell cell : shuffled(cells)) {
         if (repetitions.loads(cell, fork)) {
           clusters.computeIfAbsent(sharing.clusterOf(cell), absent -> new ArrayList<>()).add(cell);
-          Arrays.stream(Replication.values()).map(Group.of(cell)::floor).forEach(floors::add);
+          Arrays.stream(Replication.values()).map(Group.of(cell)::baseline).forEach(baselines::add);
         }
         if (repetitions.crashes(cell, fork)) {
           crashes.add(new Step.CellStep(cell, fork));
@@ -99,20 +99,20 @@ public final class StepOrder {
         // One step runs all clusters, with the baselines interleaved.
         List<Cell> all = clusters.values().stream().flatMap(List::stream).toList();
         if (!all.isEmpty()) {
-          addFloors(floors, fork, steps);
+          addBaselines(baselines, fork, steps);
           steps.add(loadStep(all, fork));
         }
         steps.addAll(crashes);
         continue;
       }
       if (rules.limitsBaselines() && !repetitions.hasBaselines(fork)) {
-        floors.clear();
+        baselines.clear();
       }
-      addFloors(floors, fork, steps);
+      addBaselines(baselines, fork, steps);
       for (List<Cell> together : clusters.values()) {
         steps.add(loadStep(together, fork));
       }
-      addFloors(floors, fork, steps);
+      addBaselines(baselines, fork, steps);
       steps.addAll(crashes);
     }
     return steps;
@@ -132,23 +132,23 @@ public final class StepOrder {
             groups.getOrDefault(group, List.of()).stream()
                 .filter(cell -> repetitions.has(cell, repetition))
                 .toList();
-        List<FloorSpec> floors =
+        List<FloorSpec> baselines =
             own.stream().anyMatch(cell -> repetitions.loads(cell, repetition))
-                ? shuffled(Arrays.stream(Replication.values()).map(group::floor).toList())
+                ? shuffled(Arrays.stream(Replication.values()).map(group::baseline).toList())
                 : List.of();
-        addFloors(floors, fork, steps);
+        addBaselines(baselines, fork, steps);
         for (Cell cell : shuffled(own)) {
           steps.add(new Step.CellStep(cell, fork));
         }
-        addFloors(floors, fork, steps);
+        addBaselines(baselines, fork, steps);
       }
     }
     return steps;
   }
 
   /** Adds one step for each distinct baseline. */
-  private static void addFloors(List<FloorSpec> floors, int fork, List<Step> steps) {
-    floors.stream().distinct().forEach(floor -> steps.add(new Step.FloorStep(floor, fork)));
+  private static void addBaselines(List<FloorSpec> baselines, int fork, List<Step> steps) {
+    baselines.stream().distinct().forEach(baseline -> steps.add(new Step.FloorStep(baseline, fork)));
   }
 
   /** A shuffled copy. Each call advances the seeded generator. */
@@ -164,8 +164,8 @@ public final class StepOrder {
       return new Group(cell.replicas(), cell.flush(), cell.recordBytes());
     }
 
-    FloorSpec floor(Replication replication) {
-      return Floors.of(replication, replicas, flush, recordBytes);
+    FloorSpec baseline(Replication replication) {
+      return BaselineSpecs.of(replication, replicas, flush, recordBytes);
     }
   }
 

@@ -9,7 +9,7 @@ import io.rvi.bench.experiment.Plan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.SlowLevel;
 import io.rvi.bench.experiment.SlowTable;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
 
   private static void addLatency(
       Shape shape, Findings findings, Cell cell, DecisionTable.Load load, List<Row> rows) {
-    if (!runs(findings, Floors.name(Floors.under(cell), shape)).isEmpty()) {
+    if (!runs(findings, BaselineSpecs.name(BaselineSpecs.under(cell), shape)).isEmpty()) {
       String links =
           Loads.delay(shape, cell).isPresent() ? "delay " + shape.linkDelay() : "no delay";
       Figure overhead = overhead(load.p50(), load.floorP50());
@@ -83,7 +83,7 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
 
   private static void addSlow(
       long seed, Findings findings, Cell cell, SlowTable.Row row, List<Row> rows) {
-    List<FloorFinding> runs = runs(findings, Floors.name(Floors.under(cell), row.level()));
+    List<FloorFinding> runs = runs(findings, BaselineSpecs.name(BaselineSpecs.under(cell), row.level()));
     if (!runs.isEmpty()) {
       Figure p50 = median(runs, FloorFinding::pacedP50Ns, seed);
       rows.add(slow(row, "p50.settled", row.p50Settled(), p50));

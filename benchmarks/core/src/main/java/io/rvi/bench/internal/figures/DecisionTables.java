@@ -14,7 +14,7 @@ import io.rvi.bench.experiment.RatePlan;
 import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.experiment.Tables;
 import io.rvi.bench.experiment.internal.marks.Warning;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Layouts;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.stored.plan.Predictions;
@@ -187,13 +187,13 @@ public final class DecisionTables {
 
   private DecisionTable.Load load(Cell cell, List<LoadFinding> loads) {
     Figure p50 = figures.percentile(loads, LoadFinding::p50);
-    List<FloorFinding> floors = Floors.measured(cell, plan.shape(), findings);
-    Figure floor =
+    List<FloorFinding> baselines = BaselineSpecs.measured(cell, plan.shape(), findings);
+    Figure baseline =
         Layouts.isSingle(plan.shape())
-            ? figures.median(floors, DecisionTables::floorMs, "ms")
+            ? figures.median(baselines, DecisionTables::baselineMs, "ms")
             : Figure.missing("ms", "not measured: the baseline " + Layouts.SINGLE_ONLY);
     if (!repetitions.loads(cell)) {
-      return notLoaded(floor);
+      return notLoaded(baseline);
     }
     return new DecisionTable.Load(
         plan.shape().ratePerSecond(),
@@ -203,37 +203,37 @@ public final class DecisionTables {
         plan.shape().saturation().isZero() && !loads.isEmpty()
             ? Figure.missing("records/s", NOT_MEASURED)
             : figures.throughput(loads),
-        floor,
-        !Floors.sameLinks(cell, plan.shape(), findings)
+        baseline,
+        !BaselineSpecs.sameLinks(cell, plan.shape(), findings)
             ? Figure.missing("x", "the cell's links were delayed, the floor's were not")
-            : floorRatio(loads, p50, floors, floor).withMarks(p50.marks()));
+            : baselineRatio(loads, p50, baselines, baseline).withMarks(p50.marks()));
   }
 
-  private DecisionTable.Load notLoaded(Figure floor) {
+  private DecisionTable.Load notLoaded(Figure baseline) {
     Figure ms = Figure.missing("ms", NOT_MEASURED);
     Figure rate = Figure.missing("records/s", NOT_MEASURED);
     return new DecisionTable.Load(
-        plan.shape().ratePerSecond(), rate, ms, ms, rate, floor, Figure.missing("x", NOT_MEASURED));
+        plan.shape().ratePerSecond(), rate, ms, ms, rate, baseline, Figure.missing("x", NOT_MEASURED));
   }
 
-  private static double floorMs(FloorFinding found) {
+  private static double baselineMs(FloorFinding found) {
     return found.pacedP50Ns() / NS_PER_MS;
   }
 
   /**
    * The ratio of the p50 to the baseline's p50, with an interval if both have enough repetitions.
    */
-  private Figure floorRatio(
-      List<LoadFinding> loads, Figure p50, List<FloorFinding> floors, Figure floor) {
+  private Figure baselineRatio(
+      List<LoadFinding> loads, Figure p50, List<FloorFinding> baselines, Figure baseline) {
     Double over = p50.value();
-    Double under = floor.value();
+    Double under = baseline.value();
     if (over == null || under == null || under <= 0) {
       return Figure.missing("x", "needs both p50 and floor");
     }
     if (p50.atLeast()) {
       return Figure.atLeast(over / under, "x", p50.forks());
     }
-    int forks = Math.min(p50.forks(), floor.forks());
+    int forks = Math.min(p50.forks(), baseline.forks());
     if (forks < Tables.FORKS_FOR_INTERVAL) {
       return Figure.of(over / under, "x", forks);
     }
@@ -241,7 +241,7 @@ public final class DecisionTables {
         new Bootstrap(plan.seed())
             .ratioOfMedians(
                 loads.stream().mapToDouble(load -> load.p50().valueNs() / NS_PER_MS).toArray(),
-                floors.stream().mapToDouble(DecisionTables::floorMs).toArray());
+                baselines.stream().mapToDouble(DecisionTables::baselineMs).toArray());
     return new Figure(over / under, "x", interval.low(), interval.high(), false, forks, "");
   }
 

@@ -3,7 +3,7 @@ package io.rvi.bench.internal.trial;
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.load.floor.FloorSpec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,11 +35,11 @@ public final class BaselineTarget implements LoadTarget {
     Flush first = Collections.min(cells.stream().map(Cell::flush).toList());
     int fewest =
         cells.stream()
-            .filter(cell -> cell.flush() == first && Floors.rules(cell).size() > 1)
+            .filter(cell -> cell.flush() == first && BaselineSpecs.rules(cell).size() > 1)
             .mapToInt(Cell::replicas)
             .min()
             .orElse(0);
-    for (List<FloorSpec> rules : cells.stream().map(Floors::rules).distinct().toList()) {
+    for (List<FloorSpec> rules : cells.stream().map(BaselineSpecs::rules).distinct().toList()) {
       baselines.add(new SlicedBaseline(rules, shape, false, seed));
       if (rules.get(0).replicas() == fewest
           && rules.get(0).flush() == first
@@ -93,6 +93,6 @@ public final class BaselineTarget implements LoadTarget {
 
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
-    found.floors.addAll(baseline.findings(fork, set, failure));
+    found.baselines.addAll(baseline.findings(fork, set, failure));
   }
 }

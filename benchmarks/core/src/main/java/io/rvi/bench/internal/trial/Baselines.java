@@ -8,7 +8,7 @@ import io.rvi.bench.experiment.SlowPlan;
 import io.rvi.bench.experiment.Step;
 import io.rvi.bench.experiment.internal.cell.SlowLevels;
 import io.rvi.bench.internal.host.Child;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.LabException;
 import io.rvi.bench.lab.internal.Testbed;
@@ -72,18 +72,18 @@ public final class Baselines {
   public FloorFinding measure(Step.FloorStep step, Shape shape, long seed)
       throws InterruptedException {
     FloorSpec spec = step.spec();
-    String name = Floors.name(spec, shape);
+    String name = BaselineSpecs.name(spec, shape);
     Arrivals arrivals = Loads.arrivals(shape, seed);
-    Delay delay = Floors.delay(spec, shape).orElse(Delay.NONE);
-    boolean proxied = Floors.delay(spec, shape).isPresent();
+    Delay delay = BaselineSpecs.delay(spec, shape).orElse(Delay.NONE);
+    boolean proxied = BaselineSpecs.delay(spec, shape).isPresent();
 
     try {
       return run(
           spec,
           new Setup(seed, proxied, proxied ? PROXIED_WARM_UP : WARM_UP, CLOSED),
-          (floor, faults, closed) -> {
+          (baseline, faults, closed) -> {
             faults.delay(proxied ? spec.replicas() - 1 : 0, delay);
-            LoadResult paced = floor.paced(arrivals, length(shape, arrivals, delay), () -> {});
+            LoadResult paced = baseline.paced(arrivals, length(shape, arrivals, delay), () -> {});
             return finding(name, step.fork(), closed, paced, 2 * delay.meanNs());
           });
     } catch (IOException | LabException e) {
@@ -99,24 +99,24 @@ public final class Baselines {
     if (levels.isEmpty()) {
       return found;
     }
-    FloorSpec spec = Floors.under(step.cell());
+    FloorSpec spec = BaselineSpecs.under(step.cell());
     try {
       return run(
           spec,
           new Setup(seed, true, PROXIED_WARM_UP, CLOSED),
-          (floor, faults, closed) -> {
+          (baseline, faults, closed) -> {
             for (SlowLevel level : levels) {
-              LoadResult paced = slowed(floor, faults, level, plan);
+              LoadResult paced = slowed(baseline, faults, level, plan);
               found.add(
                   finding(
-                      Floors.name(spec, level), step.fork(), closed, paced, 2e6 * level.millis()));
+                      BaselineSpecs.name(spec, level), step.fork(), closed, paced, 2e6 * level.millis()));
             }
             return found;
           });
     } catch (IOException | LabException e) {
       for (SlowLevel level : levels.subList(found.size(), levels.size())) {
         String why = String.valueOf(e.getMessage());
-        found.add(failed(Floors.name(spec, level), step.fork(), why));
+        found.add(failed(BaselineSpecs.name(spec, level), step.fork(), why));
       }
     }
     return found;
@@ -126,10 +126,10 @@ public final class Baselines {
   public LoadResult paced(Cell cell, double ratePerSecond, Duration measured)
       throws IOException, InterruptedException {
     return run(
-        Floors.under(cell),
+        BaselineSpecs.under(cell),
         new Setup(0, false, LONG_WARM_UP, CLOSED),
-        (floor, faults, closed) ->
-            floor.paced(new Arrivals.Constant(ratePerSecond), measured, () -> {}));
+        (baseline, faults, closed) ->
+            baseline.paced(new Arrivals.Constant(ratePerSecond), measured, () -> {}));
   }
 
   /** A cell's baseline with one append in flight, in nanoseconds. */
@@ -137,9 +137,9 @@ public final class Baselines {
       throws IOException, InterruptedException {
     Duration enough = warmUp.compareTo(LONG_WARM_UP_MAX) < 0 ? warmUp : LONG_WARM_UP_MAX;
     return run(
-        Floors.under(cell),
+        BaselineSpecs.under(cell),
         new Setup(0, false, enough, measured),
-        (floor, faults, closed) -> closed);
+        (baseline, faults, closed) -> closed);
   }
 
   /** Payloads a second with a full pipeline. */
@@ -154,7 +154,7 @@ public final class Baselines {
 
   /** The expected duration of a step's baseline. */
   public static double seconds(Step.FloorStep step, Shape shape) {
-    Delay delay = Floors.delay(step.spec(), shape).orElse(Delay.NONE);
+    Delay delay = BaselineSpecs.delay(step.spec(), shape).orElse(Delay.NONE);
     return (delay.equals(Delay.NONE) ? SETUP_S : PROXIED_SETUP_S)
         + length(shape, new Arrivals.Constant(shape.ratePerSecond()), delay).toMillis() / 1e3;
   }
@@ -180,7 +180,7 @@ public final class Baselines {
 
   /** What is measured on a warm baseline, given the latencies of its closed loop. */
   private interface Work<T> {
-    T on(RunningFloor floor, BaselineFaults faults, Histogram closed)
+    T on(RunningFloor baseline, BaselineFaults faults, Histogram closed)
         throws IOException, InterruptedException;
   }
 
@@ -189,30 +189,30 @@ public final class Baselines {
     int links = setup.isProxied() ? spec.replicas() - 1 : 0;
     try (LocalHost local = new LocalHost();
         BaselineFaults faults = new BaselineFaults(setup.seed());
-        RunningFloor floor =
+        RunningFloor baseline =
             new RunningFloor(
                 spec,
                 testbed,
                 local.place(base),
                 setup.isProxied() ? faults::proxy : RunningFloor.DIRECT)) {
       faults.delay(links, WARM_DELAY);
-      floor.warmUp(setup.warmUp());
+      baseline.warmUp(setup.warmUp());
       faults.delay(links, Delay.NONE);
-      return work.on(floor, faults, floor.closed(setup.closed()));
+      return work.on(baseline, faults, baseline.closed(setup.closed()));
     }
   }
 
   private static LoadResult slowed(
-      RunningFloor floor, BaselineFaults faults, SlowLevel level, SlowPlan plan)
+      RunningFloor baseline, BaselineFaults faults, SlowLevel level, SlowPlan plan)
       throws IOException, InterruptedException {
     Arrivals arrivals = new Arrivals.Constant(plan.ratePerSecond());
     Duration length = length(plan);
     if (level.kind() == SlowLevel.Kind.PAUSES) {
-      List<Child> victims = floor.followers().subList(0, level.followers());
-      return floor.paced(arrivals, length, () -> pauseRepeatedly(victims, level.millis(), length));
+      List<Child> victims = baseline.followers().subList(0, level.followers());
+      return baseline.paced(arrivals, length, () -> pauseRepeatedly(victims, level.millis(), length));
     }
     faults.delay(level.followers(), new Delay.Constant(level.millis() * 1_000_000));
-    LoadResult paced = floor.paced(arrivals, length, () -> {});
+    LoadResult paced = baseline.paced(arrivals, length, () -> {});
     faults.delay(level.followers(), Delay.NONE);
     // A majority did not wait for the delayed bytes, and they must not hold up the next level.
     Thread.sleep(SlowLevels.addedRoundTripMs(level));
@@ -286,7 +286,7 @@ public final class Baselines {
   }
 
   /** A baseline that could not be measured. */
-  public static FloorFinding failed(String floor, int fork, String why) {
-    return new FloorFinding(floor, fork, 0, 0, 0, 0, "floor: " + Fleet.redact(why), 0L, 0L);
+  public static FloorFinding failed(String baseline, int fork, String why) {
+    return new FloorFinding(baseline, fork, 0, 0, 0, 0, "floor: " + Fleet.redact(why), 0L, 0L);
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The lists of {@link Findings} while one thread fills them; any thread may take a snapshot. */
 public final class FindingsLog {
   public final List<CellFinding> cells = new CopyOnWriteArrayList<>();
-  public final List<FloorFinding> floors = new CopyOnWriteArrayList<>();
+  public final List<FloorFinding> baselines = new CopyOnWriteArrayList<>();
   public final List<OutageFinding> outages = new CopyOnWriteArrayList<>();
   public final List<DurabilityFinding> durability = new CopyOnWriteArrayList<>();
   public final List<SlowFinding> slow = new CopyOnWriteArrayList<>();
@@ -26,7 +26,7 @@ public final class FindingsLog {
   public Findings since(Findings before) {
     return new Findings(
         changed(before.cells(), cells),
-        changed(before.floors(), floors),
+        changed(before.floors(), baselines),
         changed(before.outages(), outages),
         changed(before.durability(), durability),
         changed(before.slow(), slow),
@@ -51,7 +51,7 @@ public final class FindingsLog {
         cells.set(at, found);
       }
     }
-    floors.addAll(added.floors());
+    baselines.addAll(added.floors());
     outages.addAll(added.outages());
     durability.addAll(added.durability());
     slow.addAll(added.slow());
@@ -68,7 +68,7 @@ public final class FindingsLog {
 
   /** What was found so far. */
   public Findings snapshot(boolean complete) {
-    return new Findings(cells, floors, outages, durability, slow, rate, complete);
+    return new Findings(cells, baselines, outages, durability, slow, rate, complete);
   }
 
   /** A repetition has one finding, although its load and its crashes may be separate steps. */

@@ -2,7 +2,7 @@ package io.rvi.bench.internal.trial;
 
 import io.rvi.bench.experiment.FloorFinding;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.lab.internal.Testbed;
 import io.rvi.bench.lab.internal.host.LocalHost;
@@ -42,13 +42,13 @@ public final class SlicedBaseline {
   private final List<Rule> rules = new ArrayList<>();
 
   private record Rule(
-      FloorSpec spec, RunningFloor floor, Histogram closed, List<LoadResult> rounds) {}
+      FloorSpec spec, RunningFloor baseline, Histogram closed, List<LoadResult> rounds) {}
 
   /**
    * Starts nothing yet.
    *
-   * @param specs as {@link Floors#rules} gives them
-   * @param hasJitter whether it runs over {@link Floors#JITTER} instead of the shape's links
+   * @param specs as {@link BaselineSpecs#rules} gives them
+   * @param hasJitter whether it runs over {@link BaselineSpecs#JITTER} instead of the shape's links
    */
   public SlicedBaseline(List<FloorSpec> specs, Shape shape, boolean hasJitter, long seed) {
     this.specs = List.copyOf(specs);
@@ -57,9 +57,9 @@ public final class SlicedBaseline {
     this.seed = seed;
     this.delay =
         hasJitter
-            ? Delay.parse(Floors.JITTER)
-            : Floors.delay(specs.get(0), shape).orElse(Delay.NONE);
-    this.names = hasJitter ? Floors::jitterName : spec -> Floors.name(spec, shape);
+            ? Delay.parse(BaselineSpecs.JITTER)
+            : BaselineSpecs.delay(specs.get(0), shape).orElse(Delay.NONE);
+    this.names = hasJitter ? BaselineSpecs::jitterName : spec -> BaselineSpecs.name(spec, shape);
   }
 
   /** Gives its findings other names than those of the latency experiment. */
@@ -79,7 +79,7 @@ public final class SlicedBaseline {
   }
 
   private boolean isProxied() {
-    return hasJitter || Floors.delay(widest(), shape).isPresent();
+    return hasJitter || BaselineSpecs.delay(widest(), shape).isPresent();
   }
 
   /** The expected duration of all its work. A brief set-up starts its processes no sooner. */
@@ -95,7 +95,7 @@ public final class SlicedBaseline {
     int links = isProxied() ? widest().replicas() - 1 : 0;
     LocalHost local = held.add(new LocalHost());
     BaselineFaults faults = held.add(new BaselineFaults(seed));
-    RunningFloor floor =
+    RunningFloor baseline =
         held.add(
             new RunningFloor(
                 widest(),
@@ -104,21 +104,21 @@ public final class SlicedBaseline {
                 isProxied() ? faults::proxy : RunningFloor.DIRECT));
     faults.delay(links, Baselines.WARM_DELAY);
     for (FloorSpec spec : specs) {
-      floor.waitFor(spec.acks());
-      floor.warmUp(
+      baseline.waitFor(spec.acks());
+      baseline.warmUp(
           (isProxied() ? Baselines.PROXIED_WARM_UP : Baselines.WARM_UP)
               .dividedBy((long) setUpDivisor * specs.size()));
     }
     faults.delay(links, Delay.NONE);
     Duration closed = Baselines.CLOSED.dividedBy(setUpDivisor);
     for (FloorSpec spec : specs) {
-      floor.waitFor(spec.acks());
+      baseline.waitFor(spec.acks());
       boolean isLast = rules.size() == specs.size() - 1;
       rules.add(
           new Rule(
               spec,
-              floor,
-              isLast ? floor.closed(closed) : floor.backToBack(closed),
+              baseline,
+              isLast ? baseline.closed(closed) : baseline.backToBack(closed),
               new ArrayList<>()));
     }
     faults.delay(links, delay);
@@ -131,10 +131,10 @@ public final class SlicedBaseline {
 
   private void slice(Rule rule) throws IOException, InterruptedException {
     int rounds = Loads.rounds(shape);
-    rule.floor().waitFor(rule.spec().acks());
+    rule.baseline().waitFor(rule.spec().acks());
     rule.rounds()
         .add(
-            rule.floor()
+            rule.baseline()
                 .paced(
                     Loads.arrivals(shape, seed + rule.rounds().size()),
                     shape.warmUp().dividedBy(rounds),

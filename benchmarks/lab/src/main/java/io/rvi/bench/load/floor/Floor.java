@@ -25,13 +25,13 @@ public final class Floor {
    */
   public static Result measure(FloorSpec spec, Path base, Timing timing)
       throws IOException, InterruptedException {
-    try (RunningFloor floor =
+    try (RunningFloor baseline =
         new RunningFloor(
             spec, ImpliedTestbed.get(), new LocalHost().place(base), RunningFloor.DIRECT)) {
-      floor.warmUp(timing.warmUp());
-      Histogram closed = floor.closed(timing.closed());
+      baseline.warmUp(timing.warmUp());
+      Histogram closed = baseline.closed(timing.closed());
       Arrivals arrivals = new Arrivals.Constant(timing.ratePerSecond());
-      return new Result(closed, floor.paced(arrivals, timing.paced(), () -> {}));
+      return new Result(closed, baseline.paced(arrivals, timing.paced(), () -> {}));
     }
   }
 

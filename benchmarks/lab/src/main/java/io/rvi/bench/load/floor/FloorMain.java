@@ -32,17 +32,17 @@ public final class FloorMain {
     boolean group = args[2].equals(GROUP);
     boolean sync = group || Boolean.parseBoolean(args[2]);
     String address = args[4];
-    try (FloorFile file = FloorFile.open(Path.of(args[3]), sync)) {
+    try (BaselineFile file = BaselineFile.open(Path.of(args[3]), sync)) {
       if (args[0].equals(FOLLOWER) && group) {
         // Group commit must detect that no more records are waiting, so reads must not block.
-        new FloorNode(recordBytes, file, 0, group).run(address, List.of());
+        new BaselineNode(recordBytes, file, 0, group).run(address, List.of());
       } else if (args[0].equals(FOLLOWER)) {
-        new FloorFollower(recordBytes, file).run(address);
+        new BaselineFollower(recordBytes, file).run(address);
       } else {
         List<String> followers = List.of(args).subList(FIXED_ARGUMENTS + 1, args.length);
         int acks = Integer.parseInt(args[FIXED_ARGUMENTS]);
         if (args[0].equals(LEADER)) {
-          new FloorNode(recordBytes, file, acks, group).run(address, followers);
+          new BaselineNode(recordBytes, file, acks, group).run(address, followers);
         } else {
           new PipelinedLeader(recordBytes, file).run(address, followers);
         }

@@ -14,13 +14,13 @@ import java.util.concurrent.Semaphore;
  */
 final class PipelinedLeader {
   private final int recordBytes;
-  private final FloorFile file;
-  private final List<FloorSocket> followers = new ArrayList<>();
+  private final BaselineFile file;
+  private final List<BaselineSocket> followers = new ArrayList<>();
 
   /** One permit per payload that this node has written but not yet acknowledged. */
   private final Semaphore written = new Semaphore(0);
 
-  PipelinedLeader(int recordBytes, FloorFile file) {
+  PipelinedLeader(int recordBytes, BaselineFile file) {
     this.recordBytes = recordBytes;
     this.file = file;
   }
@@ -28,9 +28,9 @@ final class PipelinedLeader {
   /** Connects to the followers at these endpoints, and serves one client until it disconnects. */
   void run(String address, List<String> endpoints) throws IOException {
     for (String endpoint : endpoints) {
-      followers.add(FloorSocket.connect(endpoint));
+      followers.add(BaselineSocket.connect(endpoint));
     }
-    try (FloorSocket client = FloorSocket.acceptOne(address)) {
+    try (BaselineSocket client = BaselineSocket.acceptOne(address)) {
       Thread answers = new Thread(() -> answer(client), "floor-answers");
       answers.setDaemon(true);
       answers.start();
@@ -38,7 +38,7 @@ final class PipelinedLeader {
       while (true) {
         client.fill(record.clear());
         record.flip();
-        for (FloorSocket follower : followers) {
+        for (BaselineSocket follower : followers) {
           follower.write(record.duplicate());
         }
         file.append(record);
@@ -49,11 +49,11 @@ final class PipelinedLeader {
     }
   }
 
-  private void answer(FloorSocket client) {
+  private void answer(BaselineSocket client) {
     ByteBuffer ack = ByteBuffer.allocateDirect(Long.BYTES);
     try {
       for (long number = 0; ; number++) {
-        for (FloorSocket follower : followers) {
+        for (BaselineSocket follower : followers) {
           follower.fill(ack.clear());
           if (ack.getLong(0) != number) {
             throw new IOException("acknowledged " + ack.getLong(0) + " instead of " + number);

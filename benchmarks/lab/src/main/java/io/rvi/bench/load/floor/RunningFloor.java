@@ -33,14 +33,14 @@ public final class RunningFloor implements AutoCloseable {
   /** Covers the highest configurable rate over the longest configurable round trip. */
   private static final int IN_FLIGHT_MAX = 1 << 19;
 
-  /** Exceeds the nodes' C2 threshold (see {@link FloorChain}), even if fsync limits the rate. */
+  /** Exceeds the nodes' C2 threshold (see {@link BaselineChain}), even if fsync limits the rate. */
   private static final int WARM_OPERATIONS = 2_000;
 
   private static final Duration WARM_EXTENSION_MAX = Duration.ofSeconds(5);
   private static final Duration WARM_STEP = Duration.ofMillis(100);
   private static final double WARM_RATE_MAX = 10_000;
 
-  private final FloorChain chain;
+  private final BaselineChain chain;
   private final int acksMax;
   private final Thread receiver = new Thread(this::receive, "floor-receiver");
   // Bounded by the open loop's IN_FLIGHT_MAX.
@@ -66,7 +66,7 @@ public final class RunningFloor implements AutoCloseable {
 
   private RunningFloor(FloorSpec spec, List<Place> places, SimulatedDisk disk, Route route)
       throws IOException {
-    chain = FloorChain.start(spec, places, disk, route);
+    chain = BaselineChain.start(spec, places, disk, route);
     acksMax = spec.acks();
     receiver.setDaemon(true);
   }

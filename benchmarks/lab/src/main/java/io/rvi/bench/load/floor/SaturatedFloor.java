@@ -32,7 +32,7 @@ public final class SaturatedFloor {
   public static double perSecond(
       FloorSpec spec, int underWay, List<Place> places, Duration warmUp, Duration measured)
       throws IOException {
-    try (FloorChain chain = FloorChain.startPipelined(spec, places)) {
+    try (BaselineChain chain = BaselineChain.startPipelined(spec, places)) {
       CompletableFuture<Void> watchdog =
           chain.killAfter(warmUp.plus(measured).plus(Floor.STALL_MAX));
       Semaphore window = new Semaphore(underWay);
@@ -51,7 +51,7 @@ public final class SaturatedFloor {
     }
   }
 
-  private static long count(FloorChain chain, Semaphore window, Duration length)
+  private static long count(BaselineChain chain, Semaphore window, Duration length)
       throws IOException {
     long endNs = System.nanoTime() + length.toNanos();
     long answered = 0;
@@ -63,7 +63,7 @@ public final class SaturatedFloor {
     return answered;
   }
 
-  private static void send(FloorChain chain, Semaphore window) {
+  private static void send(BaselineChain chain, Semaphore window) {
     try {
       while (true) {
         window.acquire();

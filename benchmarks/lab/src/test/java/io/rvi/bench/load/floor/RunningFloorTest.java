@@ -46,11 +46,11 @@ final class RunningFloorTest {
   @Test
   void shouldKeepManyAppendsInFlight() throws Exception {
     try (BaselineFaults faults = new BaselineFaults(1);
-        RunningFloor floor = new RunningFloor(PAIR, places(), faults::proxy)) {
-      floor.closed(SHORT);
+        RunningFloor baseline = new RunningFloor(PAIR, places(), faults::proxy)) {
+      baseline.closed(SHORT);
       faults.delay(1, Delay.parse("200ms"));
 
-      assertAllCommitted(floor);
+      assertAllCommitted(baseline);
     }
   }
 
@@ -59,7 +59,7 @@ final class RunningFloorTest {
   void shouldCommitByMajorityWhileAFollowerIsStalled() throws Exception {
     AtomicInteger routed = new AtomicInteger();
     try (ServerSocket stalled = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        RunningFloor floor =
+        RunningFloor baseline =
             new RunningFloor(
                 new FloorSpec(3, 1, Flush.NONE, 256 << 10),
                 places(),
@@ -67,9 +67,9 @@ final class RunningFloorTest {
                     routed.getAndIncrement() == 0
                         ? new Endpoint(node.host(), stalled.getLocalPort())
                         : node)) {
-      floor.closed(SHORT);
+      baseline.closed(SHORT);
 
-      assertAllCommitted(floor);
+      assertAllCommitted(baseline);
     }
   }
 
@@ -77,41 +77,41 @@ final class RunningFloorTest {
   void shouldSwitchTheSameProcessesBetweenAllAndAMajority() throws Exception {
     Duration delay = Duration.ofMillis(200);
     try (BaselineFaults faults = new BaselineFaults(1);
-        RunningFloor floor =
+        RunningFloor baseline =
             new RunningFloor(new FloorSpec(3, 2, Flush.NONE, 100), places(), faults::proxy)) {
-      floor.closed(SHORT);
-      floor.waitFor(1);
-      Child follower = floor.followers().get(0);
+      baseline.closed(SHORT);
+      baseline.waitFor(1);
+      Child follower = baseline.followers().get(0);
       follower.signal(Child.Signal.STOP);
       try {
-        assertAllCommitted(floor);
+        assertAllCommitted(baseline);
       } finally {
         follower.signal(Child.Signal.CONT);
       }
 
-      floor.waitFor(2);
+      baseline.waitFor(2);
       faults.delay(1, new Delay.Constant(delay.toNanos()));
       // The injected delay is a lower bound on any machine.
-      assertThat(floor.paced(ARRIVALS, SHORT, () -> {}).percentile(0.5).valueNs())
+      assertThat(baseline.paced(ARRIVALS, SHORT, () -> {}).percentile(0.5).valueNs())
           .isGreaterThan(delay.toNanos());
     }
   }
 
   @Test
   void shouldFailWhenANodeDies() throws Exception {
-    try (RunningFloor floor = new RunningFloor(PAIR, places(), RunningFloor.DIRECT)) {
-      floor.closed(SHORT);
-      floor.followers().get(0).close();
+    try (RunningFloor baseline = new RunningFloor(PAIR, places(), RunningFloor.DIRECT)) {
+      baseline.closed(SHORT);
+      baseline.followers().get(0).close();
 
       assertThatIOException()
-          .isThrownBy(() -> floor.paced(ARRIVALS, SHORT, () -> {}))
+          .isThrownBy(() -> baseline.paced(ARRIVALS, SHORT, () -> {}))
           .withMessageContaining("of 200 appends were not acknowledged");
     }
   }
 
-  private static void assertAllCommitted(RunningFloor floor)
+  private static void assertAllCommitted(RunningFloor baseline)
       throws IOException, InterruptedException {
-    LoadResult result = floor.paced(ARRIVALS, SHORT, () -> {});
+    LoadResult result = baseline.paced(ARRIVALS, SHORT, () -> {});
     assertThat(result.counts().of(Outcome.COMMITTED)).isEqualTo(200);
   }
 }

@@ -7,7 +7,7 @@ import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.internal.documents.ConditionsText;
 import io.rvi.bench.internal.figures.description.CellName;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.spi.CommonSettings;
 import io.rvi.spi.ReplicationProtocol;
@@ -78,7 +78,7 @@ record Design(
   }
 
   FloorSpec baseline(Replication rule) {
-    return Floors.of(rule, replicas, flush, recordBytes);
+    return BaselineSpecs.of(rule, replicas, flush, recordBytes);
   }
 
   /** Such as {@code 3 replicas}. */

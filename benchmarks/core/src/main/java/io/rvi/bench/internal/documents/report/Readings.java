@@ -7,7 +7,7 @@ import io.rvi.bench.internal.documents.ReportData;
 import io.rvi.bench.internal.figures.description.FigureIndex;
 import io.rvi.bench.internal.stored.meaning.Sample;
 import io.rvi.bench.internal.stored.meaning.Uncitable;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
@@ -72,7 +72,7 @@ final class Readings {
       if (design.replicas() > 1) {
         add(Metric.BASELINE, design, byCell.getOrDefault(design.baseline().name(), List.of()));
         FloorSpec all = design.baseline(Replication.IN_SYNC_SET);
-        for (String name : List.of(all.name(), Floors.delayedName(all))) {
+        for (String name : List.of(all.name(), BaselineSpecs.delayedName(all))) {
           add(Metric.WAITING_FOR_ALL, design, byCell.getOrDefault(name, List.of()));
         }
       }

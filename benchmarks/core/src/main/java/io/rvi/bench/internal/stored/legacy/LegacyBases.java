@@ -355,7 +355,7 @@ public final class LegacyBases {
     return findings
         .path("floors")
         .valueStream()
-        .anyMatch(floor -> floor.path("floor").asString("").endsWith("-delayed"));
+        .anyMatch(baseline -> baseline.path("floor").asString("").endsWith("-delayed"));
   }
 
   private static String count(long number, String noun) {

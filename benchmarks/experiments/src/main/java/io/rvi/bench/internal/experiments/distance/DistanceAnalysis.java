@@ -7,7 +7,7 @@ import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.CellVerdict;
 import io.rvi.bench.internal.judgements.RunVerdict;
 import io.rvi.bench.internal.stored.meaning.Severity;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,7 +41,7 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
       cell.addIfApart(
           rows.stream()
               .anyMatch(other -> row.wasApartFrom(other) && needsPairing(row, other, rows)));
-      Floors.rules(row.cell()).stream()
+      BaselineSpecs.rules(row.cell()).stream()
           .flatMap(rule -> row.baseline(rule).stream())
           .forEach(
               found ->

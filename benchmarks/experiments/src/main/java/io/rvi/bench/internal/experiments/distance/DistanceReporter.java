@@ -20,7 +20,7 @@ import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.stored.meaning.Basis;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class DistanceReporter implements ExperimentReport {
   static final String AGAINST_MAJORITY = ".p50.against-majority";
 
-  static final String JITTER = Floors.CHOSEN_JITTER + " (sigma " + Distance.SIGMA + ")";
+  static final String JITTER = BaselineSpecs.CHOSEN_JITTER + " (sigma " + Distance.SIGMA + ")";
 
   private static final String NAME = Distance.NAME;
   private static final double NS_PER_MS = 1e6;
@@ -132,11 +132,11 @@ public final class DistanceReporter implements ExperimentReport {
    */
   private static List<List<Rule>> rules(RunData run) {
     return Groups.by(
-            DistanceFigures.of(run), row -> List.of(Floors.rules(row.cell()), row.distance()))
+            DistanceFigures.of(run), row -> List.of(BaselineSpecs.rules(row.cell()), row.distance()))
         .stream()
         .map(rows -> rows.get(0))
         .filter(row -> row.distance().delaysAll())
-        .map(row -> Floors.rules(row.cell()).stream().map(spec -> new Rule(spec, row)).toList())
+        .map(row -> BaselineSpecs.rules(row.cell()).stream().map(spec -> new Rule(spec, row)).toList())
         .toList();
   }
 
@@ -155,7 +155,7 @@ public final class DistanceReporter implements ExperimentReport {
                 all.spec().name() + ", " + all.beside().distance().added(),
                 "a majority",
                 "Median latency of the baseline when it waits for all followers, over that for a majority; "
-                    + Floors.CHOSEN_JITTER
+                    + BaselineSpecs.CHOSEN_JITTER
                     + ".",
                 List.of()),
             all.medians(),

@@ -2,7 +2,7 @@ package io.rvi.bench.internal.experiments.distance;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Shape;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.internal.trial.BaselineTarget;
 import io.rvi.bench.internal.trial.Estimates;
@@ -30,7 +30,7 @@ record DistanceRun(List<Contender> contenders, Map<Distance, Shape> shapes) {
   /** One for each flush class and each distance between all nodes. */
   List<SlicedBaseline> baselines(long seed) {
     return contenders.stream()
-        .map(one -> Floors.rules(one.cell()))
+        .map(one -> BaselineSpecs.rules(one.cell()))
         .distinct()
         .flatMap(
             rules ->

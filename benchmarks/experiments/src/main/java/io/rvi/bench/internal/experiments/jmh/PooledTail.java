@@ -10,7 +10,7 @@ import io.rvi.bench.internal.figures.PooledPercentile;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.judgements.RawCheck;
 import io.rvi.bench.internal.stored.RunFiles;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Loads;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.stats.SampleSize;
@@ -98,7 +98,7 @@ record PooledTail(Score score, long operations) {
       JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
     List<SlowestTimes> times =
         forks.stream()
-            .flatMap(fork -> Floors.measured(cell, fork.plan.shape(), fork.findings).stream())
+            .flatMap(fork -> BaselineSpecs.measured(cell, fork.plan.shape(), fork.findings).stream())
             .flatMap(found -> Stream.ofNullable(found.slowest()))
             .toList();
     long operations = times.stream().mapToLong(SlowestTimes::operations).sum();

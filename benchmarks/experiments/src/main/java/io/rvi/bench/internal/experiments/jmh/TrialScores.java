@@ -19,7 +19,7 @@ import io.rvi.bench.internal.figures.PairedRatio;
 import io.rvi.bench.internal.figures.Pairing;
 import io.rvi.bench.internal.figures.RunData;
 import io.rvi.bench.internal.figures.description.Figures;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Rules;
 import io.rvi.bench.load.Outcome;
 import io.rvi.bench.load.Percentile;
@@ -92,7 +92,7 @@ public final class TrialScores {
 
   /** Null if the baseline failed, or had too few appends for a p99. */
   private static @Nullable Double baselineP99Ms(Plan plan, Findings findings, Cell cell) {
-    return Floors.measured(cell, plan.shape(), findings).stream()
+    return BaselineSpecs.measured(cell, plan.shape(), findings).stream()
         .filter(
             found ->
                 Objects.requireNonNullElse(found.pacedOperations(), 0L)

@@ -16,7 +16,7 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.stored.meaning.Basis;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.Repetitions;
 import io.rvi.bench.load.SlowestTimes;
 import io.rvi.bench.result.CitedFigure;
@@ -86,7 +86,7 @@ final class BaselineSection {
 
   /** Like a backend's p99, it is pooled unless each repetition is long enough for its own. */
   private static Optional<DescribedFigure> tail(RunData run, Cell cell) {
-    List<FloorFinding> runs = Floors.measured(cell, run.plan().shape(), run.findings());
+    List<FloorFinding> runs = BaselineSpecs.measured(cell, run.plan().shape(), run.findings());
     LongSummaryStatistics appends =
         runs.stream()
             .mapToLong(one -> Objects.requireNonNullElse(one.pacedOperations(), 0L))

@@ -348,7 +348,7 @@ public final class LatencyExperiment implements Experiment {
       throws InterruptedException {
     FloorFinding finding =
         new Baselines(trial.lab().testbed(), trial.work()).measure(step, shape, trial.seed());
-    trial.found().floors.add(finding);
+    trial.found().baselines.add(finding);
     return finding.failure() != null
         ? "FAILED: " + finding.failure()
         : String.format(

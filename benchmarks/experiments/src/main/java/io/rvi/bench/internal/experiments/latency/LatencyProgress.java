@@ -19,7 +19,7 @@ final class LatencyProgress {
 
   /** Runs the repetition and describes what it found. */
   static String run(TrialContext trial, LatencyRun run) throws InterruptedException {
-    int floorsBefore = trial.found().floors.size();
+    int baselinesBefore = trial.found().baselines.size();
     List<String> followUps = run.run(trial, trial.memory());
     Set<String> parts = new LinkedHashSet<>();
     for (Cell cell : run.step().cells()) {
@@ -27,8 +27,8 @@ final class LatencyProgress {
           .filter(found -> found.cell().equals(cell.name()) && found.fork() == run.step().fork())
           .forEach(found -> parts.add(progress(run, cell, found)));
     }
-    trial.found().floors.stream()
-        .skip(floorsBefore)
+    trial.found().baselines.stream()
+        .skip(baselinesBefore)
         .filter(found -> found.failure() != null)
         .forEach(found -> parts.add(found.floor() + " FAILED: " + found.failure()));
     parts.addAll(followUps);

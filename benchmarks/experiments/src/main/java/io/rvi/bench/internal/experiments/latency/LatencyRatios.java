@@ -19,7 +19,7 @@ import io.rvi.bench.internal.figures.description.DescribedFigure;
 import io.rvi.bench.internal.figures.description.Figures;
 import io.rvi.bench.internal.figures.description.Measurement;
 import io.rvi.bench.internal.stored.meaning.Basis;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.load.floor.FloorSpec;
 import io.rvi.bench.stats.Mark;
@@ -70,7 +70,7 @@ final class LatencyRatios {
       }
     }
     run.plan().cells().stream()
-        .map(Floors::rules)
+        .map(BaselineSpecs::rules)
         .distinct()
         .filter(specs -> specs.size() > 1)
         .forEach(specs -> addRules(specs.get(0), specs.get(1)));
@@ -202,7 +202,7 @@ final class LatencyRatios {
               "Median append latency over its baseline's, in slices that took turns.",
               p50.marks()),
           Pairing.medians(run.findings(), cell),
-          baseline(Floors.name(Floors.under(cell), run.plan().shape())),
+          baseline(BaselineSpecs.name(BaselineSpecs.under(cell), run.plan().shape())),
           forks -> how(cell, cell, forks));
     }
   }
@@ -212,16 +212,16 @@ final class LatencyRatios {
     String direct = CellFilter.isOnHosts(run.plan()) ? "the hosts' network" : "loopback";
     addRules(
         all,
-        Floors.name(all, shape),
-        Floors.name(majority, shape),
+        BaselineSpecs.name(all, shape),
+        BaselineSpecs.name(majority, shape),
         shape.linkDelay() == null ? direct : "links of " + shape.linkDelay(),
-        shape.linkDelay() == null ? Floors.OWN_JITTER : Floors.CHOSEN_JITTER);
+        shape.linkDelay() == null ? BaselineSpecs.OWN_JITTER : BaselineSpecs.CHOSEN_JITTER);
     addRules(
         all,
-        Floors.jitterName(all),
-        Floors.jitterName(majority),
-        "links of " + Floors.JITTER,
-        Floors.CHOSEN_JITTER);
+        BaselineSpecs.jitterName(all),
+        BaselineSpecs.jitterName(majority),
+        "links of " + BaselineSpecs.JITTER,
+        BaselineSpecs.CHOSEN_JITTER);
   }
 
   private void addRules(FloorSpec spec, String all, String majority, String links, String jitter) {

@@ -18,7 +18,7 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.bench.internal.engine.Task;
 import io.rvi.bench.internal.engine.Trial;
 import io.rvi.bench.internal.figures.Groups;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.internal.trial.Baselines;
 import io.rvi.bench.internal.trial.Estimates;
 import io.rvi.bench.internal.trial.LoadedCluster;
@@ -320,7 +320,7 @@ public final class SlowExperiment implements Experiment {
             trial.memory(),
             new Random(trial.seed()));
     trial.found().slow.addAll(found);
-    for (List<Step.SlowStep> alike : Groups.by(steps, one -> Floors.under(one.cell()))) {
+    for (List<Step.SlowStep> alike : Groups.by(steps, one -> BaselineSpecs.under(one.cell()))) {
       // Cells with one rule share its baseline, which needs the levels of them all.
       Step.SlowStep step =
           Collections.max(
@@ -329,7 +329,7 @@ public final class SlowExperiment implements Experiment {
                   one -> one.cell().declaresProtocol() ? one.levels().size() : 0));
       trial
           .found()
-          .floors
+          .baselines
           .addAll(
               new Baselines(trial.lab().testbed(), trial.work()).measure(step, slow, trial.seed()));
     }

@@ -160,7 +160,7 @@ final class LatencyRunTest {
       assertThat(found).extracting(one -> slices(one).cpu()).doesNotContainNull();
       assertThat(runner.findings().floors())
           .hasSize(2)
-          .allSatisfy(floor -> assertThat(floor.pacedOperations()).isEqualTo(60));
+          .allSatisfy(baseline -> assertThat(baseline.pacedOperations()).isEqualTo(60));
     }
   }
 

@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** A baseline follower, which writes each payload and acknowledges it by sequence number. */
-record FloorFollower(int recordBytes, FloorFile file) {
+record BaselineFollower(int recordBytes, BaselineFile file) {
 
   /** Serves one leader until it disconnects. */
   void run(String address) throws IOException {
     ByteBuffer record = ByteBuffer.allocateDirect(recordBytes);
     ByteBuffer ack = ByteBuffer.allocateDirect(Long.BYTES);
-    try (FloorSocket leader = FloorSocket.acceptOne(address)) {
+    try (BaselineSocket leader = BaselineSocket.acceptOne(address)) {
       while (true) {
         leader.fill(record.clear());
         file.append(record.flip());

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A running baseline: its processes, and the client's connection to the leader. */
-final class FloorChain implements AutoCloseable {
+final class BaselineChain implements AutoCloseable {
   /** The idle check's polling interval, which spans several ticks of CPU time accounting. */
   private static final long IDLE_MS = 40;
 
@@ -40,12 +40,12 @@ final class FloorChain implements AutoCloseable {
   private final Payloads payloads;
   private final ByteBuffer record;
   private final ByteBuffer answer = ByteBuffer.allocateDirect(Long.BYTES);
-  private final FloorSocket client;
+  private final BaselineSocket client;
   private volatile byte spared;
   private long sent;
   private long answered;
 
-  private FloorChain(
+  private BaselineChain(
       FloorSpec spec,
       List<Place> places,
       SimulatedDisk disk,
@@ -70,23 +70,23 @@ final class FloorChain implements AutoCloseable {
    * @param places the locations to which nodes are assigned round-robin, starting with the leader
    * @throws IOException naming the process that failed; nothing is left running
    */
-  static FloorChain start(
+  static BaselineChain start(
       FloorSpec spec, List<Place> places, SimulatedDisk disk, RunningFloor.Route route)
       throws IOException {
-    return new FloorChain(spec, places, disk, FloorMain.LEADER, route);
+    return new BaselineChain(spec, places, disk, FloorMain.LEADER, route);
   }
 
   /** Like {@link #start}, but with {@link PipelinedLeader}, which blocks on a slow follower. */
-  static FloorChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
+  static BaselineChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
     if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
       throw new IllegalArgumentException(
           "a pipelined floor waits for all followers and no fsync, unlike " + spec.name());
     }
-    return new FloorChain(
+    return new BaselineChain(
         spec, places, SimulatedDisk.NONE, FloorMain.PIPELINED_LEADER, RunningFloor.DIRECT);
   }
 
-  private FloorSocket launch(
+  private BaselineSocket launch(
       FloorSpec spec, List<Place> places, String leaderRole, RunningFloor.Route route)
       throws IOException {
     for (int i = 1; i < spec.replicas(); i++) {
@@ -97,7 +97,7 @@ final class FloorChain implements AutoCloseable {
       more.add(endpoint(processes.get(i - 1), places.get(i % places.size()), route));
     }
     launch(leaderRole, spec, places.get(0), more);
-    return FloorSocket.connect(endpoint(processes.get(spec.replicas() - 1), places.get(0), route));
+    return BaselineSocket.connect(endpoint(processes.get(spec.replicas() - 1), places.get(0), route));
   }
 
   private void launch(String role, FloorSpec spec, Place place, List<String> more)

@@ -15,7 +15,7 @@ import java.util.List;
  * never blocks on a socket, so neither a round trip nor a stalled follower holds up the next
  * record.
  */
-final class FloorNode {
+final class BaselineNode {
   /** Bounds a group commit, so that a continuous stream of records is still acknowledged. */
   private static final int GROUP_MAX = 1_024;
 
@@ -23,13 +23,13 @@ final class FloorNode {
   private static final long NUMBER_MASK = -1L >>> Byte.SIZE;
 
   private final ByteBuffer record;
-  private final FloorFile file;
+  private final BaselineFile file;
   private final int acks;
   private final int recordsPerSync;
   private final List<Peer> followers = new ArrayList<>();
   private long committed;
 
-  FloorNode(int recordBytes, FloorFile file, int acks, boolean groupCommit) {
+  BaselineNode(int recordBytes, BaselineFile file, int acks, boolean groupCommit) {
     this.record = ByteBuffer.allocateDirect(recordBytes);
     this.file = file;
     this.acks = acks;
@@ -42,12 +42,12 @@ final class FloorNode {
       for (String endpoint : endpoints) {
         followers.add(
             new Peer(
-                FloorSocket.connect(endpoint).register(selector),
+                BaselineSocket.connect(endpoint).register(selector),
                 ByteBuffer.allocateDirect(Long.BYTES),
                 record.slice(Long.BYTES, record.capacity() - Long.BYTES)));
       }
       Peer upstream =
-          new Peer(FloorSocket.acceptOne(address).register(selector), record, record.slice(0, 0));
+          new Peer(BaselineSocket.acceptOne(address).register(selector), record, record.slice(0, 0));
       while (true) {
         poll(selector, upstream);
       }

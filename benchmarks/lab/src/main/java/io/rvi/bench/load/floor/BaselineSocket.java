@@ -11,29 +11,29 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /** A blocking TCP connection with Nagle's algorithm disabled. */
-final class FloorSocket implements AutoCloseable {
+final class BaselineSocket implements AutoCloseable {
   private final SocketChannel channel;
 
-  private FloorSocket(SocketChannel channel) throws IOException {
+  private BaselineSocket(SocketChannel channel) throws IOException {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     this.channel = channel;
   }
 
   /** Listens on a free port, prints the port on standard output, and accepts one connection. */
-  static FloorSocket acceptOne(String address) throws IOException {
+  static BaselineSocket acceptOne(String address) throws IOException {
     try (ServerSocketChannel server =
         ServerSocketChannel.open().bind(new InetSocketAddress(address, 0))) {
       int port = ((InetSocketAddress) server.getLocalAddress()).getPort();
       System.out.println(FloorMain.READY + port);
-      return new FloorSocket(server.accept());
+      return new BaselineSocket(server.accept());
     }
   }
 
   /** Connects to {@code host:port}. */
-  static FloorSocket connect(String endpoint) throws IOException {
+  static BaselineSocket connect(String endpoint) throws IOException {
     int colon = endpoint.lastIndexOf(':');
     int port = Integer.parseInt(endpoint.substring(colon + 1));
-    return new FloorSocket(
+    return new BaselineSocket(
         SocketChannel.open(new InetSocketAddress(endpoint.substring(0, colon), port)));
   }
 

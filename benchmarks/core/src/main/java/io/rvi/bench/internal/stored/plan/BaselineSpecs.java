@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Maps cells to their baselines, and names the baselines' findings. */
-public final class Floors {
+public final class BaselineSpecs {
   /**
    * The one-way link delay of the second protocol comparison. Waiting for all followers costs more
    * than waiting for a majority only if their delays differ.
@@ -27,7 +27,7 @@ public final class Floors {
   /** The same for links that the run did not delay. */
   public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
 
-  private Floors() {}
+  private BaselineSpecs() {}
 
   /** The baseline of a cell. */
   public static FloorSpec under(Cell cell) {

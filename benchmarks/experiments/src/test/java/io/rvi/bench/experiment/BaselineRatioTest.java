@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.internal.figures.DecisionTables;
-import io.rvi.bench.internal.stored.plan.Floors;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
 import io.rvi.bench.lab.Topology;
 import io.rvi.bench.load.OutcomeCounts;
 import io.rvi.bench.load.Percentile;
@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The ratio of an append's median latency to the baseline's. */
-final class FloorRatioTest {
+final class BaselineRatioTest {
   private static final Cell CELL =
       new Cell("raft", 3, Flush.NONE, 1_024, Topology.PROCESSES, Map.of(), false);
 
@@ -23,20 +23,20 @@ final class FloorRatioTest {
   private static Figure ratio(int forks) {
     OutcomeCounts none = new OutcomeCounts(Map.of());
     List<CellFinding> cells = new ArrayList<>();
-    List<FloorFinding> floors = new ArrayList<>();
+    List<FloorFinding> baselines = new ArrayList<>();
     for (int fork = 0; fork < forks; fork++) {
       Percentile p50 = new Percentile(0.5, 2_000_000 + fork * 100_000L, false, true, 3_000);
       LoadFinding load =
           new LoadFinding(500, 500, p50, p50, p50, 1, 1, none, false, false, false, 0, none, null);
       cells.add(new CellFinding(CELL.name(), fork, load, null, null, null));
-      floors.add(
+      baselines.add(
           new FloorFinding(
-              Floors.under(CELL).name(), fork, 1, 1, 1_000_000 + fork * 10_000L, 1_000, null));
+              BaselineSpecs.under(CELL).name(), fork, 1, 1, 1_000_000 + fork * 10_000L, 1_000, null));
     }
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(500, second, second, Duration.ZERO, second, null, null);
     Plan plan = Plan.of("test", 7, forks, shape, List.of(CELL), null);
-    DecisionTable table = DecisionTables.of(plan, new Findings(cells, floors, List.of(), true));
+    DecisionTable table = DecisionTables.of(plan, new Findings(cells, baselines, List.of(), true));
     return table.rows().get(0).load().floorRatio();
   }
 

@@ -14,24 +14,24 @@ import java.nio.file.StandardOpenOption;
  * <p>It is truncated whenever it reaches a fixed size, like a log with retention. Otherwise, a fast
  * baseline would measure the allocation of unused memory, which is slow on a virtual machine.
  */
-final class FloorFile implements AutoCloseable {
+final class BaselineFile implements AutoCloseable {
   private static final long BYTES_MAX = 512L << 20;
 
   private final FileChannel channel;
   private final boolean sync;
   private long written;
 
-  private FloorFile(FileChannel channel, boolean sync) {
+  private BaselineFile(FileChannel channel, boolean sync) {
     this.channel = channel;
     this.sync = sync;
   }
 
   /** Creates the file, which must not exist. With {@code sync}, each append waits for an fsync. */
-  static FloorFile open(Path path, boolean sync) throws IOException {
+  static BaselineFile open(Path path, boolean sync) throws IOException {
     FileChannel channel =
         FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     Files.delete(path);
-    return new FloorFile(channel, sync);
+    return new BaselineFile(channel, sync);
   }
 
   /** Writes the buffer's remaining bytes, and then calls {@link #sync}. */
