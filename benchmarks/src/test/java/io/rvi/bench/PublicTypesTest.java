@@ -54,7 +54,7 @@ final class PublicTypesTest {
         || !(name.contains(".internal.") || name.contains(".jmh_generated."));
   }
 
-  /** Of the tests, only the jar with the contract suite is API. */
+  /** Test classes count as API only if they are in the jar with the contract suite. */
   private static boolean isShipped(Class<?> type) {
     String location = location(type);
     return location.equals(location(LogContract.class))

@@ -162,7 +162,7 @@ final class SnapshotInstallTest {
     assertThat(follower.getRaftConf().getCurrentPeers()).hasSameElementsAs(group.peers(1, 2, 3));
   }
 
-  /** Of a history in which term 1 lasts until just before the index {@code secondTerm}. */
+  /** Creates a snapshot of a log in which term 2 starts at index {@code secondTerm}. */
   private Snapshot snapshot(long index, long secondTerm) {
     List<TermIndex> terms =
         secondTerm > index

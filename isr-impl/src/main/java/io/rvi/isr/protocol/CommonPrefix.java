@@ -27,8 +27,8 @@ public record CommonPrefix(long end, long lastEpoch, long leaderEpoch) {
   }
 
   /**
-   * Whether another replica's log end proves that its log holds the prefix. If not, that log has no
-   * committed record beyond the prefix, even if it does hold the prefix.
+   * Whether another replica's log end proves that the replica holds this prefix. If this returns
+   * false, the replica may still hold the prefix, but it has no committed record beyond it.
    */
   boolean isProvenBy(OffsetAndEpoch logEnd) {
     boolean sameHistory = logEnd.epoch() == lastEpoch || logEnd.epoch() >= leaderEpoch;

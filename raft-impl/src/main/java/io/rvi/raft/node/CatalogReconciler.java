@@ -77,7 +77,7 @@ final class CatalogReconciler {
   private int leaderlessPolls;
 
   /**
-   * Creates a keeper that is idle until {@link #start}.
+   * Creates a reconciler that is idle until {@link #start}.
    *
    * @param failed receives the reason if the catalog cannot be opened
    */

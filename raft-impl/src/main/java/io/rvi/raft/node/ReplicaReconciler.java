@@ -43,8 +43,8 @@ final class ReplicaReconciler {
   private static final long PERIOD_MS = 100;
 
   /**
-   * How many times in a row the keeper reopens a group before it gives up. The count resets when
-   * the last reopening is more than {@link #LONG_NANOS} ago.
+   * How many times in a row the reconciler reopens a group before it gives up. The count resets
+   * when the last reopening is more than {@link #LONG_NANOS} ago.
    */
   private static final int REOPENED_MAX = 3;
 
@@ -62,9 +62,7 @@ final class ReplicaReconciler {
   private final Map<String, Topic> latest = new ConcurrentHashMap<>();
   private final Set<String> open = ConcurrentHashMap.newKeySet();
 
-  /**
-   * The groups that were reopened after stopping, by name. Accessed only by the keeper's thread.
-   */
+  /** The groups reopened after stopping, by name. Accessed only by the reconciler's thread. */
   private final Map<String, Reopened> reopened = new HashMap<>();
 
   private final ScheduledThreadPoolExecutor thread;
@@ -82,7 +80,7 @@ final class ReplicaReconciler {
   private record Reopened(int times, long atNanos) {}
 
   /**
-   * Creates a keeper that is idle until {@link #start}.
+   * Creates a reconciler that is idle until {@link #start}.
    *
    * @param failed receives the reason if a replica cannot be opened or deleted
    */
@@ -139,8 +137,8 @@ final class ReplicaReconciler {
 
   /**
    * Whether a stopped group should fail the node. A group that stopped because this node was
-   * removed from its voters does not fail the node. The keeper reopens such a group if it is needed
-   * again.
+   * removed from its voters does not fail the node. The reconciler reopens such a group if it is
+   * needed again.
    */
   boolean isFaultToEnd(GroupEntry entry) {
     Row row = entry.isCatalog() ? null : row(entry);
@@ -267,7 +265,8 @@ final class ReplicaReconciler {
     NodeId self = spec.id();
     GroupEntry entry = registry.find(GroupEntry.name(topic.name(), partition));
     if (entry != null && soleVoters.isOutdatedPlan(entry, row)) {
-      delete(entry); // It would elect itself. The retry treats it like a wiped replica.
+      // This outdated replica would elect itself. The retry treats it like a wiped replica.
+      delete(entry);
       return false;
     }
     if (!row.target().contains(self)) {
@@ -276,7 +275,8 @@ final class ReplicaReconciler {
       } else if (entry != null && localReplicas.endedAsNonVoter(entry)) {
         localReplicas.open(entry);
       } else if (entry != null && !entry.created() && entry.replicas().contains(self)) {
-        return beginAsVoter(topic, partition, row, entry); // Its own removal may need its vote.
+        // The group may need this replica's vote to remove it from the voters.
+        return beginAsVoter(topic, partition, row, entry);
       }
       return true;
     }

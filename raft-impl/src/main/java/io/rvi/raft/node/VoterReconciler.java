@@ -63,7 +63,7 @@ final class VoterReconciler {
   private final UnreadableLogs unreadable;
   private final ScheduledThreadPoolExecutor thread;
 
-  /** The repairs that the last pass left blocked. Used only on the keeper's thread. */
+  /** The repairs that the last pass left blocked. Used only on the reconciler's thread. */
   private Set<String> blocked = Set.of();
 
   VoterReconciler(

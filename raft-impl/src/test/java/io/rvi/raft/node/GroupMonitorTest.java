@@ -84,7 +84,7 @@ final class GroupMonitorTest {
     assertThat(healed.getCount()).as("the note still hangs").isEqualTo(1);
   }
 
-  /** As a call does whose disk does not answer: it heeds no interrupt. */
+  /** Blocks and ignores interrupts, like a call to a disk that does not respond. */
   private void hang() {
     hanging.countDown();
     boolean interrupted = false;

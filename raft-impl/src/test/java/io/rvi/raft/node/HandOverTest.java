@@ -195,7 +195,7 @@ final class HandOverTest {
         .all(List.of(division(new long[] {0, 0}, matchIndices)));
   }
 
-  /** Of a server whose followers take over if they are willing, and refuse at once if not. */
+  /** Creates a handover in which {@code willing} followers take over and others refuse at once. */
   private HandOver handOver(Map<RaftPeerId, Long> applied, List<RaftPeerId> willing) {
     RaftServer server =
         (RaftServer)

@@ -157,7 +157,7 @@ public record ScenarioFile(
     return read(file, note -> {});
   }
 
-  /** The same, with notes on keys that have no effect or that contradict each other. */
+  /** Like {@link #read(Path)}, but also reports keys that have no effect or conflict. */
   public static ScenarioFile read(Path file, Consumer<String> notes) {
     List<Input> inputs =
         Input.of(ConfigFile.read(file)).stream().map(ScenarioFile::withDelayKey).toList();

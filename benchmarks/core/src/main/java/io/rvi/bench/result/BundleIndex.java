@@ -45,7 +45,7 @@ public final class BundleIndex {
 
   private static final String HEAD = "| bundle (sealed report) | cited as |";
 
-  /** Releases wrote this in its place, and their lists must still pass. */
+  /** The table header of earlier releases, whose indexes must still pass verification. */
   private static final String RELEASED_HEAD = "| bundle | cited as |";
 
   private final Path root;
@@ -104,7 +104,7 @@ public final class BundleIndex {
     return expected(successors, Set.of());
   }
 
-  /** The same, with the bundles of some further ids. */
+  /** The entries that the index must have once the bundles in {@code added} are listed too. */
   private List<Entry> expected(Successors successors, Set<String> added) throws BundleException {
     Optional<Set<String>> published = published();
     return entries(successors).stream()

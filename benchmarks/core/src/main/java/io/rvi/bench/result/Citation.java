@@ -139,7 +139,7 @@ public record Citation(Bundle bundle) {
     return cff(started, id, standing, false);
   }
 
-  /** The same, with the credit for {@code rvi attach} if {@code isAttached} is true. */
+  /** Builds the CFF citation, which credits {@code rvi attach} if {@code isAttached} is true. */
   public static String cff(String started, String id, String standing, boolean isAttached) {
     return String.join(
         "\n",

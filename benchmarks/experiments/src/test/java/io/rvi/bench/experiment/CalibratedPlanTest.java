@@ -56,7 +56,7 @@ final class CalibratedPlanTest {
             null,
             "uniform(10ms, 30ms)");
 
-    // then the sum of two uniform delays has a triangular density, of which these are quantiles
+    // then the expected values are quantiles of a triangular density (two uniform delays summed)
     for (String backend : List.of("isr", "raft")) {
       boolean all = backend.equals("isr");
       double share = all ? Math.sqrt(0.5) : 1 - Math.sqrt(0.5);

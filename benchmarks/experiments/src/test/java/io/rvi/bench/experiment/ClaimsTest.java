@@ -52,7 +52,7 @@ class ClaimsTest {
     return losses(lostLeastFrom, lostFullFrom, 2);
   }
 
-  /** The same, but the trial ends after {@code last} losses. */
+  /** A disk-loss trial like the one above that ends after {@code last} losses. */
   private static LossFinding losses(int lostLeastFrom, int lostFullFrom, int last) {
     List<LossFinding.Stage> stages = new ArrayList<>();
     for (int losses = 0; losses <= last; losses++) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record JmhIterations(
     @Nullable Integer forks, @Nullable Phase warmUp, @Nullable Phase measurement)
     implements Serializable {
-  /** Those of an empty configuration. */
+  /** The options of a configuration that sets none. */
   public static final JmhIterations NONE = new JmhIterations(null, null, null);
 
   /**

@@ -129,7 +129,7 @@ public final class PlanDraft {
     return config.grid().points().stream().filter(this::supports).toList();
   }
 
-  /** Those of the {@link #points} that key {@code deployments} leaves. */
+  /** The {@link #points} that remain after filtering by the {@code deployments} key. */
   public List<Grid.Point> deployedPoints() {
     return FlushChoices.among(config, config.grid().points()).stream()
         .filter(this::supports)

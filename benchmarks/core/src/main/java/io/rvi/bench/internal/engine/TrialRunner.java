@@ -34,7 +34,7 @@ public final class TrialRunner {
     return run(planSeed, trial, phase -> {});
   }
 
-  /** The same, and reports the trial's phases. */
+  /** Runs a trial, reports its phases to {@code phases}, and returns its progress line. */
   public String run(long planSeed, Trial trial, Consumer<String> phases)
       throws InterruptedException {
     long seed = Objects.hash(planSeed, trial.position());

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
  */
 public record Deviations(
     int version, List<Unhonoured> settings, List<ChangedGuarantee> durability) {
-  /** Its name in {@code config/}. */
+  /** The file's name in {@code config/}. */
   public static final String NAME = "deviations.json";
 
-  /** Its path in a bundle. */
+  /** The file's path in a bundle. */
   public static final String PATH = "config/" + NAME;
 
-  /** Those of a bundle without the file. */
+  /** The value for a bundle that has no deviations file. */
   public static final Deviations NONE = new Deviations(List.of(), List.of());
 
   /** Why a setting did not take effect as written. */

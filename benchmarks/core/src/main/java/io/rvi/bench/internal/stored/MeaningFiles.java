@@ -99,7 +99,7 @@ public final class MeaningFiles {
     return bases;
   }
 
-  /** A bundle's problems. The only one of an incomplete bundle is that it is incomplete. */
+  /** A bundle's problems. An incomplete bundle reports only that it is incomplete. */
   public static List<Problem> problems(Bundle bundle) throws BundleException {
     return bundle.isComplete() && bundle.has(PROBLEMS)
         ? RunFiles.read(bundle, PROBLEMS, StoredProblems.class).problems()
@@ -107,7 +107,7 @@ public final class MeaningFiles {
   }
 
   /**
-   * The word for a bundle's validity. One without stored problems keeps the word that it was
+   * The label for a bundle's validity. A bundle without stored problems keeps the label that it was
    * published with.
    */
   public static String standing(Bundle bundle) throws BundleException {
@@ -145,7 +145,10 @@ public final class MeaningFiles {
         problems);
   }
 
-  /** For released entry points that are given only figures, the text of a plan and reasons. */
+  /**
+   * Infers the meanings for released entry points, which receive only the plan's text, the figures
+   * and the reasons.
+   */
   public static Meanings inferred(String plan, List<CitedFigure> figures, List<String> reasons) {
     LegacyBases bases =
         new LegacyBases(

@@ -83,7 +83,10 @@ public final class PairedGroup<T extends PairedGroup.Member> {
     }
   }
 
-  /** The same, except that some members go first, all at the same time. */
+  /**
+   * Applies the action to every member. Those that match {@code isConcurrent} go first, all at the
+   * same time.
+   */
   public void each(Predicate<T> isConcurrent, Action<T> action) throws InterruptedException {
     List<Callable<T>> tasks = new ArrayList<>();
     for (T member : members.stream().filter(isConcurrent).toList()) {

@@ -97,7 +97,7 @@ final class ReadBack {
     try {
       return explainAbsence(log, acks);
     } catch (TrialException | LabException e) {
-      // Undecided; the read's own failure says more than this one.
+      // No record was decided. Drop this exception, because the read's failure is more informative.
       return 0;
     }
   }
@@ -148,8 +148,9 @@ final class ReadBack {
   }
 
   /**
-   * No record is older than the load. The records that remain say nothing about the log's size,
-   * because Raft also logs every resent batch.
+   * Whether retention may have deleted records. The time since the load began bounds the age of
+   * every record. The log's size cannot be derived from the remaining records, because Raft also
+   * logs every resent batch.
    */
   private boolean mayHaveExpired() {
     long ageNs = System.nanoTime() - beganNs;

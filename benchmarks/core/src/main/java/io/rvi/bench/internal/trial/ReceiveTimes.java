@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
- * When consumers received the records of one round. A record carries its round and index, because
- * it can reach its consumer before the producer learns its offset, or although it never does.
+ * The times at which consumers received the records of one round. Each record carries its round and
+ * index, because the producer may learn the offset only after the consumer has the record, or
+ * never.
  */
 final class ReceiveTimes {
   /** For loads that are not timed end to end. */
@@ -21,7 +22,7 @@ final class ReceiveTimes {
     this.round = round;
   }
 
-  /** Those of the following round. */
+  /** Creates an empty instance for the next round. */
   ReceiveTimes next() {
     return new ReceiveTimes(round + 1);
   }

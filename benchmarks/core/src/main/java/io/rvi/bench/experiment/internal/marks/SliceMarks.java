@@ -27,7 +27,10 @@ public final class SliceMarks {
 
   private static final double SAME_SIGN_SHARE = 0.8;
 
-  /** A smaller change from the first slice to the last is within what comparisons call equal. */
+  /**
+   * The smallest ratio between the first and last slice that counts as a trend. Comparisons treat a
+   * smaller difference as equal.
+   */
   private static final double TREND_FACTOR = 1.1;
 
   private static final int FEW = 2;
@@ -83,8 +86,8 @@ public final class SliceMarks {
   }
 
   /**
-   * Whether latency moved in the same direction across repetitions. A warm-up that is unfinished
-   * does that, whereas a host's noise takes either direction.
+   * Whether latency drifted in the same direction in the repetitions. An unfinished warm-up causes
+   * such a drift, whereas host noise moves latency in either direction.
    */
   public static boolean shareTrend(List<Slices> repetitions) {
     double[] changes =
@@ -120,8 +123,8 @@ public final class SliceMarks {
   }
 
   /**
-   * Whether a percentile of these slices' operations comes from one or two of them: they hold most
-   * of the operations beyond it, and it would be a third lower without them.
+   * Whether one or two slices determine a percentile. They do if they hold most of the operations
+   * slower than the percentile, and the percentile would be a third lower without them.
    */
   public static boolean isFromFewSlices(List<Slices> loads, double quantile, long valueNs) {
     List<Slice> worstFirst =

@@ -142,7 +142,10 @@ final class Readings {
         .toList();
   }
 
-  /** Those of the most usual replica counts, unless their metric shows every count. */
+  /**
+   * Keeps the readings for the most usual replica counts, and all readings of a metric that shows
+   * every count.
+   */
   static List<Reading> ofUsualSizes(List<Reading> all, int sizesMax) {
     List<Integer> sizes =
         all.stream()
@@ -156,7 +159,7 @@ final class Readings {
         .toList();
   }
 
-  /** Such as {@code 100 appends/s}; may be empty. */
+  /** Describes the load, such as {@code 100 appends/s}; may be empty. */
   String load(CitedFigure figure) {
     return data == null ? "" : data.meanings().basis(figure).load();
   }

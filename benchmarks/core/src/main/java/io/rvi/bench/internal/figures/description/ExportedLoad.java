@@ -4,16 +4,16 @@ import io.rvi.bench.experiment.Workload.Layout;
 import java.time.Duration;
 
 /**
- * What {@code export} must know of a file of operations.
+ * Describes the load in a file of recorded operations, for {@code export}.
  *
  * @param warmUp the part to leave out
- * @param measured the length of the rest; zero to take it from the operations
+ * @param measured the duration after the warm-up; zero to derive it from the operations
  * @param isMain whether its exported files are named after their cell alone
  * @param group the appends in each operation
  */
 public record ExportedLoad(
     Duration warmUp, Duration measured, Layout layout, boolean isMain, int group) {
-  /** A load of one producer, all of which counts. */
+  /** A load with one producer and no warm-up, so every operation is measured. */
   public static final ExportedLoad WHOLE = whole(Layout.SINGLE);
 
   /** A load of single appends. */

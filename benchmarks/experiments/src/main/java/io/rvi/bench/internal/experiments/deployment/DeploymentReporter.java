@@ -168,7 +168,7 @@ public final class DeploymentReporter implements ExperimentReport {
     return table;
   }
 
-  /** Each deployment against every earlier one of its size. */
+  /** Compares each deployment with every earlier deployment of the same size. */
   private static RatioTable ratios(RunData run) {
     RatioTable table = new RatioTable();
     List<DeploymentFigures> rows =

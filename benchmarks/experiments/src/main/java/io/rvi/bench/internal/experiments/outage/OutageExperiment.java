@@ -124,7 +124,7 @@ public final class OutageExperiment implements Experiment {
   /** The estimated time to observe one event and catch up after it. */
   private static final double EVENT_S = 1.4;
 
-  /** Two ticks of quiet time, and reading the sessions before and after it. */
+  /** The estimated time to wait two ZooKeeper ticks and to read the sessions before and after. */
   private static final double ZOOKEEPER_SETTLING_S = 0.4;
 
   /**
@@ -216,14 +216,14 @@ public final class OutageExperiment implements Experiment {
     draft.trials(others -> new Plan.Trials(own, others.durability(), others.slow(), others.rate()));
   }
 
-  /** Whether any of the events can happen to a cell. The user is told of those that cannot. */
+  /** Whether any event applies to the cell. Adds a note to the plan for those that do not. */
   private static boolean hasAny(PlanDraft draft, Cell cell, List<OutageEvent> events) {
     SkippedEvents.note(draft, cell, events);
     return events.stream().anyMatch(event -> OutageAnalysis.appliesTo(event, cell));
   }
 
   private static OutagePlan.Scope scope(Cell cell, int trials, @Nullable List<OutageEvent> events) {
-    // If there are enough trials for an interval, it also needs at least two clusters.
+    // A confidence interval needs two clusters, so use at least two if there are enough trials.
     int clusters = Math.max(LoadFigures.hasInterval(trials, 2) ? 2 : 1, trials / TRIALS_A_CLUSTER);
     return new OutagePlan.Scope(cell, clusters, trials, events);
   }
@@ -264,7 +264,10 @@ public final class OutageExperiment implements Experiment {
         found.trials().size() + " events", voids, found.audit(), found.failure());
   }
 
-  /** The quiet time and the mean random wait; a stored plan's backend may be absent. */
+  /**
+   * Estimates the seconds between events: the quiet time plus the mean random wait. It uses only
+   * the cell, because the backend of a stored plan may not be installed.
+   */
   private static double settling(Cell cell) {
     double detection = Estimates.seconds(CellSettings.failureDetection(cell));
     return 1.5 * detection + (cell.declaration().zooKeeper() ? ZOOKEEPER_SETTLING_S : 0);

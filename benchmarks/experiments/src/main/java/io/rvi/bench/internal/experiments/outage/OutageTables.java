@@ -53,7 +53,10 @@ public final class OutageTables {
     return split(made, seed, trial -> trial.gap() == null ? null : ms(trial.gap().backNs()));
   }
 
-  /** One slow append exceeds the latency band, so a recovery time within the control's is noise. */
+  /**
+   * Omits a recovery time that is no longer than that of the control, which has no failure. Such a
+   * time is noise, because a single slow append is enough to exceed the latency band.
+   */
   private static Figure withoutNoise(Figure back, Figure control) {
     return back.value() != null && control.value() != null && control.value() >= back.value()
         ? Figure.missing("ms", "no longer than without an event")

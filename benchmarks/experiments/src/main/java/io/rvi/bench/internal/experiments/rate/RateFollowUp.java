@@ -12,19 +12,25 @@ import io.rvi.bench.internal.trial.TrialContext;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A sweep, which follows the latency repetition of the same number if that has JVMs for it. */
+/**
+ * A rate sweep. It runs after the latency repetition with the same number, if that repetition has
+ * started JVMs that the sweep can reuse.
+ */
 record RateFollowUp(Plan plan, Step.RateStep step) implements FollowUp {
-  /** Writing a rate's data back to disk, and reading it. */
+  /** The estimated time to flush one rate's data to disk and to read it back. */
   private static final double BETWEEN_RATES_S = 1.5;
 
-  /** Whether it runs at the end of this step. */
+  /** Whether this sweep runs at the end of the given step. */
   boolean follows(Step other) {
     return other instanceof Step.LoadStep load
         && load.fork() == step.fork()
         && load.cells().stream().anyMatch(loaded -> new SharedClusters(plan).hosts(loaded, cell()));
   }
 
-  /** The most rates that it offers. Estimates assume all, because a miss takes long to drain. */
+  /**
+   * The maximum number of rates that the sweep offers. Time estimates assume that it offers all of
+   * them, because the backlog of a missed rate takes long to drain.
+   */
   int loads() {
     return rates().ladder().size() + rates().steps();
   }
@@ -50,7 +56,7 @@ record RateFollowUp(Plan plan, Step.RateStep step) implements FollowUp {
         + loads() * (Estimates.seconds(rates().length()) + BETWEEN_RATES_S);
   }
 
-  /** Its likely duration on a fresh cluster. */
+  /** The estimated duration of the sweep on a fresh cluster. */
   double secondsAlone() {
     return Estimates.start(cell(), 1)
         + Estimates.warmUp(plan.shape(), cell())

@@ -35,7 +35,7 @@ public final class ToleranceFigures {
 
   private ToleranceFigures() {}
 
-  /** Those of a row of the decision table. */
+  /** The fault tolerance figures for a row of the decision table. */
   public static List<DescribedFigure> of(Row row) {
     List<DescribedFigure> figures = new ArrayList<>();
     DecisionTable.Faults faults = row.faults();

@@ -103,7 +103,7 @@ final class AttachBundle implements RawPlace {
     return writer.raw(path);
   }
 
-  /** Stores what the sites recorded, judges it and writes the report. */
+  /** Stores each measured cluster's findings, checks their validity and writes the report. */
   Closed close(List<Site> sites, Consumer<String> notes) throws IOException {
     for (Site site : sites) {
       writer.add(

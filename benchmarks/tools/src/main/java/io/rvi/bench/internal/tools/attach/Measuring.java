@@ -204,7 +204,7 @@ record Measuring(
         DisturbedLoad.pause();
       }
     } catch (InterruptedException ctrlC) {
-      // Nobody knows beforehand how long a maintenance takes, so this is a regular end.
+      // The length of a maintenance is not known in advance, so this is a normal end.
     }
   }
 }

@@ -85,7 +85,7 @@ final class PlacementWatch {
             .count();
   }
 
-  /** Those of some brokers that a placement does not list as alive. */
+  /** The given brokers that the placement does not list as alive. */
   private static List<Integer> missing(Set<Integer> brokers, Placement placement) {
     return brokers.stream().filter(id -> !placement.brokers().contains(id)).sorted().toList();
   }

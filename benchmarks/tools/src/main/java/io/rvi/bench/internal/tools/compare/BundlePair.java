@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** Two complete bundles whose figures are put side by side. */
 public final class BundlePair {
-  /** Of the resampling: the same two bundles compare the same each time. */
+  /** A fixed resampling seed, so that comparing the same two bundles always gives one result. */
   private static final long SEED = 1;
 
   private final Side a;
