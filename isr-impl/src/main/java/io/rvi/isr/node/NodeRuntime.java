@@ -378,7 +378,7 @@ final class NodeRuntime {
         LOG.debug("node {} waits for its disk", spec.id());
       }
     } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody knows this thread", e);
+      throw new IllegalStateException("the release thread was interrupted", e);
     }
     Membership left = membership;
     if (left != null) {

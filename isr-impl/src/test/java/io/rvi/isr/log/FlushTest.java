@@ -221,7 +221,7 @@ class FlushTest {
   }
 
   @Test
-  void shouldNotCloseInOrderWhenAFlushFailedOfWhichNobodyWasToldYet() throws Exception {
+  void shouldFailToCloseAfterAnUnreportedFlushFailure() throws Exception {
     // given a disk that fails one fsync, drops the data, and lets later fsyncs succeed
     TestLog log = log();
     log.append(1, 10);

@@ -28,7 +28,7 @@ class HostNamesTest {
   }
 
   @Test
-  void shouldAskNobodyForALiteralAddress() {
+  void shouldResolveALiteralAddressWithoutALookup() {
     assertThat(HostNames.addressOf(new Endpoint("192.0.2.7", 1)).isUnresolved()).isFalse();
     assertThat(HostNames.addressOf(new Endpoint("2001:db8::7", 1)).isUnresolved()).isFalse();
     assertThat(HostNames.addressOf(NODE).isUnresolved()).isTrue();

@@ -69,7 +69,7 @@ final class GroupMonitorTest {
   }
 
   @Test
-  void shouldEndThoughANoteHangsThatNobodyCanInterrupt() throws Exception {
+  void shouldCloseWhileACallbackHangsUninterruptibly() throws Exception {
     // given
     GroupMonitor watch = watch(division(), groups -> {}, (group, nanos) -> hang());
     watch.start();

@@ -49,7 +49,7 @@ final class ShutdownTest {
   }
 
   @Test
-  void shouldLetNobodyWaitForAnEndThatFailed() {
+  void shouldNotBlockAfterAnOrderlyShutdownFailed() {
     // given
     CompletableFuture<Void> failing =
         CompletableFuture.runAsync(

@@ -173,7 +173,7 @@ final class LeadershipRoundsTest {
   }
 
   @Test
-  void shouldAskNobodyWhenThereIsNobodyElse() {
+  void shouldConfirmLeadershipAtOnceForASoleVoter() {
     assertThat(rounds.ask(division("1"))).isCompletedWithValue(true);
   }
 

@@ -55,7 +55,7 @@ final class RaftFaultsTest extends BackendFaults {
   }
 
   @UndisturbedTest
-  void shouldKeepLeaderAndTermWhileAFollowerIsHeardAndHearsNobody() throws Exception {
+  void shouldKeepLeaderAndTermWhileAFollowerCanSendButNotReceive() throws Exception {
     checkThatLeaderAndTermStay(true);
   }
 
