@@ -1,9 +1,11 @@
-# Latency against offered rate, and the highest rate that is sustained with a p99 of at most 10 ms.
+# How does latency grow with the rate, up to saturation, for the designs as they are deployed?
 #   ./rvi run -c benchmarks/src/main/resources/examples/rates.yaml
-# About 45 min.
+# About 71 min.
+preset: designs
 experiment: rate
-rates: 200, 500, 1000, 2000, 5000, 10000
-rateTime: 15s
-rateLatencyMax: 10ms
-rateReplicas: 3
-repetitions: 3
+deployments: isr/none, raft/group, kafka/none
+# With five requests in flight, one Kafka producer's requests queue behind each other.
+inFlight: 1
+rates: 1000, 4000, 16000, 64000
+rateTime: 30s
+rateSteps: 0

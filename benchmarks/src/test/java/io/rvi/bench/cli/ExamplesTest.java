@@ -33,6 +33,7 @@ final class ExamplesTest {
       strings = {
         "between-sites",
         "data-centre",
+        "data-centre-disk",
         "kafka-timeouts",
         "cloud-disk",
         "restarts",

@@ -200,6 +200,11 @@ public record Rules(int version) {
     return version >= 16;
   }
 
+  /** Whether latency runs report the shares of replication and of stalled appends. */
+  public boolean reportsShares() {
+    return version >= 16;
+  }
+
   /** Whether disk-loss and power-loss trials establish if and when the survivors serve again. */
   public boolean observesRecovery() {
     return version >= 11;

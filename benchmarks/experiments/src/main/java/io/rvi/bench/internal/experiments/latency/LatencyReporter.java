@@ -128,6 +128,8 @@ public final class LatencyReporter implements ExperimentReport {
     figures.addAll(ResourceSections.figures(run));
     figures.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).figures(run.table()));
     figures.addAll(new LatencyRatios(run).figures());
+    figures.addAll(ReplicationShares.KIND.figures(ReplicationShares.of(run)));
+    figures.addAll(StallShares.KIND.figures(StallShares.of(run)));
     return figures;
   }
 
@@ -136,6 +138,8 @@ public final class LatencyReporter implements ExperimentReport {
     List<Section> sections = new ArrayList<>(new HighRateSection(run).sections());
     sections.addAll(endToEnd(run).sections("End-to-end latency"));
     sections.addAll(new LatencyRatios(run).sections());
+    sections.addAll(ReplicationShares.KIND.sections(ReplicationShares.of(run)));
+    sections.addAll(StallShares.KIND.sections(StallShares.of(run)));
     sections.addAll(run.derived(LatencyVerdicts.class, LatencyVerdicts::new).sections(run.table()));
     sections.addAll(BaselineSection.of(run));
     sections.addAll(WorkSection.of(run));

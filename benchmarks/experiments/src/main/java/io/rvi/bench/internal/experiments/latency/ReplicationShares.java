@@ -1,0 +1,83 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.internal.figures.PairedRatio;
+import io.rvi.bench.internal.figures.PairedRatio.Series;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
+import io.rvi.bench.stats.Mark;
+import java.util.List;
+
+/** The part of the median latency that replication adds, from paired loads with and without it. */
+final class ReplicationShares {
+  static final Share.Kind KIND =
+      new Share.Kind(
+          "p50.added-by-replication",
+          "Cost of replication",
+          "The share of the median append latency that one replica does not have, in slices that took turns.");
+
+  private ReplicationShares() {}
+
+  /** One for each cell that ran beside the same design with a single replica. */
+  static List<Share> of(RunData run) {
+    List<Cell> cells = Share.cells(run).toList();
+    return cells.stream()
+        .flatMap(
+            cell ->
+                cells.stream()
+                    .filter(single -> isSingleOf(single, cell))
+                    .limit(1)
+                    .map(single -> of(run, single, cell)))
+        .filter(share -> share.own().value() != null)
+        .toList();
+  }
+
+  private static boolean isSingleOf(Cell single, Cell cell) {
+    return single.replicas() == 1
+        && cell.replicas() > 1
+        && single.backend().equals(cell.backend())
+        && single.flush() == cell.flush()
+        && single.recordBytes() == cell.recordBytes();
+  }
+
+  private static Share of(RunData run, Cell single, Cell cell) {
+    return new Share(
+        cell,
+        added(Pairing.medians(run.findings(), single), Pairing.medians(run.findings(), cell))
+            .withMarks(Mark.union(Share.marks(run, single), Share.marks(run, cell))),
+        added(
+            medians(BaselineSpecs.measured(single, run.plan().shape(), run.findings())),
+            medians(Share.baselines(run, cell))));
+  }
+
+  private static List<Series> medians(List<FloorFinding> baselines) {
+    return baselines.stream().flatMap(one -> Series.of(one.fork(), one.slices())).toList();
+  }
+
+  /** Missing unless enough repetitions paired the two loads for an interval. */
+  static Figure added(List<Series> single, List<Series> replicated) {
+    return PairedRatio.of(single, replicated)
+        .flatMap(
+            ratio ->
+                ratio
+                    .acrossRepetitions()
+                    .map(
+                        kept ->
+                            new Figure(
+                                rest(kept.estimate()),
+                                Share.UNIT,
+                                rest(kept.high()),
+                                rest(kept.low()),
+                                false,
+                                ratio.figure().forks(),
+                                "")))
+        .orElse(Share.NONE);
+  }
+
+  private static double rest(double fraction) {
+    return PairedRatio.rounded(100 * (1 - fraction));
+  }
+}

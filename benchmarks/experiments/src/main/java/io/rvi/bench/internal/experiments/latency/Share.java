@@ -1,0 +1,105 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.experiment.FloorFinding;
+import io.rvi.bench.experiment.LoadFinding;
+import io.rvi.bench.internal.documents.Columns;
+import io.rvi.bench.internal.documents.render.Section;
+import io.rvi.bench.internal.figures.LoadFigures;
+import io.rvi.bench.internal.figures.Pairing;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.figures.description.DescribedFigure;
+import io.rvi.bench.internal.figures.description.Figures;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.internal.stored.plan.BaselineSpecs;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.internal.stored.plan.Repetitions;
+import io.rvi.bench.internal.stored.plan.Rules;
+import io.rvi.bench.lab.Topology;
+import io.rvi.bench.result.CitedFigure;
+import io.rvi.bench.stats.Mark;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A percentage of a cell's appends or of their latency, beside that of its baseline.
+ *
+ * @param baseline missing if the baseline did not run under the same conditions
+ */
+record Share(Cell cell, Figure own, Figure baseline) {
+  static final String UNIT = "%";
+  static final Figure NONE = Figure.missing(UNIT, "not measured");
+
+  /** The name of a kind of share in ids, and its words. */
+  record Kind(String metric, String title, String meaning) {
+    private CitedFigure own(Share share) {
+      return Figures.cite(LatencyReporter.NAME + "/" + share.cell.name() + "/" + metric, share.own);
+    }
+
+    private CitedFigure baseline(Share share) {
+      return Figures.cite("floor/" + share.cell.name() + "/" + metric, share.baseline);
+    }
+
+    List<DescribedFigure> figures(List<Share> shares) {
+      List<DescribedFigure> figures = new ArrayList<>();
+      for (Share share : shares) {
+        String cell = share.cell.name();
+        figures.add(LatencyReporter.loads(cell, share.own.forks()).statistic(own(share), meaning));
+        if (share.baseline.value() != null) {
+          figures.add(
+              LatencyReporter.loads(cell, share.baseline.forks())
+                  .asBaseline()
+                  .statistic(baseline(share), meaning + " This is the baseline's."));
+        }
+      }
+      return figures;
+    }
+
+    /** One section; none without a share. */
+    List<Section> sections(List<Share> shares) {
+      Columns<Share> c = new Columns<>();
+      c.show("cell", share -> share.cell.name());
+      c.show("share", Share::own).links(share -> List.of(own(share)));
+      c.show("95 % interval", share -> own(share).shortInterval());
+      c.show("of its baseline", Share::baseline)
+          .links(share -> share.baseline.value() == null ? List.of() : List.of(baseline(share)));
+      return shares.isEmpty()
+          ? List.of()
+          : List.of(
+              c.section(title, meaning.substring(0, meaning.length() - 1), shares, List.of()));
+    }
+  }
+
+  /**
+   * The cells that get shares. No dagger marks a percentage, so only runs whose times may be cited
+   * have any.
+   */
+  static Stream<Cell> cells(RunData run) {
+    Repetitions repetitions = Repetitions.of(run.plan());
+    return run.plan().cells().stream()
+        .filter(
+            cell ->
+                Rules.of(run.plan()).reportsShares()
+                    && !Pairing.isInOneJvm(run.plan())
+                    && cell.topology() != Topology.EMBEDDED
+                    && repetitions.loads(cell)
+                    && Loads.found(run.findings(), cell.name()).size()
+                        >= CitingRule.MEASUREMENTS_MIN);
+  }
+
+  /** The marks of a cell's median, which a share inherits. */
+  static List<Mark> marks(RunData run, Cell cell) {
+    return new LoadFigures(run.plan())
+        .percentile(Loads.found(run.findings(), cell.name()), LoadFinding::p50)
+        .marks();
+  }
+
+  /** The repetitions of a cell's baseline; none if its links were other than the cell's. */
+  static List<FloorFinding> baselines(RunData run, Cell cell) {
+    return BaselineSpecs.sameLinks(cell, run.plan().shape(), run.findings())
+        ? BaselineSpecs.measured(cell, run.plan().shape(), run.findings())
+        : List.of();
+  }
+}

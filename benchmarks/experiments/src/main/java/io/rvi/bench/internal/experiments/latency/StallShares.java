@@ -1,0 +1,96 @@
+package io.rvi.bench.internal.experiments.latency;
+
+import io.rvi.bench.experiment.Figure;
+import io.rvi.bench.internal.figures.FewRepetitions;
+import io.rvi.bench.internal.figures.PairedRatio;
+import io.rvi.bench.internal.figures.RunData;
+import io.rvi.bench.internal.stored.meaning.CitingRule;
+import io.rvi.bench.internal.stored.plan.Loads;
+import io.rvi.bench.lab.internal.disk.FsyncDelay;
+import io.rvi.bench.load.SlowestTimes;
+import io.rvi.bench.report.Conditions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The appends that a simulated disk's stalls delayed. If those are near one in a hundred, chance
+ * decides whether the p99 is a stall, but their share is stable.
+ */
+final class StallShares {
+  static final Share.Kind KIND =
+      new Share.Kind(
+          "append.stalled",
+          "Appends delayed by disk stalls",
+          "The share of appends that took longer than half of a simulated fsync stall.");
+
+  private StallShares() {}
+
+  /** One for each cell, if the run's disk had stalls. */
+  static List<Share> of(RunData run) {
+    String delay =
+        run.read(Conditions.CONFIG_PATH, JsonNode.class)
+            .map(config -> config.path(FsyncDelay.KEY.key()).path("value").asString(""))
+            .orElse("");
+    if (delay.isEmpty() || !FsyncDelay.stalls(delay)) {
+      return List.of();
+    }
+    double limitNs = FsyncDelay.parse(delay).stall().meanNs() / 2;
+    return Share.cells(run)
+        .map(
+            cell ->
+                new Share(
+                    cell,
+                    above(
+                            limitNs,
+                            Loads.found(run.findings(), cell.name()).stream()
+                                .flatMap(one -> Stream.ofNullable(one.slowest()))
+                                .toList())
+                        .withMarks(Share.marks(run, cell)),
+                    above(
+                        limitNs,
+                        Share.baselines(run, cell).stream()
+                            .flatMap(one -> Stream.ofNullable(one.slowest()))
+                            .toList())))
+        .filter(share -> share.own().value() != null)
+        .toList();
+  }
+
+  /**
+   * The mean over repetitions, in which failed appends count as slow. It is a lower bound if a
+   * repetition had more slow appends than its finding stores.
+   */
+  static Figure above(double limitNs, List<SlowestTimes> repetitions) {
+    int count = repetitions.size();
+    if (count < CitingRule.MEASUREMENTS_MIN) {
+      return Share.NONE;
+    }
+    double[] percents =
+        repetitions.stream()
+            .mapToDouble(one -> 100.0 * (slow(limitNs, one) + one.failed()) / one.operations())
+            .toArray();
+    double mean = StatUtils.mean(percents);
+    if (repetitions.stream()
+        .anyMatch(
+            one ->
+                slow(limitNs, one) == one.responseNs().size()
+                    && slow(limitNs, one) + one.failed() < one.operations())) {
+      return Figure.atLeast(PairedRatio.rounded(mean), Share.UNIT, count);
+    }
+    double margin =
+        FewRepetitions.student(count - 1) * Math.sqrt(StatUtils.variance(percents) / count);
+    return new Figure(
+        PairedRatio.rounded(mean),
+        Share.UNIT,
+        PairedRatio.rounded(Math.max(0, mean - margin)),
+        PairedRatio.rounded(Math.min(100, mean + margin)),
+        false,
+        count,
+        "");
+  }
+
+  private static long slow(double limitNs, SlowestTimes times) {
+    return times.responseNs().stream().filter(ns -> ns > limitNs).count();
+  }
+}
