@@ -40,6 +40,11 @@ final class ResultsPage {
     files.put(NAME, review.index());
     files.putAll(PublishedReports.of(root, published));
     OutputFiles.write(root, files);
+    for (String chart : Review.INDEX_CHARTS) {
+      if (!files.containsKey(chart)) {
+        Files.deleteIfExists(root.resolve(chart));
+      }
+    }
     for (Path bundle : new BundleShelf(root).directories()) {
       removeStale(
           root,

@@ -2,6 +2,7 @@ package io.rvi.bench.internal.tools.review;
 
 import io.rvi.api.Flush;
 import io.rvi.bench.experiment.Cell;
+import io.rvi.bench.experiment.Replication;
 import io.rvi.bench.model.Protocol;
 import io.rvi.bench.model.internal.Sizing;
 
@@ -37,7 +38,7 @@ enum Family {
 
   /** Whether a cell has its protocol's usual flush class: Raft needs fsync, and ISR skips it. */
   static boolean isAsDeployed(Cell cell) {
-    return syncs(cell) == RAFT.includes(cell);
+    return syncs(cell) == (Replication.of(cell) == Replication.MAJORITY);
   }
 
   /** Whether a cell ran one of rvi's own backends. */

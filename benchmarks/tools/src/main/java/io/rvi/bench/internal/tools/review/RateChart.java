@@ -43,27 +43,51 @@ record RateChart(Source run, List<Curve> curves) {
   }
 
   private static Stream<Curve> curves(Source source, String panel, String percentile) {
-    List<Map.Entry<Integer, Reading>> all =
+    List<Integer> rates =
         source.data().conditions().value("rates").stream()
             .flatMap(list -> Stream.of(list.split(",", -1)))
-            .map(rate -> Integer.valueOf(rate.strip()))
-            .flatMap(
-                rate ->
-                    source.read(Subject.RATES, rate + "." + percentile).stream()
-                        .map(one -> Map.entry(rate, one)))
+            .map(String::strip)
+            .filter(rate -> rate.matches("\\d+"))
+            .map(Integer::valueOf)
             .toList();
-    return Groups.by(all, at -> at.getValue().cell()).stream()
-        .map(
-            own -> {
-              Cell cell = own.get(0).getValue().cell();
-              // Beyond a rate that one cluster missed, only the better clusters were measured.
-              return new Curve(
-                  panel,
-                  cell.backend(),
-                  Words.design(cell),
-                  Curve.lineOf(cell),
-                  own.stream().takeWhile(at -> at.getValue().hasValue()).toList());
-            });
+    List<Cell> swept =
+        source.data().cells().stream()
+            .filter(cell -> !points(source, cell, rates, percentile).isEmpty())
+            .toList();
+    return Groups.by(swept, Cell::backend).stream()
+        .flatMap(
+            own ->
+                own.stream()
+                    .map(
+                        cell ->
+                            new Curve(
+                                panel,
+                                cell.backend(),
+                                own.size() == 1 ? Words.design(cell) : fullName(cell),
+                                own.indexOf(cell),
+                                points(source, cell, rates, percentile))));
+  }
+
+  private static String fullName(Cell cell) {
+    return ConditionsText.join(Words.design(cell), Words.size(cell), cell.recordBytes() + " B");
+  }
+
+  /** Ends at a rate that one cluster missed, because only the better ones went beyond it. */
+  private static List<Map.Entry<Integer, Reading>> points(
+      Source source, Cell cell, List<Integer> rates, String percentile) {
+    List<Map.Entry<Integer, Reading>> points = new ArrayList<>();
+    for (int rate : rates) {
+      Optional<Reading> reading =
+          source.read(Subject.RATES, rate + "." + percentile).stream()
+              .filter(one -> one.cell().equals(cell) && one.hasValue())
+              .findFirst();
+      // A low rate may have too few appends for a p99.
+      if (reading.isEmpty() && !points.isEmpty()) {
+        break;
+      }
+      reading.ifPresent(one -> points.add(Map.entry(rate, one)));
+    }
+    return points;
   }
 
   Stream<Reading> readings() {

@@ -9,6 +9,7 @@ import io.rvi.bench.internal.documents.render.Sentence;
 import io.rvi.bench.internal.figures.Groups;
 import io.rvi.bench.internal.figures.description.Figures;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,10 @@ final class ReplicaChart {
 
   /** Empty if no run timed several replica counts of rvi's own backends. */
   static Optional<ReplicaChart> of(Library library) {
-    return library.byReplicas().map(timed -> new ReplicaChart(library, timed));
+    return library
+        .byReplicas()
+        .map(timed -> new ReplicaChart(library, timed))
+        .filter(chart -> chart.times.stream().anyMatch(curve -> curve.readings().size() > 1));
   }
 
   /** The min ISR of Raft is 0. */
@@ -75,16 +79,22 @@ final class ReplicaChart {
             .toList();
     for (List<Reading> design :
         Groups.by(own, one -> List.of(one.cell().backend(), one.cell().flush()))) {
-      // A run may have several values of min ISR or record size, but a line has one point per
-      // count.
+      Cell widest =
+          Collections.max(design, Comparator.comparingInt(one -> one.cell().replicas())).cell();
       List<Map.Entry<Integer, Reading>> points =
-          Groups.by(design, one -> one.cell().replicas()).stream()
-              .map(same -> Map.entry(same.get(0).cell().replicas(), same.get(0)))
+          design.stream()
+              .filter(one -> isOnLineOf(one.cell(), widest))
+              .map(one -> Map.entry(one.cell().replicas(), one))
               .toList();
-      Cell widest = points.get(points.size() - 1).getValue().cell();
       times.add(
           new Curve(panel, widest.backend(), name.apply(widest), Curve.lineOf(widest), points));
     }
+  }
+
+  /** A run may vary min ISR or the record size, but a line shows one design. */
+  private static boolean isOnLineOf(Cell cell, Cell widest) {
+    return cell.recordBytes() == widest.recordBytes()
+        && cell.minInSync() == Math.min(widest.minInSync(), cell.replicas());
   }
 
   private static String rule(Cell cell) {
@@ -125,6 +135,10 @@ final class ReplicaChart {
     footer.add(
         0,
         "Solid lines are the usual settings. The protocol alone is a baseline on bare sockets and files.");
+    if (Curve.readings(times).anyMatch(one -> one.cell().replicas() == 1)
+        && Curve.readings(times).anyMatch(one -> one.cell().minInSync() > 1)) {
+      footer.set(0, footer.get(0) + " A single replica has min ISR 1.");
+    }
     if (!counted.isEmpty()) {
       footer.add(
           "ISR survives its crashes only while ZooKeeper stays up. Counts: "

@@ -35,6 +35,12 @@ public final class Review {
   public static final String MARKDOWN = "review.md";
   public static final String APPENDIX = "review-appendix.md";
 
+  private static final String REPLICAS_CHART = PublishedReports.DIRECTORY + "/replicas.svg";
+  private static final String RATES_CHART = PublishedReports.DIRECTORY + "/rates.svg";
+
+  /** The paths that {@link #indexCharts} can give. */
+  public static final List<String> INDEX_CHARTS = List.of(REPLICAS_CHART, RATES_CHART);
+
   private static final String CHART = "recommended";
   private static final String TITLE = "Design review: log replication";
 
@@ -150,14 +156,10 @@ public final class Review {
   /** The charts of the {@link #index} that documents show, by their paths from its directory. */
   public Map<String, String> indexCharts() {
     Map<String, String> files = new LinkedHashMap<>();
-    Stream.concat(
-            ReplicaChart.of(library).map(ReplicaChart::chart).stream(),
-            RateChart.of(library).map(RateChart::chart).stream())
-        .map(Conclusion::chart)
-        .forEach(
-            chart ->
-                files.put(
-                    PublishedReports.DIRECTORY + "/" + chart.id() + ".svg", chart.adaptiveSvg()));
+    ReplicaChart.of(library)
+        .ifPresent(one -> files.put(REPLICAS_CHART, one.chart().chart().adaptiveSvg()));
+    RateChart.of(library)
+        .ifPresent(one -> files.put(RATES_CHART, one.chart().chart().adaptiveSvg()));
     return files;
   }
 

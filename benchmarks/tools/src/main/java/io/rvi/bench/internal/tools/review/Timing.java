@@ -21,8 +21,8 @@ import java.util.stream.Stream;
  * <p>A time from the reader's own run has these restrictions:
  *
  * <ul>
- *   <li>It decides nothing if it has a mark. It meets a limit only with five or more repetitions
- *       or trials. A pooled p99 rules out nothing. If the reader's runs disagree, the review shows
+ *   <li>It decides nothing if it has a mark. It meets a limit only with five or more repetitions or
+ *       trials. A pooled p99 rules out nothing. If the reader's runs disagree, the review shows
  *       both.
  *   <li>It meets a limit only if the reader's round trip and fsync time are at most 1.25 times
  *       those of the run. It rules out a design only if the run's are at most 1.25 times the
