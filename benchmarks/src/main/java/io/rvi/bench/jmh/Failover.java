@@ -93,8 +93,10 @@ public class Failover {
   private static OutageFinding.Trial measure(UnderLoad under)
       throws TrialException, StartException, InterruptedException {
     if (under.event != OutageEvent.NONE) {
-      OutageFinding.Gap healthy = gapOf(under.session().trial(OutageEvent.NONE));
-      TrialFigures.report("healthyGap", healthy.lengthNs() / NS_PER_MS, "ms");
+      OutageFinding.Gap healthy = under.session().trial(OutageEvent.NONE).gap();
+      if (healthy != null) {
+        TrialFigures.report("healthyGap", healthy.lengthNs() / NS_PER_MS, "ms");
+      }
     }
     OutageFinding.Trial trial = under.session().trial(under.event);
     OutageFinding.Gap gap = gapOf(trial);

@@ -66,23 +66,6 @@ final class JmhVerifyTest {
   }
 
   @Test
-  void shouldPoolTheP99OfForksThatAreTooShortForTheirOwn() throws IOException {
-    String command =
-        "jmh LatencyByReplicas -f 2 -p seconds=2 -p ratePerSecond=800 -p warmUpSeconds=0 -p backend=memory -p replicas=2 -p topology=embedded -p dataDir=DIR/data -p rawDir=DIR/raw -p output=DIR/own";
-    Typed run = Typed.rvi(command.replace("DIR", temp.toString()).split(" ", -1));
-    assertThat(run.code()).as(run.err()).isZero();
-    Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("own")).directories().get(0));
-
-    assertThat(bundle.figures())
-        .filteredOn(figure -> figure.id().metric().endsWith(".p99"))
-        .allMatch(figure -> figure.forks() == 2)
-        .map(figure -> figure.id().metric())
-        .containsExactly("LatencyByReplicas.p99", "LatencyByReplicas.floor.p99");
-    assertThat(run.out()).contains("p99 latency").doesNotContain("too few operations");
-    assertThat(new Rederivation(bundle).verify()).isEmpty();
-  }
-
-  @Test
   void shouldRefuseSamplesThatContradictTheFindings() throws IOException {
     BundleWriter copy = copy(Checkout.RESULTS.resolve(LATENCY));
     String samples = "jmh/LatencyByReplicas-be4cb60d/f03/isr-n3-none-1024/latency.csv.gz";

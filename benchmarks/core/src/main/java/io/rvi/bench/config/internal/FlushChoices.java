@@ -58,9 +58,12 @@ public final class FlushChoices {
         .toList();
   }
 
-  /** The run's classes that were chosen for a backend; only the run's first if there are none. */
+  /**
+   * The run's classes that the user chose for a backend; only the run's first if there are none.
+   */
   public static List<Flush> orFirst(RunConfig config, String backend) {
-    List<String> choices = choices(config);
+    // A preset makes its choices for its own experiments.
+    List<String> choices = config.origin(KEY).isUsers() ? choices(config) : List.of();
     List<Flush> chosen =
         config.grid().flushes().stream()
             .filter(flush -> choices.contains(backend + "/" + label(flush)))

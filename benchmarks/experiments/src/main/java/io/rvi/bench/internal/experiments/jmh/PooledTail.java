@@ -37,23 +37,27 @@ record PooledTail(Score score, long operations) {
 
   /** The pooled figures of a bundle's backends and baselines. */
   static List<PooledTail> of(RunData run) {
+    // One derivation must not start another, because they share a map.
+    List<JmhEntry> entries =
+        JmhPlan.of(run).poolsTails() ? JmhResults.of(run).entries() : List.of();
     return run.derived(
             All.class,
-            (plan, findings) -> {
-              List<PooledTail> tails = new ArrayList<>();
-              for (JmhEntry entry : JmhResults.of(run).entries()) {
-                List<Fork> forks = forks(run, entry);
-                if (!forks.isEmpty()) {
-                  LoadFigures rules = new LoadFigures(plan);
-                  for (Cell cell : entry.combination().cells()) {
-                    ofBackend(entry, cell, forks, rules).ifPresent(tails::add);
-                    ofBaseline(entry, cell, forks, rules).ifPresent(tails::add);
-                  }
-                }
-              }
-              return new All(tails);
-            })
+            (plan, findings) -> new All(entries.stream().flatMap(entry -> of(run, entry)).toList()))
         .tails();
+  }
+
+  private static Stream<PooledTail> of(RunData run, JmhEntry entry) {
+    List<Fork> forks = forks(run, entry);
+    LoadFigures rules = new LoadFigures(run.plan());
+    return forks.isEmpty()
+        ? Stream.empty()
+        : entry.combination().cells().stream()
+            .flatMap(
+                cell ->
+                    Stream.of(
+                        ofBackend(entry, cell, forks, rules),
+                        ofBaseline(entry, cell, forks, rules)))
+            .flatMap(Optional::stream);
   }
 
   /**
@@ -64,7 +68,6 @@ record PooledTail(Score score, long operations) {
     Combination combination = entry.combination();
     String parent = "jmh/" + Combination.directory(combination.benchmark(), combination.params());
     if (!combination.isPaired()
-        || !JmhPlan.of(run).poolsTails()
         || entry.trials() != entry.forks()
         || run.hasDirectory(RawCheck.directory(parent, entry.forks()))) {
       return List.of();
@@ -98,7 +101,8 @@ record PooledTail(Score score, long operations) {
       JmhEntry entry, Cell cell, List<Fork> forks, LoadFigures rules) {
     List<SlowestTimes> times =
         forks.stream()
-            .flatMap(fork -> BaselineSpecs.measured(cell, fork.plan.shape(), fork.findings).stream())
+            .flatMap(
+                fork -> BaselineSpecs.measured(cell, fork.plan.shape(), fork.findings).stream())
             .flatMap(found -> Stream.ofNullable(found.slowest()))
             .toList();
     long operations = times.stream().mapToLong(SlowestTimes::operations).sum();

@@ -83,7 +83,12 @@ public final class TrialScores {
                 .orElse(Figure.missing("x", Labels.UNPAIRED));
         scores.add(label.apply(Labels.against(cell, other)), ratio);
       }
-      if (Pairing.wasApart(plan, findings, cell)) {
+      if (Pairing.wasApart(plan, findings, cell)
+          || Labels.denominators(cell, plan.cells()).stream()
+              .anyMatch(
+                  other ->
+                      PairedRatio.wereApart(
+                          Pairing.medians(findings, cell), Pairing.medians(findings, other)))) {
         scores.put(label.apply(Labels.UNPAIRED), 1, "trials");
       }
     }
