@@ -18,8 +18,8 @@ final class NodeThreads {
   /**
    * The pool for work that blocks on the disk. A stopping node shuts it down while its event loop
    * may still be handling a request. Work that arrives then is dropped, as a crash would drop it,
-   * and so is never acknowledged. The queue is unbounded because each lane submits one task at a
-   * time.
+   * and so is never acknowledged. The queue is unbounded because each lane or deletion submits one
+   * task at a time.
    */
   static ThreadPoolExecutor diskPool(NodeId node, int threads) {
     return new ThreadPoolExecutor(

@@ -21,7 +21,11 @@ public final class Runner {
 
   /** {@code baselineDirectory} is an existing directory on the lab's file system. */
   public Runner(
-      Lab lab, Path baselineDirectory, UnaryOperator<ClusterSpec> tuning, RawFiles raw, Progress progress) {
+      Lab lab,
+      Path baselineDirectory,
+      UnaryOperator<ClusterSpec> tuning,
+      RawFiles raw,
+      Progress progress) {
     this.runner = new TrialRunner(lab, baselineDirectory, tuning, raw);
     this.progress = progress;
   }

@@ -31,7 +31,13 @@ final class BaselineRatioTest {
       cells.add(new CellFinding(CELL.name(), fork, load, null, null, null));
       baselines.add(
           new FloorFinding(
-              BaselineSpecs.under(CELL).name(), fork, 1, 1, 1_000_000 + fork * 10_000L, 1_000, null));
+              BaselineSpecs.under(CELL).name(),
+              fork,
+              1,
+              1,
+              1_000_000 + fork * 10_000L,
+              1_000,
+              null));
     }
     Duration second = Duration.ofSeconds(1);
     Shape shape = new Shape(500, second, second, Duration.ZERO, second, null, null);

@@ -148,7 +148,9 @@ public final class StepOrder {
 
   /** Adds one step for each distinct baseline. */
   private static void addBaselines(List<FloorSpec> baselines, int fork, List<Step> steps) {
-    baselines.stream().distinct().forEach(baseline -> steps.add(new Step.FloorStep(baseline, fork)));
+    baselines.stream()
+        .distinct()
+        .forEach(baseline -> steps.add(new Step.FloorStep(baseline, fork)));
   }
 
   /** A shuffled copy. Each call advances the seeded generator. */

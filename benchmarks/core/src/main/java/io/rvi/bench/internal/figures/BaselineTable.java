@@ -83,7 +83,8 @@ public record BaselineTable(List<Row> rows, List<String> failures) {
 
   private static void addSlow(
       long seed, Findings findings, Cell cell, SlowTable.Row row, List<Row> rows) {
-    List<FloorFinding> runs = runs(findings, BaselineSpecs.name(BaselineSpecs.under(cell), row.level()));
+    List<FloorFinding> runs =
+        runs(findings, BaselineSpecs.name(BaselineSpecs.under(cell), row.level()));
     if (!runs.isEmpty()) {
       Figure p50 = median(runs, FloorFinding::pacedP50Ns, seed);
       rows.add(slow(row, "p50.settled", row.p50Settled(), p50));

@@ -213,7 +213,13 @@ public final class DecisionTables {
     Figure ms = Figure.missing("ms", NOT_MEASURED);
     Figure rate = Figure.missing("records/s", NOT_MEASURED);
     return new DecisionTable.Load(
-        plan.shape().ratePerSecond(), rate, ms, ms, rate, baseline, Figure.missing("x", NOT_MEASURED));
+        plan.shape().ratePerSecond(),
+        rate,
+        ms,
+        ms,
+        rate,
+        baseline,
+        Figure.missing("x", NOT_MEASURED));
   }
 
   private static double baselineMs(FloorFinding found) {

@@ -109,7 +109,11 @@ public final class Baselines {
               LoadResult paced = slowed(baseline, faults, level, plan);
               found.add(
                   finding(
-                      BaselineSpecs.name(spec, level), step.fork(), closed, paced, 2e6 * level.millis()));
+                      BaselineSpecs.name(spec, level),
+                      step.fork(),
+                      closed,
+                      paced,
+                      2e6 * level.millis()));
             }
             return found;
           });
@@ -209,7 +213,8 @@ public final class Baselines {
     Duration length = length(plan);
     if (level.kind() == SlowLevel.Kind.PAUSES) {
       List<Child> victims = baseline.followers().subList(0, level.followers());
-      return baseline.paced(arrivals, length, () -> pauseRepeatedly(victims, level.millis(), length));
+      return baseline.paced(
+          arrivals, length, () -> pauseRepeatedly(victims, level.millis(), length));
     }
     faults.delay(level.followers(), new Delay.Constant(level.millis() * 1_000_000));
     LoadResult paced = baseline.paced(arrivals, length, () -> {});

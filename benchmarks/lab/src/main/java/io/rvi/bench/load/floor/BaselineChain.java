@@ -97,7 +97,8 @@ final class BaselineChain implements AutoCloseable {
       more.add(endpoint(processes.get(i - 1), places.get(i % places.size()), route));
     }
     launch(leaderRole, spec, places.get(0), more);
-    return BaselineSocket.connect(endpoint(processes.get(spec.replicas() - 1), places.get(0), route));
+    return BaselineSocket.connect(
+        endpoint(processes.get(spec.replicas() - 1), places.get(0), route));
   }
 
   private void launch(String role, FloorSpec spec, Place place, List<String> more)

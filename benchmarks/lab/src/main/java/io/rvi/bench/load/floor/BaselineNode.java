@@ -47,7 +47,8 @@ final class BaselineNode {
                 record.slice(Long.BYTES, record.capacity() - Long.BYTES)));
       }
       Peer upstream =
-          new Peer(BaselineSocket.acceptOne(address).register(selector), record, record.slice(0, 0));
+          new Peer(
+              BaselineSocket.acceptOne(address).register(selector), record, record.slice(0, 0));
       while (true) {
         poll(selector, upstream);
       }

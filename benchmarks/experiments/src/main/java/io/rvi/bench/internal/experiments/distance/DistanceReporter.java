@@ -132,11 +132,14 @@ public final class DistanceReporter implements ExperimentReport {
    */
   private static List<List<Rule>> rules(RunData run) {
     return Groups.by(
-            DistanceFigures.of(run), row -> List.of(BaselineSpecs.rules(row.cell()), row.distance()))
+            DistanceFigures.of(run),
+            row -> List.of(BaselineSpecs.rules(row.cell()), row.distance()))
         .stream()
         .map(rows -> rows.get(0))
         .filter(row -> row.distance().delaysAll())
-        .map(row -> BaselineSpecs.rules(row.cell()).stream().map(spec -> new Rule(spec, row)).toList())
+        .map(
+            row ->
+                BaselineSpecs.rules(row.cell()).stream().map(spec -> new Rule(spec, row)).toList())
         .toList();
   }
 
