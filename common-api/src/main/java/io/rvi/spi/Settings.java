@@ -87,7 +87,8 @@ public final class Settings {
     List<String> candidates = new ArrayList<>();
     names.forEach(candidates::add);
     return candidates.stream()
-        // A much longer text cannot be close, and its edit distance is slow to compute.
+        // Skip a name if the mistyped text is much longer. The two cannot be close, and their edit
+        // distance is slow to compute.
         .filter(name -> wrong.length() <= 2 * name.length() + 2)
         .min(Comparator.comparingInt(name -> editDistance(wrong, name)))
         .filter(name -> editDistance(wrong, name) <= Math.max(2, wrong.length() / 3))

@@ -26,7 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The ISR backend, named {@code isr}. It requires ZooKeeper. */
+/**
+ * The ISR backend, named {@code isr}. It requires ZooKeeper.
+ */
 public final class IsrBackend implements LogBackend {
   /** Creates the backend; it holds no state. */
   public IsrBackend() {}
@@ -41,7 +43,9 @@ public final class IsrBackend implements LogBackend {
     return ReplicationProtocol.IN_SYNC_SET;
   }
 
-  /** Includes linearizable reads, although nodes refuse them if unclean elections are enabled. */
+  /**
+   * Returns all capabilities. They include linearizable reads, although nodes refuse such reads if unclean elections are enabled.
+   */
   @Override
   public Set<Capability> capabilities() {
     return Set.of(Capability.values());
@@ -88,7 +92,9 @@ public final class IsrBackend implements LogBackend {
     }
   }
 
-  /** Each client is a separate producer, identified by a random 63-bit id. */
+  /**
+   * Connects a client. Each client is a separate producer, identified by a random 63-bit id.
+   */
   @Override
   public LogClient connect(ClientSpec spec) throws StartException {
     NettyCheck.require();

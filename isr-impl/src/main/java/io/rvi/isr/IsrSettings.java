@@ -160,7 +160,9 @@ public final class IsrSettings {
   private static final int PENDING_MAX = 100_000;
   private static final long METADATA_RETRY_MS = 200;
 
-  /** Topic creation stops waiting for an absent node well before the client's deadline. */
+  /**
+   * Topic creation waits for an absent node for the request deadline divided by this value, so that the wait ends well before the client gives up.
+   */
   private static final int ABSENCE_PART = 4;
 
   private static final int INDEX_INTERVAL_BYTES = 4 << 10;
@@ -256,7 +258,9 @@ public final class IsrSettings {
         bootToken.isEmpty() ? Optional.empty() : Optional.of(Path.of(bootToken)));
   }
 
-  /** Retains the batches that producers may still retry, because duplicate detection needs them. */
+  /**
+   * Returns the retention policy. It keeps the batches that producers may still retry, because duplicate detection needs them.
+   */
   private static Retention retention(Settings settings) {
     return RetentionLimits.of(settings)
         .map(limits -> new Retention(limits.bytesMax(), limits.ageMsMax(), limits.ageMsMin()))
@@ -264,7 +268,7 @@ public final class IsrSettings {
   }
 
   /**
-   * The configured session timeout, or else the T for which 5/6 T + tick/2 is the detection time.
+   * Returns the configured session timeout. If there is none, returns the timeout T for which the mean detection time, 5/6 T + tick/2, equals the configured failure detection time.
    */
   static Duration sessionTimeout(Settings settings) {
     Duration detection = settings.get(CommonSettings.FAILURE_DETECTION);
@@ -313,7 +317,9 @@ public final class IsrSettings {
         millis(settings.get(RECOVERY_WAIT_MAX)));
   }
 
-  /** Saturates, where {@link Duration#toMillis} would throw. */
+  /**
+   * Converts a duration to milliseconds. Unlike {@link Duration#toMillis}, it saturates on overflow instead of throwing.
+   */
   private static long millis(Duration duration) {
     return TimeUnit.MILLISECONDS.convert(duration);
   }

@@ -25,7 +25,9 @@ final class NettyCheck {
               "io.netty.channel.epoll.EpollEventLoopGroup",
               LOOP_GROUP));
 
-  /** A type that an artifact has in 4.1 and 4.2, and a supertype that it has only in 4.2. */
+  /**
+   * A version check for one Netty artifact. The type exists in both 4.1 and 4.2, but has the given supertype only in 4.2.
+   */
   private record Probe(String artifact, String type, String supertype) {}
 
   private NettyCheck() {}

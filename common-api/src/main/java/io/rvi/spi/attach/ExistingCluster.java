@@ -109,7 +109,9 @@ public interface ExistingCluster extends AutoCloseable {
   /** The keys of the user's client settings that are not in effect. None of them is a secret. */
   List<String> ignoredSettings();
 
-  /** The user's keys that no client defines. Never show them, as they may be parts of secrets. */
+  /**
+   * The keys of the user's client settings that no client recognizes. Never display them, because they may be parts of secrets.
+   */
   default Set<String> unknownSettings() {
     return Set.of();
   }

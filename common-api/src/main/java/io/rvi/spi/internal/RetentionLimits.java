@@ -72,7 +72,9 @@ public record RetentionLimits(long bytesMax, long ageMsMax, long ageMsMin) {
     return ageMs > ageMsMax || (bytesWithout >= bytesMax && ageMs > ageMsMin);
   }
 
-  /** Also reads Kafka's spellings, except a bare 0: that retains nothing there, not everything. */
+  /**
+   * Extends a type to accept Kafka's notation: -1 for no limit, and numbers without a unit. A bare 0 is rejected, because it would retain nothing in Kafka but everything here.
+   */
   private static <T> SettingType<T> limit(SettingType<T> type, String unit) {
     return new SettingType<>(
         "-1 (no limit), a positive number or " + type.expected(),

@@ -75,9 +75,7 @@ public interface ServerBackend extends LogBackend {
   }
 
   /**
-   * Whether the product distrusts every replica that crashed, and compares no logs. If all in-sync
-   * replicas have crashed, it waits for them and then elects the last leader, even if that replica
-   * lost records which another still holds.
+   * Whether the product treats every crashed replica as unreliable and elects leaders without comparing logs. If all in-sync replicas have crashed, such a product waits for them and then elects the last known leader, even if that replica lost records that another replica still holds.
    */
   default boolean electsLastLeader() {
     return false;

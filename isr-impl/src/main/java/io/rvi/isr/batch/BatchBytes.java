@@ -63,7 +63,9 @@ public final class BatchBytes {
     return header;
   }
 
-  /** Reports a newer version only if the checksum is valid, so a bit flip cannot pass for one. */
+  /**
+   * Classifies a header with an unexpected magic number. It reports a newer version only if the checksum is valid, so that a bit flip is not mistaken for a newer version.
+   */
   private static BatchFault magicFault(ByteBuffer buffer, int position, int magic) {
     if (magic >>> 8 == MAGIC_WITHOUT_VERSION
         && (magic & 0xff) > (MAGIC & 0xff)

@@ -7,7 +7,9 @@ import java.util.function.Consumer;
 
 /** Holds the appends that are not in a batch yet, oldest first, and decides how to batch them. */
 final class AppendQueue {
-  /** Appends share no batch if their deadlines differ by more than the timeout divided by this. */
+  /**
+   * Two appends go into separate batches if their deadlines differ by more than the request timeout divided by this value.
+   */
   private static final int DEADLINE_SPREAD = 10;
 
   /** A batch is never made smaller than this just to put another request in flight. */

@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * batches move together, when no attempt is in flight: the leader accepts a new epoch at once, so a
  * batch that moved later would be stored out of order.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // A task runs unless the loop has stopped.
+@SuppressWarnings("FutureReturnValueIgnored") // Tasks run unless the loop has stopped.
 final class Appender {
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
@@ -107,7 +107,7 @@ final class Appender {
       }
       boolean crowded = windows.inFlight(route.leader()) - batches.size() >= settings.inFlight();
       if (crowded && !batches.isEmpty() && !queue.fillsABatch()) {
-        return; // The next reply pumps again.
+        return; // The next reply calls pump() again.
       }
       long lingerNanos = batches.isEmpty() ? 0 : queue.lingerNanos(System.nanoTime());
       if (lingerNanos > 0) {
@@ -186,7 +186,7 @@ final class Appender {
   /** Completes a committed batch. The reply is valid even if it answers an earlier attempt. */
   private void committed(OutgoingBatch batch, ProduceReply reply) {
     if (!batches.remove(batch)) {
-      return; // It has already failed with an unknown outcome, which remains correct.
+      return; // The batch already failed with an unknown outcome, which is still correct.
     }
     batch.attemptEnded(false);
     pauseNanos = PAUSE_NANOS_MIN;
@@ -358,7 +358,7 @@ final class Appender {
   }
 
   /**
-   * Looks up the leader if a batch has gone unanswered. A change calls {@link #leaderSucceeded}.
+   * Looks up the leader if the oldest batch has gone unanswered for too long. If the lookup finds a newer leader epoch, {@link #leaderSucceeded} is called.
    */
   private void suspect(long nowNanos) {
     OutgoingBatch oldest = batches.peekFirst();

@@ -29,7 +29,9 @@ record ClientSettings(
   /** The longest tick, which bounds the delay of anything that is checked on ticks. */
   private static final long TICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** The client looks up the leader after the failure detection time divided by this. */
+  /**
+   * The client looks up the leader once a batch has gone unanswered for the failure detection time divided by this value.
+   */
   private static final int SUSPICIONS_PER_DETECTION = 4;
 
   /** An operation can fail one tick early, so a tick must be a small fraction of the deadline. */

@@ -69,7 +69,9 @@ public final class IsrLogClient implements LogClient {
     return settings;
   }
 
-  /** The most that one read returns, whatever the caller asks for. */
+  /**
+   * The limit on the payload bytes of one read, which applies even if the caller asks for more.
+   */
   int readBytesMax() {
     return Math.max(settings.recordBytesMax(), settings.batchBytes());
   }
@@ -88,7 +90,7 @@ public final class IsrLogClient implements LogClient {
   }
 
   /**
-   * Passes an append on. Returns false if the client is closed, so that the caller must fail it.
+   * Passes an append to its appender. Returns false if the client is closed, in which case the caller must fail the append.
    */
   boolean hand(Appender appender, PendingAppend append) {
     if (closing.get()) {
@@ -99,7 +101,7 @@ public final class IsrLogClient implements LogClient {
   }
 
   /**
-   * Completes once the event loop has queued all earlier appends. Tests use it to shape batches.
+   * Returns a future that completes once the event loop has queued all earlier appends. Tests use it to control how appends are batched.
    */
   Future<?> taken() {
     return loop.submit(() -> {});

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A read or an administrative request. It is retried with exponential backoff until it succeeds,
  * fails permanently or reaches its deadline. Used only on the event loop, except for its future.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // A task runs unless the loop has stopped.
+@SuppressWarnings("FutureReturnValueIgnored") // Tasks run unless the loop has stopped.
 final class Operation<T> {
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
@@ -62,7 +62,9 @@ final class Operation<T> {
     attempt.accept(this);
   }
 
-  /** The time until the deadline, but at least 1. */
+  /**
+   * The nanoseconds left until the deadline, but at least 1.
+   */
   long leftNanos() {
     return Math.max(1, endNanos - System.nanoTime());
   }

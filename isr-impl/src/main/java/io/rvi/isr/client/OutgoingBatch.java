@@ -94,7 +94,9 @@ final class OutgoingBatch {
     return producerEpoch;
   }
 
-  /** The bytes for one attempt. Sending them releases them. */
+  /**
+   * Returns a retained view of the batch's bytes for one attempt. Sending the view releases it.
+   */
   ByteBuf share() {
     return bytes.retainedDuplicate();
   }
@@ -109,8 +111,7 @@ final class OutgoingBatch {
   }
 
   /**
-   * Whether the reply to another attempt might miss the deadline. That would give an unknown
-   * outcome to records that so far are certainly not stored.
+   * Whether a retry is too risky because its reply might miss the deadline. Records that are now known not to be stored would then fail with an unknown outcome.
    */
   boolean isTooLateToRetry(long nowNanos, ClientSettings settings) {
     return !maybeStored && !awaiting && endNanos() - nowNanos < 2 * settings.tickNanos();

@@ -211,11 +211,13 @@ final class PartitionReader {
       }
     }
 
-    /** Retries an offset that is known to be committed, because the replica may still catch up. */
+    /**
+     * Handles an out-of-range reply. The read is retried if the offset is known to be committed, because the replica may still catch up. Otherwise the read fails.
+     */
     private void outOfRange(String detail) {
       if (parameters.fromOffset() <= highWatermark) {
         operation.again(ErrorCode.OFFSET_OUT_OF_RANGE, detail);
-        topic.refresh(() -> {}); // It will not catch up if it was restored from a backup.
+        topic.refresh(() -> {}); // It never catches up after a restore, so check for one.
       } else {
         operation.fail(ErrorCode.OFFSET_OUT_OF_RANGE, detail);
       }

@@ -15,21 +15,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds proof that the cluster has returned to an earlier state of one topic, which invalidates the
- * epochs, offsets and sequence numbers that the client remembers. Used only on the event loop.
- *
- * <p>A node may lag behind the others for any length of time, so its answers are compared only with
- * its own earlier answers. Those never go back unless ZooKeeper does, because they arrive in order
- * and a restarted node syncs with ZooKeeper before it reads.
- *
- * <p>If only ZooKeeper was restored, the replicas raise the epoch again and the client can continue
- * (R24). A lower epoch therefore counts only once a replica also leads in one.
+ * Finds proof that the cluster has returned to an earlier state of one topic, which invalidates the epochs, offsets and sequence numbers that the client remembers. Used only on the event loop. <p>A node may lag behind the others for any length of time, so its answers are compared only with its own earlier answers. A node's answers never regress unless ZooKeeper's state does, because they arrive in order and a restarted node syncs with ZooKeeper before it reads. <p>If only ZooKeeper was restored, the replicas raise the epoch again and the client can continue (R24). A lower epoch is therefore proof only once a replica reports that it leads in such an epoch.
  */
 final class RestoreDetector {
   private final String topic;
   private final Nodes nodes;
   private final long timeoutNanos;
-  // The highest epoch that each node has named, by node id and partition.
+  // The highest epoch that each node has reported, by node id and partition.
   private final Map<Integer, Map<Integer, Long>> named = new HashMap<>();
   private @Nullable String proof;
 
@@ -53,7 +45,9 @@ final class RestoreDetector {
     named.clear();
   }
 
-  /** Topics are never deleted, and a node syncs with ZooKeeper before it calls one unknown. */
+  /**
+   * Handles a node's reply that the topic is unknown. If that node knew the topic earlier, this proves a restore: topics are never deleted, and a node syncs with ZooKeeper before it reports a topic as unknown.
+   */
   void unknownTo(int node) {
     if (named.containsKey(node)) {
       proof = "node " + node + " no longer knows topic " + topic;
@@ -62,11 +56,12 @@ final class RestoreDetector {
 
   void answered(int node, MetadataReply reply) {
     Map<Integer, Long> highest = named.computeIfAbsent(node, absent -> new HashMap<>());
-    // The epochs that this node has gone back on, by the leader that it now names and partition.
+    // The higher epochs that this node reported earlier, for the partitions whose epoch has
+    // regressed. They are keyed by the leader that the node now reports, and then by partition.
     Map<Integer, Map<Integer, Long>> lost = new HashMap<>();
     for (PartitionMetadata told : reply.partitions()) {
       long before = highest.merge(told.partition(), told.epoch(), Math::max);
-      // A starting node that has not read the partition's state yet names epoch 0 and no leader.
+      // A starting node reports epoch 0 and no leader until it has read the partition's state.
       if (told.epoch() < before && told.leader() != 0) {
         lost.computeIfAbsent(told.leader(), none -> new HashMap<>()).put(told.partition(), before);
       }

@@ -18,8 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's view of one topic: its id, and each partition's leader in the newest epoch that any
- * node has named. Used only on the event loop, except for {@link #watchLeader}.
+ * The client's view of one topic: its id, and each partition's leader in the newest epoch that any node has reported. Used only on the event loop, except for {@link #watchLeader}.
  */
 final class TopicView {
   private final String topic;
@@ -94,7 +93,9 @@ final class TopicView {
     return topicId != null && !partitions.containsKey(partition);
   }
 
-  /** Whether the topic was never seen, and two full rounds of replies have called it unknown. */
+  /**
+   * Whether the topic was never seen, and two full rounds of replies have reported it as unknown.
+   */
   boolean certainlyUnknown() {
     return topicId == null && unknownInRow >= 2 * nodes.size();
   }

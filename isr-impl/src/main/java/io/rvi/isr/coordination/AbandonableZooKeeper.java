@@ -6,17 +6,13 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * A ZooKeeper handle that can be abandoned as if its process had been killed, and whose session a
- * new handle can resume if only the client has given it up.
- *
- * <p>Both ZooKeeper's client and Curator give up a session when no server has responded for the
- * session timeout. However, no session expires while the ensemble has no quorum, and each gets its
- * full timeout again afterwards. If the nodes returned with new sessions, they would all be taken
- * for restarted nodes and leave the in-sync sets at once.
+ * A ZooKeeper handle that can be abandoned as if its process had been killed. If the client has given up the session but the servers have not expired it, a new handle can resume the session. <p>Both ZooKeeper's client and Curator give up a session when no server has responded for the session timeout. However, no session expires while the ensemble has no quorum, and each session gets its full timeout again once the quorum is back. If the nodes returned with new sessions, they would all be mistaken for restarted nodes and leave the in-sync sets at once.
  */
 @SuppressWarnings("try") // The inherited close() can be interrupted; Curator calls it.
 final class AbandonableZooKeeper extends ZooKeeper {
-  /** About six hours. It cannot be longer, because Curator multiplies it by 100 as an int. */
+  /**
+   * A timeout that stands for "endless": about six hours. It cannot be longer, because Curator multiplies it by 100 as an int.
+   */
   static final int ENDLESS_MS = Integer.MAX_VALUE / 100;
 
   private final FastReconnectHostProvider servers;
@@ -82,12 +78,13 @@ final class AbandonableZooKeeper extends ZooKeeper {
     if (servers.wereReached()) {
       return grantedTimeoutMs() > 0;
     }
-    // A successor that reached no server gives up only after a full session timeout.
+    // This handle tried to resume a session but reached no server. The session may still be alive
+    // if the handle gave up by itself, which it does only after a full session timeout.
     return System.nanoTime() - madeNanos >= TimeUnit.MILLISECONDS.toNanos(askedTimeoutMs);
   }
 
   /**
-   * Reports an endless timeout, because Curator gives up a session after being cut off that long.
+   * Reports a practically endless timeout, because Curator gives up a session once it has been disconnected for the timeout that this method returns.
    */
   @Override
   public int getSessionTimeout() {

@@ -20,7 +20,9 @@ final class ClusterBootstrap {
   private final LoopExecutor loopExecutor;
   private final Listener listener;
 
-  /** Called on the event loop. A broken connection causes no call; the bootstrap then restarts. */
+  /**
+   * Receives the bootstrap's result on the event loop. A broken connection is not reported, because the bootstrap restarts after the reconnect.
+   */
   interface Listener {
     /** Reports that the cluster's znodes exist. */
     void bootstrapped(UUID clusterId);
@@ -56,7 +58,9 @@ final class ClusterBootstrap {
     }
   }
 
-  /** ZooKeeper executes a connection's requests in order, so only the last response matters. */
+  /**
+   * Creates the cluster's znodes and then reads the cluster id. ZooKeeper executes a connection's requests in order, so only the last response matters.
+   */
   private void createZNodes(Session by) {
     for (String parent : paths.parents()) {
       create(by, parent, NOTHING);
@@ -65,7 +69,9 @@ final class ClusterBootstrap {
     identify(by);
   }
 
-  /** Ignores the response, because the read of the cluster id that follows shows the outcome. */
+  /**
+   * Creates a znode and ignores the response, because the subsequent read of the cluster id shows the outcome.
+   */
   private void create(Session by, String path, byte[] content) {
     by.handle()
         .create(

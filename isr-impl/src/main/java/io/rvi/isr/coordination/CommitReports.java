@@ -39,7 +39,8 @@ final class CommitReports {
     try {
       Stat before = handle.exists(path, false);
       if (before == null) {
-        // The blocking call searches the list for null, which an immutable list refuses.
+        // Copy the ACL list: the blocking create() searches it for null, which an immutable list
+        // rejects with an exception.
         handle.create(path, fields.bytes(), new ArrayList<>(Paths.OPEN), CreateMode.PERSISTENT);
       } else {
         handle.setData(path, fields.bytes(), before.getVersion());
@@ -47,7 +48,7 @@ final class CommitReports {
     } catch (KeeperException e) {
       throw new IOException(e.getMessage(), e);
     } finally {
-      // The session owns nothing. Closing it could block, so it is left to expire.
+      // The session owns no ephemeral znodes, and closing it could block, so let it expire.
       handle.abandon();
     }
   }

@@ -21,8 +21,8 @@ final class Connection {
   private static final String RENEGOTIATION_PROPERTY = "jdk.tls.rejectClientInitiatedRenegotiation";
 
   static {
-    // ZooKeeper's first client configuration sets this property, even without TLS. That would
-    // change every TLS server of the application.
+    // Creating the first ZKClientConfig sets this system property, even without TLS. Undo that,
+    // because the property would affect every TLS server in the application.
     Properties properties = System.getProperties();
     boolean wasSet = properties.containsKey(RENEGOTIATION_PROPERTY);
     var unused = new ZKClientConfig();

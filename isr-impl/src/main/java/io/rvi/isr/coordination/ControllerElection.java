@@ -61,7 +61,9 @@ final class ControllerElection {
     this.listener = listener;
   }
 
-  /** Adopts a connected session. Only what the mirror reads from now on may decide its election. */
+  /**
+   * Adopts a connected session. Elections in this session may rely only on what the mirror reads from now on.
+   */
   void connected(Session connected) {
     Session before = session;
     if (before != null && before.id() != connected.id()) {
@@ -166,7 +168,9 @@ final class ControllerElection {
     }
   }
 
-  /** Announces the win after the reads for all earlier events, which have arrived by now. */
+  /**
+   * Records that this node has won the election. The listener is notified only after the mirror has completed its reads for all earlier watch events, which have all arrived by now.
+   */
   private void win(Session by, long won) {
     if (epoch != won) {
       resign();
@@ -175,7 +179,7 @@ final class ControllerElection {
     if (told) {
       return;
     }
-    // This is repeated after each reconnect, because a broken connection drops the task.
+    // Queue the task again after each reconnect, because a broken connection drops it.
     mirror.whenAtRest(
         () -> {
           if (by.equals(session) && epoch == won && !told) {

@@ -33,7 +33,7 @@ public final class Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(Coordination.class);
 
   /**
-   * How often to retry a node id that is in use. A killed node's id is free once its session ends.
+   * The interval between attempts to register a node id that is in use. A killed node's id becomes free once its session ends.
    */
   private static final int ID_RETRY_MS = 50;
 
@@ -227,7 +227,9 @@ public final class Coordination {
     connection.abandon();
   }
 
-  /** Fails a pending start, which no later event could complete. */
+  /**
+   * Fails the start if it is still pending, because no later event could complete it.
+   */
   private void endStart() {
     started.completeExceptionally(
         new StartException(

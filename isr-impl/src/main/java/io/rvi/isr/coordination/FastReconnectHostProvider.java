@@ -24,7 +24,9 @@ final class FastReconnectHostProvider implements HostProvider {
   /** How long the client sleeps after each failed attempt. This sleep cannot be shortened. */
   private static final long CLIENT_PAUSE_MS = 100;
 
-  /** The attempts per session timeout of a second or more. A shorter timeout allows fewer. */
+  /**
+   * The number of connection attempts per session timeout, if that timeout is at least a second. A shorter timeout allows fewer attempts.
+   */
   private static final int ATTEMPTS_A_SESSION = 10;
 
   private static final long LONGEST_PAUSE_MS = 1_000;
@@ -77,7 +79,8 @@ final class FastReconnectHostProvider implements HostProvider {
     failed = true;
     InetSocketAddress next = servers.next(0);
     if (sleepsNext) {
-      // If no sleep followed, the interrupt would keep the thread from waiting for its socket.
+      // Interrupt only if a sleep follows. Otherwise the interrupt would keep the thread from
+      // waiting for its socket.
       Thread.currentThread().interrupt();
     }
     return next;

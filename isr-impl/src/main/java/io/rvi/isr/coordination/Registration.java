@@ -180,7 +180,8 @@ final class Registration {
                 loopExecutor.run(
                     () -> {
                       if (by.equals(session)) {
-                        // Whatever the response, only a read shows the znode's owner and czxid.
+                        // Whatever the response is, the znode must be read to learn its owner and
+                        // czxid.
                         replaced(by, Code.get(code));
                       }
                     }),

@@ -100,7 +100,9 @@ final class StateText {
     return new VersionedState(state, node.version());
   }
 
-  /** A partition that was never reassigned has no such fields. */
+  /**
+   * Parses the reassignment fields, or returns null if the partition was never reassigned and so has no such fields.
+   */
   private static @Nullable Placement placement(Fields fields) {
     return fields.has(TARGET)
         ? new Placement(

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateWrites {
   /**
-   * Exceeds any node's partition count. Further writes are not sent, and are reported as unknown.
+   * The maximum number of writes that wait for a connection, which exceeds any node's partition count. Further writes are not sent, and their outcome is reported as unknown.
    */
   private static final int WAITING_MAX = 65_536;
 
@@ -188,7 +188,9 @@ final class StateWrites {
     }
   }
 
-  /** This read follows the rejection on the same server, so it is at least as new. */
+  /**
+   * Reads the state that caused a write to be rejected. The read goes to the same server after the rejection, so its result is at least as new as that state.
+   */
   private void readCurrent(Session by, String path, Consumer<WriteOutcome> outcome) {
     by.handle()
         .getData(
@@ -229,7 +231,9 @@ final class StateWrites {
         && first.getErr() == Code.BADVERSION.intValue();
   }
 
-  /** ZooKeeper takes -1 to mean any version, so a version that was never read must not be sent. */
+  /**
+   * Rejects a negative version. ZooKeeper takes -1 to mean any version, so a version that was never read must not be sent.
+   */
   private static int checked(int version) {
     if (version < 0) {
       throw new IllegalArgumentException("a version is 0 or more, not " + version);

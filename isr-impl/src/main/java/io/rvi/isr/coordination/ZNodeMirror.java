@@ -102,8 +102,7 @@ final class ZNodeMirror {
   }
 
   /**
-   * Forgets the connection and drops any responses that still arrive. A lost response also leads
-   * here, because a scan with a gap must not take the znodes that it missed for deleted.
+   * Forgets the connection and drops any responses that still arrive. This method is also called when a response is lost, because an incomplete scan must not treat the znodes that it missed as deleted.
    */
   void disconnected() {
     generation++;
@@ -253,7 +252,9 @@ final class ZNodeMirror {
     rest();
   }
 
-  /** A session receives its responses in order, so a later response is never older. */
+  /**
+   * Caches a znode and reports it if it has changed. A session receives its responses in order, so the new value is never older than the cached one.
+   */
   private void store(ZNode node) {
     ZNode before = nodes.put(node.path(), node);
     if (before == null || before.mzxid() != node.mzxid() || before.czxid() != node.czxid()) {

@@ -19,7 +19,9 @@ final class Flusher {
   /** Whether a power loss could still undo a file creation, truncation or deletion. */
   private boolean directoryChanged;
 
-  /** Truncation counts: all so far, those covered by the last flush started, and durable ones. */
+  /**
+   * Three counts of truncations: all of them, those that the last flush to start covers, and those that are durable.
+   */
   private long cuts;
 
   private long cutsBegun;
@@ -115,7 +117,7 @@ final class Flusher {
       return false;
     }
     if (cuts > cutsDurable && chain.mustRoll(bytes)) {
-      lane.await(); // An fsync error is reported only once, so check the last one first.
+      lane.await(); // An fsync error is reported only once, so check the running flush first.
       chain.active().force();
       cutsDurable = cuts;
     } else if (cuts > cutsBegun) {

@@ -29,7 +29,9 @@ public final class PartitionLog {
   private final SideFiles sideFiles;
   private final LogHealth health;
 
-  /** The value for the next checkpoint; {@code startOffset <= highWatermark <= endOffset}. */
+  /**
+   * The high watermark for the next checkpoint; {@code startOffset <= highWatermark <= endOffset}.
+   */
   private long highWatermark;
 
   private PartitionLog(

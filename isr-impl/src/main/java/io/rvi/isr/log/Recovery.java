@@ -116,7 +116,7 @@ final class Recovery {
     readEpochs(existed && !bases.isEmpty());
     deleteOld(bases);
     if (bases.isEmpty() && !checkpointFile.exists()) {
-      checkpoint.write(checkpointFile); // Written first, so that no segment exists without it.
+      checkpoint.write(checkpointFile); // No segment may exist without a checkpoint.
     }
     for (int i = 0; i < bases.size() && damage == null && !endFound; i++) {
       long following = i + 1 < bases.size() ? bases.get(i + 1) : -1;
@@ -210,7 +210,7 @@ final class Recovery {
       boolean startKnown = checkpointKnown || !segments.isEmpty();
       boolean blank = startKnown && baseOffset > expected && isBlank(path, baseOffset);
       if (blank && followingBase < 0 && segmentsMayEndAt(expected)) {
-        disk.delete(path); // This empty segment was created after a tail that a crash tore off.
+        disk.delete(path); // This empty segment followed a tail lost in a crash.
         return;
       }
       String unproven = startKnown ? "" : ", and no checkpoint shows that retention deleted them";
@@ -339,7 +339,9 @@ final class Recovery {
     return fault == BatchFault.ZEROS && scan.onlyZerosFollow();
   }
 
-  /** A sealed segment can be incomplete only if power was lost before it was flushed. */
+  /**
+   * Whether a segment that is not the newest ends in a torn tail. A sealed segment can be incomplete only if power was lost before it was flushed.
+   */
   private boolean tornBeforeFollowing(@Nullable BatchFault fault, SegmentScan scan)
       throws IOException {
     return powerLossPossible

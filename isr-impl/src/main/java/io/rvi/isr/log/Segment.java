@@ -23,7 +23,9 @@ final class Segment {
   private final DiskFile file;
   private SegmentIndex index;
 
-  /** {@code baseOffset <= endOffset}; rebuilt when the log is opened. */
+  /**
+   * The offset after the last record; {@code baseOffset <= endOffset}. It is rebuilt when the log is opened.
+   */
   private long endOffset;
 
   /** The file position after the last whole batch; at least {@code SegmentHeader.BYTES}. */

@@ -159,7 +159,7 @@ final class SegmentChain {
     while (!segments.isEmpty() && active().baseOffset() >= offset) {
       remove(segments.size() - 1);
     }
-    disk.forceDirectory(directory); // A power loss must not restore them after the new segment.
+    disk.forceDirectory(directory); // A power loss must not restore the removed segments.
     noted.run();
     List<Path> files = new ArrayList<>();
     for (Segment segment : segments) {

@@ -15,7 +15,9 @@ import java.util.zip.CRC32C;
  * preceding bytes.
  */
 final class SideFile {
-  /** Far more than a partition's epoch history or a node's replica list needs. */
+  /**
+   * The size limit, which is far more than a partition's epoch history or a node's replica list needs.
+   */
   private static final int BYTES_MAX = 16 << 20;
 
   /** The suffix of the temporary file that holds new content until it is renamed into place. */

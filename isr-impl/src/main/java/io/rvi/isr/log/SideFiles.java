@@ -7,14 +7,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Writes a log's side files and indexes, one at a time, on a pool thread. It enforces two ordering
- * rules:
+ * Writes a log's side files and indexes, one at a time, on a pool thread. It enforces two ordering rules:
  *
  * <ul>
- *   <li>The epoch history is durable before a recovery point that lets recovery skip the batches
- *       from which the history came.
- *   <li>A truncation is durable before an epoch history that lacks the truncated epochs. A process
- *       kill between the two can break this order; recovery then corrects the history from the log.
+ * <li>The epoch history is made durable before any recovery point that lets recovery skip the batches from which that history was built.
+ * <li>A truncation is made durable before any epoch history that lacks the truncated epochs. A process kill between the two can break this order; recovery then corrects the history from the log.
  * </ul>
  */
 final class SideFiles {
@@ -105,7 +102,7 @@ final class SideFiles {
    */
   void forgetIndex(Segment segment) throws IOException {
     Path index = IndexFile.path(segment.path());
-    disk.delete(index); // Before waiting, so that a disk marked as failed throws immediately.
+    disk.delete(index); // Delete before waiting, so that a disk marked as failed throws at once.
     lane.await();
     disk.delete(index);
     disk.forceDirectory(directory);

@@ -88,7 +88,7 @@ public final class StorageDirectory {
     if (found != null) {
       checkOurs(found, tenant);
     }
-    lock.sign(tenant.process()); // Only after the ownership check has passed.
+    lock.sign(tenant.process()); // Write to the lock file only after the ownership check.
     this.cleanStop = found != null && readCleanStop(found);
     this.powerLossPossible =
         !cleanStop && (found == null || !found.bootToken().equals(tenant.bootToken()));
@@ -124,7 +124,7 @@ public final class StorageDirectory {
   public static StorageDirectory open(Disk disk, Path path, Tenant tenant) throws LogFailure {
     try {
       disk.createDirectories(path);
-      DirectoryContents.of(path).requireOurs(); // Before locking, which may create a file.
+      DirectoryContents.of(path).requireOurs(); // Check first: locking may create a file.
       DirectoryLock lock = DirectoryLock.take(path, tenant.process());
       try {
         return new StorageDirectory(disk, path, lock, tenant);

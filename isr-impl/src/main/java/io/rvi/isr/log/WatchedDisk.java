@@ -23,7 +23,7 @@ public final class WatchedDisk implements Disk {
   private final Disk disk;
   private final List<Worker> workers = new CopyOnWriteArrayList<>();
 
-  @SuppressWarnings("ThreadLocalUsage") // One entry per disk, and a thread uses one or two.
+  @SuppressWarnings("ThreadLocalUsage") // A thread uses only one or two disks.
   private final ThreadLocal<Worker> mine = ThreadLocal.withInitial(this::enlist);
 
   /** The reason why all operations fail. It is null until {@link #fail}, and is never cleared. */

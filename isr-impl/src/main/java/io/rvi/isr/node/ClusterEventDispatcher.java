@@ -114,7 +114,8 @@ final class ClusterEventDispatcher implements CoordinationListener {
   public void partition(TopicPartition partition, VersionedState state) {
     VersionedState known = view.state(partition);
     if (known != null && isEarlier(state, known)) {
-      // The protocol relies on versions that only grow, and on a restart to put logs in doubt.
+      // Restart the node. The protocol assumes that versions only grow, and it relies on the
+      // restart to mark the logs as in doubt, so that they are compared before a replica leads.
       startOver.accept(
           "ZooKeeper's state of " + partition + " went back in time, as after a restore");
       return;

@@ -124,7 +124,9 @@ final class HostedReplica implements LogListener {
     }
   }
 
-  /** What a log comparison gave up, until the replicas concerned are in sync again; else null. */
+  /**
+   * Describes the records that a log comparison gave up. Returns null if there are none, or once the replicas that the comparison skipped are in sync again.
+   */
   @Nullable String givenUp(VersionedState stored) {
     if (skipped != null && skipped.haveRejoined(stored, context.view().live())) {
       skipped = null;
@@ -136,7 +138,9 @@ final class HostedReplica implements LogListener {
     return partition;
   }
 
-  /** Why the partition is offline and what to do, or null if this node knows of no cause. */
+  /**
+   * Explains why the partition is offline and what to do about it, or returns null if this node knows of no cause.
+   */
   @Nullable String offlineCause() {
     return OfflineCause.of(partition, context.view(), core.obstacle());
   }

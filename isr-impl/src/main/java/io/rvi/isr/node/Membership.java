@@ -112,9 +112,7 @@ final class Membership {
   }
 
   /**
-   * Reports how far this node knows its logs to be committed (R26). With settings that may lose
-   * committed records, it erases every node's report instead, so that none outlives its records.
-   * Thread-safe.
+   * Reports how far this node knows its logs to be committed (R26). If the settings allow committed records to be lost, this method erases every node's report instead, so that no report outlives the records that it describes. Thread-safe.
    */
   synchronized void reportCommitted() {
     if (!replicas.isStarted()) {

@@ -115,7 +115,8 @@ final class NodeRuntime {
             opened.bind(clusterId);
             return clusterId;
           });
-      // The ticks end with the loop. Cancelling them could throw once the loop has ended.
+      // The ticks stop when the loop does. They are never cancelled, because cancelling them could
+      // throw after the loop has stopped.
       var unusedTicks =
           loop.scheduleAtFixedRate(
               () -> tick(joining),
@@ -204,7 +205,9 @@ final class NodeRuntime {
     }
   }
 
-  /** Has this runtime replaced, because what it knows of the cluster is no longer true. */
+  /**
+   * Requests the replacement of this runtime, because its knowledge of the cluster is no longer valid.
+   */
   void startOver(String reason) {
     if (noteFailed(reason)) {
       LOG.error("node {} restarts: {}", spec.id(), reason);

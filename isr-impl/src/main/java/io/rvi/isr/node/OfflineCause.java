@@ -15,14 +15,16 @@ final class OfflineCause {
       "set unclean.leader.election.enable on all nodes to recover from the most complete log,"
           + " which may lose acknowledged records";
 
-  /** ZooKeeper refuses a client that has seen later transactions than it has itself. */
+  /**
+   * The explanation for a missing ZooKeeper connection. It mentions restores because a ZooKeeper server refuses a client that has seen later transactions than the server has.
+   */
   static final String NO_ZOOKEEPER =
       "no connection to ZooKeeper, so neither leaders nor in-sync sets can change: start and connect ZooKeeper, or restart this node if ZooKeeper was restored from a backup";
 
   private OfflineCause() {}
 
   /**
-   * The cause as far as this node knows it, or null if it knows of none.
+   * Returns why the partition is offline, or null if this node knows of no cause.
    *
    * @param obstacle what holds up this node's replica, if anything
    */
@@ -80,13 +82,17 @@ final class OfflineCause {
     };
   }
 
-  /** The cause for an append that a leader refuses for lack of followers. */
+  /**
+   * Explains why a leader refuses an append when it has too few in-sync followers.
+   */
   static String ofSmallIsr(TopicPartition partition) {
     return partition
         + " has fewer than min.insync.replicas replicas in sync: start the others and connect them to the leader";
   }
 
-  /** The cause for a replica on this node whose topic ZooKeeper does not have. */
+  /**
+   * Explains why a replica on this node is offline when ZooKeeper does not have its topic.
+   */
   static String ofUnknownTopic(ReplicaName name) {
     return name.partition()
         + " has records in "

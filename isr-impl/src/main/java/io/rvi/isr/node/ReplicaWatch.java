@@ -80,7 +80,8 @@ final class ReplicaWatch {
         (partition, stored) -> {
           HostedReplica replica = replicas.find(stored.state().topicId(), partition.partition());
           ReplicaStatus status = replica == null ? null : replica.status();
-          // A log comparison needs to know which nodes are running.
+          // Also deliver to a starting leader, because its log comparison needs to know which nodes
+          // are running.
           if (status == null
               || status.leaderEpoch() < stored.state().leaderEpoch()
               || status.role() == ReplicaStatus.Role.STARTING_LEADER) {
@@ -92,15 +93,16 @@ final class ReplicaWatch {
           }
           String givenUp = replica == null ? null : replica.givenUp(stored);
           if (givenUp != null) {
-            found.put(givenUp, nowMs - stuckMs); // It is shown at once.
+            found.put(givenUp, nowMs - stuckMs); // Backdate it, so that it is shown at once.
           }
         });
     Stream.concat(
             replicas.ofUnknownTopics().stream().map(OfflineCause::ofUnknownTopic),
             replicas.isConnected() ? Stream.empty() : Stream.of(OfflineCause.NO_ZOOKEEPER))
         .forEach(problem -> found.put(problem, problems.getOrDefault(problem, nowMs)));
-    // Every log comparison follows such a change. Reporting one check later keeps the write out of
-    // the way of a failover.
+    // Report the committed records after any change of partition states or live nodes, because
+    // every log comparison follows such a change. Reporting one check later keeps the write from
+    // delaying a failover.
     if (reportDue) {
       reportCommitted.run();
     }

@@ -123,7 +123,9 @@ final class Replicas {
     hosted.forEach((key, replica) -> replica.commitsReported(context.view().committedIn(key)));
   }
 
-  /** Whether {@link #committed} covers all logs and the node's earlier report. Thread-safe. */
+  /**
+   * Whether this node is ready to report its committed records: {@link #committed} covers all logs, and the node's earlier report has been read from ZooKeeper. Thread-safe.
+   */
   boolean isStarted() {
     return hosting && synced;
   }
@@ -136,7 +138,9 @@ final class Replicas {
     return ends;
   }
 
-  /** The report of a log that has no replica yet, because the node has not reached ZooKeeper. */
+  /**
+   * Returns the end of the committed records in a log that has no replica yet because the node has not reached ZooKeeper, or null if there is no such log.
+   */
   @Nullable OffsetAndEpoch committedOnDisk(ReplicaKey key) {
     return storage.found().entrySet().stream()
         .filter(found -> found.getKey().key().equals(key))
@@ -145,13 +149,17 @@ final class Replicas {
         .orElse(null);
   }
 
-  /** The replicas with records whose topic ZooKeeper lacks, as it does after a restore. */
+  /**
+   * Returns the replicas that hold records of a topic that is missing from ZooKeeper, as can happen after a restore.
+   */
   List<ReplicaName> ofUnknownTopics() {
     unclaimed.removeIf(name -> context.view().topic(name.topicId()) != null);
     return synced ? List.copyOf(unclaimed) : List.of();
   }
 
-  /** The replica with records that a new topic of this name would hide, or null. */
+  /**
+   * Returns a replica that holds records of a topic with this name that is missing from ZooKeeper, or null if there is none. A new topic with the same name would hide those records.
+   */
   @Nullable ReplicaName hiddenBy(String topic) {
     return ofUnknownTopics().stream()
         .filter(name -> name.partition().topic().equals(topic))
@@ -231,7 +239,7 @@ final class Replicas {
       }
     } catch (LogFailure e) {
       context.failed().accept(String.valueOf(e.getMessage()));
-    } catch (RuntimeException | Error e) { // Uncaught, it would silently end all log creation.
+    } catch (RuntimeException | Error e) { // Otherwise log creation would stop silently.
       context.failed().accept("internal error: " + e);
     }
   }

@@ -95,7 +95,8 @@ final class RequestDispatcher implements RequestHandler {
     } else if (request instanceof ReplicaMessage.StateRequest state) {
       states(targets, caller, state.states());
     } else if (request instanceof ReplicaMessage.ChangeNotice) {
-      // The controller watches every partition's state itself.
+      // Only acknowledge the notice, because the controller already watches every partition's
+      // state.
       caller.connection().reply(caller.correlation(), DONE);
     } else {
       refuse(caller, WireError.UNSUPPORTED, "no such request: " + request.type());

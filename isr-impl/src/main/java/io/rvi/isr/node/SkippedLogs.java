@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs that a comparison did without, for the node's status.
+ * The replicas whose logs a log comparison did not use. They are shown in the node's status.
  *
  * @param during the partition's state at the time, if the node had read it
  */

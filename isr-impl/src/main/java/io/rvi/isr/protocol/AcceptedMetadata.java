@@ -17,7 +17,9 @@ final class AcceptedMetadata {
   /** What received metadata means for the replica. */
   enum Change {
     REJECTED,
-    /** It has the current epoch and nothing new, except perhaps the running replicas. */
+    /**
+     * The metadata has the current epoch and contains nothing new, except perhaps the list of running replicas.
+     */
     REPEATED,
     UPDATED,
     NEW_EPOCH

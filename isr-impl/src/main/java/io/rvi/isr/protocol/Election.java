@@ -76,8 +76,7 @@ final class Election {
   }
 
   /**
-   * Moves leadership to the first of the nodes that is an eligible leader replica, or returns null.
-   * The ISR becomes eligible in its place, so that leadership does not move straight back.
+   * Moves leadership to the first of the given nodes that is an eligible leader replica, or returns null if there is no such node. The former ISR members become eligible leader replicas, so that leadership does not move straight back to them.
    */
   @Nullable Elected moveToEligible(PartitionState state, Collection<NodeId> nodes) {
     Member member = first(state.elr(), nodes);

@@ -14,9 +14,10 @@ final class FollowerProgress {
   private final LagDetector lag;
   private final CatchUpPace pace = new CatchUpPace();
 
-  // The follower's identity in its latest fetch; initially its entry in the ISR.
+  // The follower's identity in its latest fetch, or its entry in the ISR before the first fetch.
   private Member member;
-  // Increases with each accepted fetch from the same incarnation.
+  // The correlation id of the latest fetch. It increases with each accepted fetch from the same
+  // incarnation.
   private long correlationId = NOTHING;
   // The follower has all records below this offset. NOTHING until a fetch is accepted, and again
   // after a fetch diverges.

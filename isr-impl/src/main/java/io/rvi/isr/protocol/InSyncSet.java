@@ -126,7 +126,8 @@ final class InSyncSet {
 
   private void refused(WriteOutcome.Rejected rejected, long nowMs, Effects out) {
     VersionedState before = state.stored();
-    // This proposal can never apply, but the newer stored state may be an earlier proposal of ours.
+    // The rejected proposal can never apply, but the newer stored state may come from one of this
+    // leader's earlier proposals.
     state = afterLostAnswer();
     if (rejected.current() != null) {
       observe(rejected.current());

@@ -69,7 +69,9 @@ class AppendQueueTest {
     return queue;
   }
 
-  /** Returns the record count of each request, if no response arrives before the window is full. */
+  /**
+   * Returns the record count of each request that is sent, assuming that no response arrives before the in-flight limit is reached.
+   */
   private static List<Integer> batches(AppendQueue queue) {
     List<Integer> sizes = new ArrayList<>();
     for (int free = IN_FLIGHT; free > 0 && !queue.isEmpty(); free--) {

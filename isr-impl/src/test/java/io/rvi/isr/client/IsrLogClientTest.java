@@ -106,7 +106,7 @@ class IsrLogClientTest {
 
   @Test
   void shouldPipelineOnlyFullBatchesWhileOtherPartitionsFillTheLeadersWindow() throws Exception {
-    // given a partition that fills the window of its leader
+    // given a partition that reaches the limit of requests in flight to its leader
     one.partitions(2);
     two.partitions(2);
     IsrLogClient client = patient("inFlight", "3", "batchBytes", "1KiB");
@@ -122,7 +122,7 @@ class IsrLogClientTest {
     var unusedFirst = append(log, "b");
     assertThat(one.next().header().recordCount()).isOne();
 
-    // and the second when it is full
+    // and its second batch is sent only when it is full
     for (int i = 0; i < 4; i++) {
       var unused = log.append(new byte[256]);
       client.taken().get();
@@ -237,7 +237,7 @@ class IsrLogClientTest {
     CompletableFuture<Appended> append = append(log, "a");
     ScriptedNode.Produce produce = one.next();
 
-    // when both nodes name the leader of epoch 4 from now on
+    // when both nodes start to report the leader of the older epoch 4
     one.lead(2, 4);
     two.lead(2, 4);
     produce.refuse(WireError.NOT_ENOUGH_REPLICAS);
@@ -482,7 +482,7 @@ class IsrLogClientTest {
               .open("t", 0);
       CompletableFuture<Appended> append = append(log, "a");
 
-      // when the client has to ask as often as there are nodes
+      // when the client has to look up the leader three times, as many times as there are nodes
       for (int i = 0; i < 3; i++) {
         one.next().refuse(WireError.NOT_LEADER);
       }
@@ -500,7 +500,7 @@ class IsrLogClientTest {
     two.forgetTopic();
     ReplicatedLog log = log();
 
-    // when, then long before the deadline
+    // when, then the append fails long before its deadline
     assertThat(failure(append(log, "a")).code()).isEqualTo(ErrorCode.UNKNOWN_TOPIC);
     assertThat(failure(log.highWatermark(Consistency.COMMITTED)).code())
         .isEqualTo(ErrorCode.UNKNOWN_TOPIC);
@@ -568,7 +568,7 @@ class IsrLogClientTest {
   }
 
   /**
-   * Each describe call asks every node twice, so it completes after all earlier requests to them.
+   * Describes the topic repeatedly and returns the client. Each describe call queries every node twice, so it completes only after all earlier requests to the nodes have completed.
    */
   private static IsrLogClient described(IsrLogClient client) throws Exception {
     for (int i = 0; i < 3; i++) {

@@ -83,7 +83,7 @@ class CoordinationTest {
     try (Participant again = new Participant(zooKeeper.connectString(), 1, storage, cluster)) {
       again.start();
 
-      // then it neither waited for the old session nor loses its registration with it
+      // then the node did not wait for the old session, and stays registered when that one expires
       assertThat(again.incarnations.get(0)).isGreaterThan(killed.incarnations.get(0));
       Eventually.until(
           () -> "controller in a later epoch",

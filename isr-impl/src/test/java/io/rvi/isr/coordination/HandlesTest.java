@@ -10,7 +10,9 @@ import org.apache.zookeeper.Watcher;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** No server listens at the address, but even a handle without a session has threads to stop. */
+/**
+ * Tests that no ZooKeeper handle is leaked. No server listens at the address, but even a handle without a session has threads that must be stopped.
+ */
 class HandlesTest {
   private final List<AbandonableZooKeeper> made = new ArrayList<>();
   private Runnable meanwhile = () -> {};

@@ -25,10 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that only takes part in coordination, and records the notifications it receives. */
 final class Participant implements CoordinationListener, AutoCloseable {
-  /** Long enough to survive any pause of the machine, so it expires only when a test forces it. */
+  /**
+   * A session timeout that is long enough to survive any pause of the machine, so that a session expires only when a test forces it to.
+   */
   private static final Duration SESSION = Duration.ofSeconds(30);
 
-  /** For tests in which a session expires by itself. */
+  /**
+   * The session timeout for tests in which a session expires by itself.
+   */
   static final Duration SHORT_SESSION = Duration.ofSeconds(1);
 
   final NodeId node;

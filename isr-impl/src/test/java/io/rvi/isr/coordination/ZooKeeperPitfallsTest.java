@@ -90,7 +90,8 @@ class ZooKeeperPitfallsTest {
       assertThat(late.join()).isEqualTo(new WriteOutcome.Unknown());
       link.releaseRequests();
 
-      // then a write with the same version succeeds or sees the other, and only one is stored
+      // then a second write with the same version either succeeds or is rejected because of the
+      // first, and only one of the two is stored
       WriteOutcome next =
           leader.write(
               out -> leader.coordination.changeInSyncSet(PARTITION, state("next"), 0, out));

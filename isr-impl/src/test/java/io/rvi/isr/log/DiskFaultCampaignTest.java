@@ -167,7 +167,9 @@ class DiskFaultCampaignTest {
       }
     }
 
-    /** Reopens the log, or returns false if it refuses to open with a proper error message. */
+    /**
+     * Reopens the log and returns whether it opened. If it did not, asserts that the error message names the directory and an offset.
+     */
     private boolean restart() {
       try {
         log =

@@ -160,7 +160,9 @@ class FlushTest {
     }
   }
 
-  /** The first start finds the epoch in a batch and must store it, as the next skips that batch. */
+  /**
+   * The first restart finds the epoch in a batch and must store it, because the second restart does not scan that batch.
+   */
   @Test
   void shouldRememberAnEpochThatTheStartBeforeFoundInBatches() throws Exception {
     // given a log that was killed before it stored an epoch
@@ -329,7 +331,7 @@ class FlushTest {
       // when
       own.losePower(new Random(seed));
 
-      // then all records survive, whatever is left of the unflushed newest index
+      // then all records survive, regardless of how much of the unflushed newest index survives
       TestLog reopened = TestLog.open(own, DIRECTORY);
       assertThat(reopened.log().recovery().damage()).as("seed %d", seed).isEmpty();
       assertThat(reopened.log().durableOffset()).as("seed %d", seed).isEqualTo(50);

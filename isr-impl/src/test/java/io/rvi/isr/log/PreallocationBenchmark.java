@@ -36,7 +36,9 @@ import org.openjdk.jmh.annotations.Warmup;
 public class PreallocationBenchmark {
   private static final int RECORD_BYTES = 150;
 
-  /** More than an iteration writes. */
+  /**
+   * The preallocated size, which is more than one iteration writes.
+   */
   private static final int ZEROS_BYTES = 16 << 20;
 
   /** A file that is recreated for each iteration. */

@@ -28,7 +28,9 @@ final class SimulatedDisk implements Disk {
     byte[] written = new byte[0];
     byte[] flushed = new byte[0];
 
-    /** The smallest size since the last flush. A power loss undoes all truncations or none. */
+    /**
+     * The file's smallest size since the last flush. A power loss undoes all truncations or none.
+     */
     int cutTo = Integer.MAX_VALUE;
 
     void flush(byte[] captured) {
@@ -50,7 +52,9 @@ final class SimulatedDisk implements Disk {
   private final Set<OpenFile> open = new HashSet<>();
   private List<Path> fsyncs = new ArrayList<>();
 
-  /** Fails a write after {@code more} successful ones, and all later writes unless only once. */
+  /**
+   * Fails a write after {@code more} successful ones. Unless {@code onlyOnce} is set, all later writes fail too.
+   */
   synchronized void failWriteAfter(int more, boolean onlyOnce) {
     writesLeft = more;
     failOnce = onlyOnce;
@@ -61,7 +65,9 @@ final class SimulatedDisk implements Disk {
     forcesBreak = true;
   }
 
-  /** Fails a flush after {@code more} successful ones, and all later flushes unless only once. */
+  /**
+   * Fails a flush after {@code more} successful ones. Unless {@code onlyOnce} is set, all later flushes fail too.
+   */
   synchronized void failForceAfter(int more, boolean onlyOnce) {
     forcesLeft = more;
     failOnce = onlyOnce;

@@ -125,7 +125,8 @@ class StorageDirectoryTest {
 
   @Test
   void shouldDoubtAfterAPowerLossUntilTheLogsWereJudged() throws Exception {
-    // given a start after a power loss that died while opening the logs, losing the evidence
+    // given a power loss, and then a start that died while opening the logs and so lost the
+    // evidence
     open("c", 1, "boot-1").abandon();
     open("c", 1, "boot-2").abandon();
 
@@ -135,14 +136,14 @@ class StorageDirectoryTest {
     // then
     assertThat(again.powerLossPossible()).isTrue();
 
-    // and also when it died right after it had replaced the identity
+    // and a power loss is still suspected if a start died right after replacing the identity
     again.replaceIdentity(new UUID(9, 9));
     again.abandon();
     StorageDirectory third = open("c", 1, "boot-2");
     assertThat(third.powerLossPossible()).isTrue();
     assertThat(third.identity().storageId()).isEqualTo(new UUID(9, 9));
 
-    // but no longer once the logs have been checked
+    // but it is no longer suspected once the logs have been checked
     third.judged(Set.of());
     third.abandon();
     assertThat(open("c", 1, "boot-2").powerLossPossible()).isFalse();
@@ -451,7 +452,7 @@ class StorageDirectoryTest {
 
   @Test
   void shouldGetANewIdentityWhenTheOldOneIsDamagedAndStillShowsItsKind() throws Exception {
-    // given a directory in which no other file shows that it is a node's
+    // given a directory in which only the identity file shows that it belongs to a node
     write("identity", "rvi-identity 1\ncluster c\n");
 
     // when, then

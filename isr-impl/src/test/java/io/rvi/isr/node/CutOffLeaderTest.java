@@ -46,7 +46,9 @@ final class CutOffLeaderTest {
     }
   }
 
-  /** The old leader's unacknowledged record wins every log comparison, but cannot be fetched. */
+  /**
+   * The old leader has the longest log because of an unacknowledged record, so it wins every log comparison. However, the other replicas cannot fetch from it.
+   */
   @Test
   void shouldStopYieldingToALongerLogThatCannotBeFetched() throws Exception {
     Map<String, String> given =

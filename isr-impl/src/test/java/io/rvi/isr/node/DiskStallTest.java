@@ -48,12 +48,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(150)
 @Tag("slow")
 class DiskStallTest {
-  /** Long enough that no session expires merely because the machine is busy. */
+  /**
+   * A session timeout long enough that no session expires merely because the machine is busy.
+   */
   private static final int SESSION_MS = 30_000;
 
   private static final Duration STALL_MAX = Duration.ofSeconds(1);
 
-  /** Longer than any test, so the disk never counts as hung. */
+  /**
+   * A stall limit that is longer than any test, so that the disk never counts as hung.
+   */
   private static final Duration NEVER = Duration.ofMinutes(10);
 
   /** The maximum time from the first blocked append to its acknowledgement by a new leader. */
@@ -89,7 +93,9 @@ class DiskStallTest {
     return Objects.requireNonNull(disks.get(node));
   }
 
-  /** Blocks what an append waits for: its write with flush=none, and otherwise only its fsync. */
+  /**
+   * Blocks the disk operation that an append waits for: the write with flush=none, and otherwise only the fsync.
+   */
   private static void stall(StallingDisk disk, Flush flush) {
     if (flush == Flush.NONE) {
       disk.stall();
@@ -239,7 +245,7 @@ class DiskStallTest {
       ReplicatedLog log = client.open("t", 0);
       NodeId leader = cluster.awaitLeader(topic, 0);
 
-      // when the flush of a full segment takes longer than an append may
+      // when the flush of a full segment takes longer than storage.stall.max
       disk(leader).stallFsyncs();
       String large = "x".repeat(900);
       append(log, large);

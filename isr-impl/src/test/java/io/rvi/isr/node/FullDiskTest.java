@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The disk fills up at each of its operations in turn, and the node starts once there is space. */
+/**
+ * Fills the disk at each disk operation in turn, and checks that the node starts once there is space again.
+ */
 @Tag("slow")
 final class FullDiskTest {
   private static final NodeId NODE = new NodeId(1);

@@ -36,7 +36,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class IsrNodeTest {
-  /** Appends are not retried here, so a session must expire only when a test forces it. */
+  /**
+   * A long session timeout. Appends are not retried here, so a session must expire only when a test forces it to.
+   */
   private static final int SESSION_MS = 30_000;
 
   private static NodeSettings settings(Flush flush) {

@@ -50,7 +50,7 @@ class LogStartNodeTest {
       NodeId leader = cluster.awaitLeader(topic, 0);
       NodeId wiped = ReportedFaultsTest.another(cluster, leader);
       cluster.kill(wiped);
-      cluster.awaitInSync(topic, 0, 2); // Or the next wait may see its old ISR membership.
+      cluster.awaitInSync(topic, 0, 2); // Otherwise the next wait may see the old ISR.
       ReportedFaultsTest.wipe(cluster.directory(wiped));
       cluster.start(wiped);
       cluster.awaitInSync(topic, 0, 3);

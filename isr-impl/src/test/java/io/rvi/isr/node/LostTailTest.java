@@ -132,7 +132,9 @@ class LostTailTest {
     }
   }
 
-  /** When the node that missed a recovery returns with the records that were given up. */
+  /**
+   * The point at which the node that missed a recovery comes back with the records that the recovery gave up.
+   */
   enum Return {
     BEFORE_THE_OTHERS_RESTART,
     AFTER_THE_OTHERS_RESTART

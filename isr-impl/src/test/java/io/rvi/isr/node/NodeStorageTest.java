@@ -116,7 +116,9 @@ class NodeStorageTest {
         new StorageDirectory.Tenant("c", NODE.value(), "boot-1", UUID::randomUUID));
   }
 
-  /** The leftover directory of a deleted replica has a name of the same form. */
+  /**
+   * The topic's name resembles that of a deleted replica's leftover directory.
+   */
   @Test
   void shouldKeepTheReplicaOfATopicWhateverItIsCalled() throws Exception {
     // given
@@ -171,9 +173,9 @@ class NodeStorageTest {
     // when
     storage.create(List.of(FIRST, SECOND));
 
-    // then each replica takes three fsyncs: its checkpoint, and its directory after the checkpoint
-    // and after the segment. They share three more: the logs directory, the identity file and that
-    // file's directory.
+    // then each replica takes three fsyncs: one of its checkpoint, and two of its directory (after
+    // creating the checkpoint and after creating the segment). The replicas share three more
+    // fsyncs: the logs directory, the identity file and that file's directory.
     assertThat(disk.fsyncsBegun() - before).isEqualTo(2 * 3 + 3);
     assertThat(storage.found()).containsOnlyKeys(FIRST, SECOND);
   }

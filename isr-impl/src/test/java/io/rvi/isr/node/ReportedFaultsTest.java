@@ -46,10 +46,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reproduces faults reported for similar systems, with real nodes and a real ZooKeeper. */
 @Tag("slow")
 class ReportedFaultsTest {
-  /** Short, because most tests wait for an expiry. A busy machine may cause extra expiries. */
+  /**
+   * A short session timeout, because most tests wait for an expiry. A busy machine may cause extra expiries.
+   */
   private static final int SESSION_MS = 2_000;
 
-  /** Long enough that no session expires merely because the machine is busy. */
+  /**
+   * A session timeout long enough that no session expires merely because the machine is busy.
+   */
   private static final int STEADY_SESSION_MS = 30_000;
 
   private static final String PATIENT = "30s";

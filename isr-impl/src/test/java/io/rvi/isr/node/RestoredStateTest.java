@@ -152,7 +152,8 @@ final class RestoredStateTest {
         LoggedMessages logged = new LoggedMessages()) {
       create(cluster, 3);
       Backup zooKeeper = Backup.of(cluster.zooKeeper.directory(), backups);
-      // The nodes' own reports must not be enough to make the restored server catch up with them.
+      // Get far ahead of the backup, so that the nodes' own commit reports cannot bring the
+      // restored server up to the transactions that the nodes have seen.
       cluster.zooKeeper.write(100);
       moveLeadership(cluster);
 
@@ -187,7 +188,7 @@ final class RestoredStateTest {
       awaitDetail(cluster, N3, "stored new records after ZooKeeper was restored");
       assertRefused(cluster, "ZooKeeper was restored");
 
-      // The remedy that keeps the new records.
+      // Apply the remedy that keeps the records written after the restore.
       acknowledged.subList(5, acknowledged.size() - 1).clear();
       List.of(N1, N2, N3).forEach(cluster::kill);
       for (NodeId node : List.of(N1, N2)) {
@@ -266,7 +267,7 @@ final class RestoredStateTest {
       if (restored == Restored.SAME_LEADER) {
         cluster.awaitInSync(topic, 0, 3);
         with(cluster, client -> client.transferLeadership("t", 0, N3).join());
-        // This leader may commit an append before the client has its proof.
+        // This leader may commit an append before the client has detected the restore.
         Eventually.until(() -> "an error", () -> catchThrowable(() -> append(log, "x")) != null);
       }
 
@@ -340,7 +341,8 @@ final class RestoredStateTest {
       start(cluster, N3, N2);
 
       switch (hindrance) {
-        // Leadership goes back and forth, and each time n2 could have given the records up.
+        // Leadership moves back and forth, and each move is a chance for n2 to wrongly give up the
+        // records.
         case NO_INBOUND -> assertYields(cluster, 5);
         case NO_PEERS -> assertYields(cluster, 3);
         case NO_ZOOKEEPER, FULL_DISK -> {
@@ -375,7 +377,7 @@ final class RestoredStateTest {
       rollBackTheOnlyFollower(cluster);
       awaitCheckpoint(cluster);
       cluster.kill(N1);
-      // If this start times out, the node's answer to a probe still stands.
+      // Even if this start times out, the node's earlier answer to a probe remains valid.
       Thread starting =
           new Thread(
               () -> {
@@ -481,8 +483,7 @@ final class RestoredStateTest {
   }
 
   /**
-   * Leaves only n1 running, with 60 committed records and an uncommitted one, and n2 with 10. It
-   * also leaves n1 cut off from ZooKeeper, which therefore knows nothing of the last 50.
+   * Leaves only n1 running. Its log has 60 committed records and an uncommitted one, while the log of n2 is rolled back to 10 records. n1 stays cut off from ZooKeeper, which therefore knows nothing of the last 50 committed records.
    */
   private void rollBackTheOnlyFollower(TestCluster cluster) throws Exception {
     create(cluster, 3);
@@ -587,7 +588,9 @@ final class RestoredStateTest {
         () -> cluster.status(node).detail().contains(text));
   }
 
-  /** A short deadline may end before any node has responded, so this tries until one has. */
+  /**
+   * Asserts that appends and reads fail with the given cause. A short deadline may expire before any node has responded, so each request is retried until a node does respond.
+   */
   private static void assertRefused(TestCluster cluster, String cause) throws StartException {
     try (LogClient client = cluster.connect("refused", "500ms")) {
       ReplicatedLog log = client.open("t", 0);

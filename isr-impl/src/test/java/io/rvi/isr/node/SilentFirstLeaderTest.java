@@ -10,7 +10,9 @@ import io.rvi.spi.Endpoint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A new topic's leader is elected, but does not confirm it before the client's deadline. */
+/**
+ * Tests topic creation when an elected leader does not confirm its leadership before the client's deadline.
+ */
 @Tag("slow")
 final class SilentFirstLeaderTest {
   @Test

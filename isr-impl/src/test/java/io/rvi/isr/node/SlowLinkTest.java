@@ -25,7 +25,9 @@ final class SlowLinkTest {
   private static final NodeId SLOW = new NodeId(2);
   private static final NodeId OTHER = new NodeId(3);
 
-  /** The long session keeps a busy machine from moving leadership; the lag limit is the default. */
+  /**
+   * Starts a cluster with the default lag limit and a long session timeout, which keeps a busy machine from moving leadership.
+   */
   private static TestCluster cluster() throws Exception {
     return new TestCluster(
         3,

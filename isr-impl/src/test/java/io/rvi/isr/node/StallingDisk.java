@@ -47,14 +47,15 @@ final class StallingDisk implements Disk {
     failsNextWrite.set(true);
   }
 
-  /** Makes only the next file fsync to complete fail. */
+  /**
+   * Fails the next file fsync that completes, and no later ones.
+   */
   void failNextFsync() {
     failsNextFsync.set(true);
   }
 
   /**
-   * Allows this many more changes and fsyncs, then fails all. A failing write stores half its
-   * bytes.
+   * Allows this many more changes and fsyncs, then fails all further ones. A failing write stores half its bytes.
    */
   void fillUpAfter(int more) {
     changesLeft.set(more);
