@@ -76,7 +76,7 @@ public final class PartitionMachine extends BaseStateMachine {
   /**
    * Replaces the oldest segments with a snapshot, and has Ratis delete them. Blocks on the disk.
    *
-   * @param expired closed and applied segments, the first of which followed the snapshot
+   * @param expired closed and applied segments; when they were chosen, the first one directly followed the snapshot
    */
   public void purge(List<SegmentFile> expired, RaftServer.Division replica) throws IOException {
     SnapshotBuilder builder = new SnapshotBuilder(snapshots.latest());
@@ -99,12 +99,14 @@ public final class PartitionMachine extends BaseStateMachine {
     }
     Snapshot snapshot = builder.build();
     if (!snapshot.last().equals(replica.getRaftLog().getTermIndex(snapshot.index()))) {
-      // The files still hold a deposed leader's entries, whose truncation waits for the disk.
+      // The files still hold a deposed leader's entries, because their truncation has not reached
+      // the disk yet.
       return;
     }
     snapshots.advance(snapshot);
     records.index().startAt(snapshot.startOffset());
-    // Ratis installs a snapshot under this lock, and a purge would commit a half-installed one.
+    // Ratis installs a snapshot under this lock. Without the lock, a purge could commit a
+    // half-installed snapshot.
     synchronized (replica) {
       // The next start deletes any file that remains.
       var unused = replica.getRaftLog().purge(snapshot.index());
@@ -127,7 +129,9 @@ public final class PartitionMachine extends BaseStateMachine {
     state = LifeCycle.State.PAUSED;
   }
 
-  /** Follows {@link #pause}, on the thread that applies entries. */
+  /**
+   * Restores the state from the new snapshot. Ratis calls this after {@link #pause}, on the thread that applies entries.
+   */
   @Override
   public void reinitialize() {
     restore(snapshots.latest().orElseThrow());
@@ -166,7 +170,7 @@ public final class PartitionMachine extends BaseStateMachine {
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
     TransactionContext transaction = super.startTransaction(request);
     Optional<String> refusal = host.appendRefusal();
-    // An empty entry helps a restarted follower to catch up.
+    // Never refuse an empty entry, because it helps a restarted follower to catch up.
     return refusal.isPresent() && !request.getMessage().getContent().isEmpty()
         ? transaction.setException(new ResourceUnavailableException(refusal.get()))
         : EntryValidation.check(transaction, AppendRequest::parse);
@@ -251,7 +255,9 @@ public final class PartitionMachine extends BaseStateMachine {
         : CompletableFuture.completedFuture(answer);
   }
 
-  /** An empty answer makes the client retry at the next leader, whose copy may be intact. */
+  /**
+   * Returns the failure if this replica still leads, and otherwise an empty answer. An empty answer makes the client retry at the next leader, whose log may be intact.
+   */
   private static Message ifStillLeading(GroupView view, Message failure) {
     try {
       return view.leads() ? failure : Message.EMPTY;

@@ -28,7 +28,9 @@ import java.util.UUID;
  * an evicted producer retries a batch that was already stored, the batch is stored twice.
  */
 final class ProducerTable {
-  /** Far more than the clients of one partition. Each producer takes a few dozen bytes. */
+  /**
+   * The maximum number of producers, which is far more than the clients of one partition. Each producer takes a few dozen bytes.
+   */
   static final int PRODUCERS_MAX = 10_000;
 
   /** The unsettled batches to keep per producer, which equals the largest client window. */
@@ -120,7 +122,9 @@ final class ProducerTable {
     /** The next expected sequence number. It starts at 0 and never decreases. */
     long next;
 
-    /** Oldest first. */
+    /**
+     * The batches that the producer may still retry, oldest first.
+     */
     final ArrayDeque<Batch> unsettled = new ArrayDeque<>();
 
     void settle(long floor) {

@@ -39,8 +39,8 @@ final class RecordReader {
         offset = location.firstOffset() + location.count();
       }
     } catch (IOException | IllegalArgumentException e) {
-      // The start rises before a purge, so a read that has lost that race is never taken for
-      // damage.
+      // The start offset advances before a purge, so a read that races with the purge is reported
+      // as out of range and never as damage.
       return offset < index.start()
           ? outOfRange()
           : new ReadReply(ReadReply.Verdict.FAILED, highWatermark, List.of(), e.toString());

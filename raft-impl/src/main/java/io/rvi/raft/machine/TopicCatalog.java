@@ -28,8 +28,7 @@ final class TopicCatalog {
   private final Map<String, Topic> topics = new TreeMap<>();
 
   /**
-   * Each topic as it was created, with every ready report since. The current row cannot tell a node
-   * that never held its replica from one that lost it and was dropped.
+   * Each topic's initial assignment, plus every ready report received since. The current row does not distinguish a node that never held its replica from a node that lost it and was removed from the voters.
    */
   private final Map<String, Topic> origins = new TreeMap<>();
 

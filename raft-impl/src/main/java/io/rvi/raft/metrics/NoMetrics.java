@@ -29,7 +29,9 @@ public final class NoMetrics extends MetricRegistries {
     return new NoRegistry(info);
   }
 
-  /** Always empty, so that the caller creates a registry. */
+  /**
+   * Always returns empty, so that the caller creates a registry.
+   */
   @Override
   public Optional<RatisMetricRegistry> get(MetricRegistryInfo info) {
     return Optional.empty();

@@ -46,7 +46,9 @@ final class CommitPoint {
     this.stored = stored;
   }
 
-  /** The name includes the version of the format. */
+  /**
+   * Returns the path of the commit point's file. Its name includes the format version.
+   */
   static Path fileIn(Path home) {
     return home.resolve("current").resolve("committed-1");
   }
@@ -73,7 +75,8 @@ final class CommitPoint {
       LOG.warn("{} is incomplete or damaged; the next leader will say what is committed", file);
       return Standing.NO_ENTRY;
     }
-    // An earlier entry of the same term is in the same leader's log, so it is committed too.
+    // If the log ends before the recorded entry, an earlier entry of the same term is committed
+    // too, because it is in the same leader's log.
     TermIndex held =
         new StoredLog(home)
             .lastEntryUpTo(noted.getIndex())
@@ -96,17 +99,21 @@ final class CommitPoint {
     replica = opened;
   }
 
-  /** Withdraws the claim to the entries from {@code index} on, which are about to be truncated. */
+  /**
+   * Lowers the commit point to below {@code index}, because the entries from there on are about to be truncated.
+   */
   void withdrawFrom(long index) {
     RaftServer.Division current = replica;
     if (get().getIndex() >= index) {
       TermIndex before = current == null ? null : LogHistory.entryAt(current, index - 1);
       known.set(Objects.requireNonNullElse(before, Standing.NO_ENTRY));
-      store(); // A file that names a truncated entry would prove nothing at all.
+      store(); // A stored point that names a truncated entry proves no commit.
     }
   }
 
-  /** Never blocks on the disk. Ratis commits no entry before the local log has written it. */
+  /**
+   * Returns the current commit point, and never blocks on the disk. Ratis commits no entry before the local log has written it.
+   */
   TermIndex get() {
     RaftServer.Division current = replica;
     TermIndex latest = current == null ? null : lastCommitted(current);
@@ -123,13 +130,16 @@ final class CommitPoint {
     }
   }
 
-  /** Writes the file if the point has advanced. May block on the disk. */
+  /**
+   * Writes the file if the point has changed. May block on the disk.
+   */
   synchronized void store() {
     TermIndex entry = get();
     if (entry.equals(stored)) {
       return;
     }
-    // Unlike a channel, this finishes its write if a shutdown interrupts the thread.
+    // Unlike a FileChannel, a RandomAccessFile finishes its write if a shutdown interrupts the
+    // thread.
     try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
       out.write(encode(entry));
       stored = entry;

@@ -14,10 +14,14 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 /** The {@link CommitPoint} of each of a node's replicas, stored in the background. Thread-safe. */
 final class CommitPoints {
-  /** A crash makes a replica forget the commits of about this long. */
+  /**
+   * The interval between writes. A crash makes a replica forget the commits of about one interval.
+   */
   private static final long PERIOD_MS = 200;
 
-  /** How long a stop waits for a disk that hangs. */
+  /**
+   * How long {@link #close} waits for a hung disk.
+   */
   private static final long CLOSE_MAX_S = 1;
 
   private final Map<RaftGroupId, CommitPoint> points = new ConcurrentHashMap<>();
@@ -32,7 +36,9 @@ final class CommitPoints {
         thread.scheduleWithFixedDelay(this::store, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
   }
 
-  /** Stores the points a last time. */
+  /**
+   * Stores the commit points one last time.
+   */
   void close() {
     thread.execute(this::store);
     thread.shutdown();
@@ -44,7 +50,9 @@ final class CommitPoints {
     points.clear();
   }
 
-  /** Reads a closed replica's point unless it is known. Calls for one group must not overlap. */
+  /**
+   * Returns a group's commit point, and reads it from the closed replica's files if it is not cached. Calls for one group must not overlap.
+   */
   CommitPoint load(RaftGroupId group, Path home) throws IOException {
     CommitPoint point = points.get(group);
     if (point == null) {
@@ -54,7 +62,9 @@ final class CommitPoints {
     return point;
   }
 
-  /** Must precede the deletion of a log. */
+  /**
+   * Forgets a group's commit point. Must be called before the group's log is deleted.
+   */
   void forget(RaftGroupId group) {
     points.remove(group);
   }

@@ -14,10 +14,12 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * that leader's majority has lost data.
  */
 record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
-  /** The index of a committed entry that the request's sender leads without, if it shows one. */
+  /**
+   * Returns the index of a committed entry that the sending leader lacks, or empty if the request reveals no such entry.
+   */
   OptionalLong conflictWith(AppendEntriesRequestProto request) {
     if (request.getLeaderTerm() < replica.getInfo().getCurrentTerm()) {
-      return OptionalLong.empty(); // A deposed leader may lack later commits, and Ratis refuses it.
+      return OptionalLong.empty(); // A deposed leader may lack later commits; Ratis rejects it.
     }
     long previous = request.getPreviousLog().getIndex();
     if (request.hasPreviousLog() && differs(previous, request.getPreviousLog().getTerm())) {
@@ -32,8 +34,7 @@ record CommittedPrefix(RaftServer.Division replica, long lastIndex) {
   }
 
   /**
-   * Whether the entries from {@code index} on can go, because they only record elections. May block
-   * on the disk.
+   * Whether the entries from {@code index} on may be truncated, because they only record elections. May block on the disk.
    */
   boolean isDispensableFrom(long index) throws IOException {
     RaftLog log = replica.getRaftLog();

@@ -47,7 +47,9 @@ final class ElectionBackoff {
 
   private long currentMs;
 
-  /** Takes the properties that the Ratis server reads, not a copy. */
+  /**
+   * Requires the properties instance that the Ratis server reads, not a copy.
+   */
   ElectionBackoff(RaftProperties properties) {
     this.properties = properties;
     this.configuredMs =
@@ -61,7 +63,9 @@ final class ElectionBackoff {
     this.currentMs = configuredMs;
   }
 
-  /** {@code sleptMs} beyond {@link GroupMonitor#PERIOD_MS} shows a pause. */
+  /**
+   * Adjusts the election timeouts. If {@code sleptMs} exceeds {@link GroupMonitor#PERIOD_MS}, the node was paused.
+   */
   void update(List<RaftServer.Division> groups, long sleptMs) {
     List<Long> campaignsMs =
         groups.stream()
@@ -79,7 +83,7 @@ final class ElectionBackoff {
       List<RaftServer.Division> groups, long sleptMs, List<Long> campaignsMs) {
     // A node that knows no leader at all is cut off, not overloaded.
     boolean isConnected = groups.stream().anyMatch(group -> group.getInfo().getLeaderId() != null);
-    int replicas = groups.size() - 1; // Without the catalog.
+    int replicas = groups.size() - 1; // Excludes the catalog.
     double factor =
         properties.getBoolean(PacedGrpc.SHARED_KEY, true)
             ? stretch.next(replicas, sleptMs, isConnected ? campaignsMs : List.of())

@@ -34,10 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a {@link PeerLogs} for each replica that is in doubt or has had no leader for a while. The
- * reports in them decide which elections a replica may take part in, and explain why its group is
- * offline. The node sends a {@link CommitNotice} for these replicas, and for those that are not
- * open. A replica that has caught up and has a leader causes no requests. Thread-safe.
+ * Keeps a {@link PeerLogs} for each replica that is in doubt or has had no leader for a while. The peers' reports decide which elections a replica may take part in, and explain why its group is offline. The node sends a {@link CommitNotice} for these replicas, and for those that are not open. A replica that has caught up and has a leader causes no requests. Thread-safe.
  */
 final class ElectionGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
@@ -53,13 +50,19 @@ final class ElectionGuard {
   private final long startEpochSeconds = Instant.now().getEpochSecond();
   private final ScheduledThreadPoolExecutor thread;
 
-  /** Longer than a normal election, so that a failover causes no extra requests. */
+  /**
+   * A time limit that exceeds a normal election, so that a failover causes no extra requests.
+   */
   private final long electionMaxNanos;
 
-  /** Long enough for a healthy peer to time out and win, even after a few split votes. */
+  /**
+   * How long a replica defers to a peer with a newer log. This is long enough for a healthy peer to time out and win, even after a few split votes.
+   */
   private final long deferenceMaxNanos;
 
-  /** By instance, because a reopened replica is in doubt again. */
+  /**
+   * Keyed by replica instance and not by group id, because a reopened replica is in doubt again.
+   */
   private final Map<RaftServer.Division, PeerLogs> peerLogsByGroup = new WeakHashMap<>();
 
   private final Map<RaftGroupId, Long> leaderlessSince = new ConcurrentHashMap<>();
@@ -94,7 +97,9 @@ final class ElectionGuard {
     calls.close();
   }
 
-  /** See {@link ReplicaChecks#veto}. A pre-vote carries the term before its election's. */
+  /**
+   * Implements {@link ReplicaChecks#veto}. The term checks skip pre-votes, because a pre-vote carries the term that precedes the proposed election.
+   */
   OptionalLong veto(RaftServer.Division replica, RequestVoteRequestProto request) {
     PeerLogs peerLogs = peerLogs(replica);
     TermIndex last = TermIndex.valueOf(request.getCandidateLastEntry());
@@ -115,7 +120,8 @@ final class ElectionGuard {
     if (objection.isPresent()) {
       return OptionalLong.of(Math.max(objection.get().term(), replica.getInfo().getCurrentTerm()));
     }
-    // Without pre-votes, a request can also come from a candidate that Ratis is about to refuse.
+    // Report skipped logs only for a candidate that can get this vote. Without pre-votes, a request
+    // can also come from a candidate that Ratis is about to refuse.
     if (peerLogs.isInDoubt()
         && !request.getPreVote()
         && last.compareTo(standing(replica).last()) >= 0) {
@@ -128,10 +134,9 @@ final class ElectionGuard {
   }
 
   /**
-   * After a rollback, the next term may be one in which an absent voter has committed other
-   * entries. On its return, that voter would take the two logs for equal, or its own for the newer
-   * one. The wall clock is the only counter that a rollback leaves intact, so the term skips ahead
-   * to it. A wrong clock loses only this protection, because Raft may skip any terms.
+   * Objects to an election whose term may have been used before.
+   *
+   * <p>After a rollback of the data, the next term may be one in which an absent voter has committed different entries. When that voter returns, it would consider the two logs equal, or its own log newer. The wall clock is the only counter that survives a rollback, so the term skips ahead to the clock's value. A wrong clock loses only this protection, because Raft may skip any number of terms.
    */
   private Optional<PeerLogs.Objection> toReusedTerm(
       PeerLogs peerLogs, Set<NodeId> voters, long term) {
@@ -143,7 +148,9 @@ final class ElectionGuard {
         : Optional.empty();
   }
 
-  /** A replica that is not open yet gets the next notice. */
+  /**
+   * Records a peer's commit points. A replica that is not open yet is skipped, and gets them from the next notice.
+   */
   void receive(CommitNotice notice) {
     skipped.returned(notice.sender());
     notice
@@ -158,7 +165,9 @@ final class ElectionGuard {
             });
   }
 
-  /** For the node's status: what its elections have stopped waiting for; empty if nothing. */
+  /**
+   * Describes, for the node's status, the peer logs that elections have stopped waiting for. Returns an empty string if there are none.
+   */
   String skippedLogs() {
     return skipped.summary();
   }
@@ -173,12 +182,16 @@ final class ElectionGuard {
     return since != null && System.nanoTime() - since > electionMaxNanos;
   }
 
-  /** Why a group is offline, and the remedy; empty if it is not, or has no voter on this node. */
+  /**
+   * Returns why a group is offline, with the remedy. The result is empty if the group is online or has no voter on this node.
+   */
   String obstacle(RaftGroupId group) {
     return obstacles.getOrDefault(group, "");
   }
 
-  /** Whether a replica would veto its own election until some peer responds or is given up. */
+  /**
+   * Whether a replica would veto its own election until some peer responds or the wait for it ends.
+   */
   boolean awaitsPeers(RaftGroupId group) {
     return localReplicas.isOpening(group)
         || localReplicas
@@ -205,7 +218,9 @@ final class ElectionGuard {
         : localReplicas.division(group).map(ElectionGuard::standing).orElse(unopened);
   }
 
-  /** Uses the flushed log, because a replica whose disk hangs cannot be elected for the rest. */
+  /**
+   * Returns a replica's standing. It counts only flushed entries, because a replica whose disk hangs cannot be elected on the basis of its unflushed entries.
+   */
   private static Standing standing(RaftServer.Division replica) {
     if (!replica.getInfo().isAlive()) {
       return Standing.ABSENT;
@@ -289,7 +304,7 @@ final class ElectionGuard {
               .map(entry -> entry.id(spec.cluster()))
               .filter(group -> !healthy.contains(group))
               .collect(Collectors.toMap(group -> group, commits::of)));
-    } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
+    } catch (RuntimeException e) { // An uncaught exception would cancel all later rounds.
       LOG.warn("{}: surveying its groups: {}", spec.id(), e.toString());
     }
   }

@@ -49,7 +49,7 @@ final class FirstVoters {
   Optional<Topic> announce(Topic topic) throws StartException {
     List<Integer> absent =
         IntStream.range(0, topic.partitions()).filter(i -> isAbsent(topic, i)).boxed().toList();
-    // A row in generation 0 is its own origin.
+    // A row in generation 0 still holds its initial assignment, so no origin query is needed.
     boolean unchanged = absent.stream().allMatch(i -> topic.rows().get(i).generation() == 0);
     Optional<Topic> origin = unchanged ? Optional.of(topic) : catalog.origin(topic.name());
     if (origin.isEmpty()) {
@@ -76,7 +76,9 @@ final class FirstVoters {
     return after;
   }
 
-  /** Whether the partition counts on this node, and neither side knows of a replica here. */
+  /**
+   * Whether the partition is assigned to this node, but neither the catalog nor the local registry records a replica here.
+   */
   private boolean isAbsent(Topic topic, int partition) {
     Row row = topic.rows().get(partition);
     return row.shown().contains(self)

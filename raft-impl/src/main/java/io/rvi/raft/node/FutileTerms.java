@@ -14,12 +14,16 @@ final class FutileTerms {
   private static final int GROWTH = 4;
   static final int FACTOR_MAX = 64;
 
-  /** Longer than the next futile term, and than the retries of the append that caused them. */
+  /**
+   * How long the factor stays raised after a term without a commit. This outlasts the next such term, and the retries of the append that caused them.
+   */
   static final Duration MEMORY = Duration.ofMinutes(1);
 
   private static final long NONE = -1;
 
-  /** The term that the replica led at the last call without having committed in it. */
+  /**
+   * The replica's term at the last call if it was then a leader without a commit in that term, and otherwise {@link #NONE}.
+   */
   private long unprovenTerm = NONE;
 
   private int factor = 1;
@@ -32,7 +36,9 @@ final class FutileTerms {
     LEADS
   }
 
-  /** Returns the factor for the replica's timeout; 1 unless it leads. */
+  /**
+   * Records the replica's current role and term. Returns the factor for its timeout, which is 1 unless it leads.
+   */
   int observe(Role role, long term, long nowNanos) {
     if (unprovenTerm != NONE && (role == Role.FOLLOWS || term != unprovenTerm)) {
       factor = Math.min(FACTOR_MAX, GROWTH * factor);

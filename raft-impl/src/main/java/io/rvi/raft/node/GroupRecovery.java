@@ -20,7 +20,9 @@ import org.slf4j.LoggerFactory;
 final class GroupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
 
-  /** With less free space, a failure to open a group says nothing about its files. */
+  /**
+   * The minimum free disk space. With less, a failure to open a group does not imply that its files are damaged.
+   */
   private static final long FREE_BYTES_MIN = 1 << 20;
 
   private GroupRecovery() {}
@@ -61,9 +63,7 @@ final class GroupRecovery {
   }
 
   /**
-   * Deletes the segments that the snapshot replaces, and gives Ratis the snapshot's voters. Ratis
-   * knows them only from a file that it writes late and without an fsync. It finds all later voters
-   * in the log, and needs the earlier ones if it truncates those.
+   * Deletes the segments that the snapshot replaces, and writes the snapshot's voters to Ratis's configuration file. That file is Ratis's only source for these voters, and Ratis writes it late and without an fsync. Ratis finds all later configurations in the log, but needs the snapshot's voters if it truncates those entries.
    */
   private static void finishSnapshot(Path home) throws IOException {
     RetainedLog log = RetainedLog.read(home);

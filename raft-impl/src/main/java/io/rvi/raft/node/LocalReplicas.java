@@ -86,12 +86,16 @@ final class LocalReplicas {
     this.commits = commits;
   }
 
-  /** Must precede the node's first answer, which would otherwise deny that it holds any records. */
+  /**
+   * Marks all created groups as opening. Must be called before the node answers any request, or the node would report that it holds no records.
+   */
   void markAllOpening() {
     created().forEach(entry -> opening.add(entry.id(spec.cluster())));
   }
 
-  /** Reads every commit point first, so that no report of one waits until other logs are open. */
+  /**
+   * Reads all commit points up front, so that the node can report them without waiting for any log to open.
+   */
   void loadCommitPoints() throws StartException {
     for (GroupEntry entry : created()) {
       var unused = loadCommitPoint(entry);
@@ -158,7 +162,7 @@ final class LocalReplicas {
     commits.forget(entry.id(spec.cluster()));
     end(entry, true);
     try {
-      deleteTree(home(entry)); // Whatever an interrupted deletion left behind.
+      deleteTree(home(entry)); // Removes the remains of an interrupted deletion.
       newest.forget(entry.id(spec.cluster()));
       registry.remove(entry.name());
     } catch (IOException e) {
@@ -253,7 +257,7 @@ final class LocalReplicas {
     } catch (IOException e) {
       throw openFailure(entry, home, e);
     }
-    int partitions = Math.max(1, registry.entries().size() - 1); // Minus the catalog.
+    int partitions = Math.max(1, registry.entries().size() - 1); // Excludes the catalog.
     RatisProperties.segments(
         server.getProperties(), spec.settings(), Runtime.getRuntime().maxMemory(), partitions);
     RaftGroup group = RaftGroup.valueOf(id, entry.replicas().stream().map(this::peer).toList());
@@ -419,8 +423,7 @@ final class LocalReplicas {
   }
 
   /**
-   * Marks a group as failed for good: its log or the catalog's cannot be written, or the group
-   * keeps stopping.
+   * Marks a group as failed for good: its log or the catalog's log cannot be written, or the group keeps stopping.
    */
   void giveUp(RaftGroupId group) {
     givenUp.add(group);

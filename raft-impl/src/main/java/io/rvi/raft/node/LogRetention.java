@@ -21,13 +21,14 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
- * Deletes the oldest segments of a node's partitions once they are past retention. Each replica
- * decides for itself, and no follower holds a leader back. Without limits, it starts no thread.
+ * Deletes the oldest segments of a node's partitions once they are past retention. Each replica decides for itself, so a leader does not wait for its followers. If no retention limit is set, this class starts no thread.
  */
 final class LogRetention {
   private static final long PERIOD_MS = 500;
 
-  /** Per partition and round, so that one long log delays neither the others nor a stop. */
+  /**
+   * The maximum number of segments to delete per partition and round, so that one long log delays neither the other partitions nor a shutdown.
+   */
   private static final int SEGMENTS_MAX = 16;
 
   private static final long CLOSE_MAX_S = 1;
@@ -38,7 +39,9 @@ final class LogRetention {
   private final Repairs repairs;
   private final ScheduledThreadPoolExecutor thread;
 
-  /** The deletions that failed in the last round. Used only on the thread. */
+  /**
+   * The deletions that failed in the last round. Used only on the retention thread.
+   */
   private Set<String> blocked = Set.of();
 
   /**
@@ -65,7 +68,9 @@ final class LogRetention {
     }
   }
 
-  /** Does not interrupt the thread, because Ratis closes a replica whose purge is interrupted. */
+  /**
+   * Stops the retention thread without interrupting it, because Ratis closes a replica whose purge is interrupted.
+   */
   void close() {
     thread.shutdown();
     try {
@@ -102,7 +107,9 @@ final class LogRetention {
     return expired;
   }
 
-  /** Repeats the round at once while a partition has a backlog, so that no rate outgrows it. */
+  /**
+   * Runs a round of deletions, and repeats it at once while a partition has a backlog, so that deletion keeps up with any append rate.
+   */
   private void poll() {
     boolean hasBacklog = true;
     while (hasBacklog && !thread.isShutdown()) {
@@ -113,7 +120,7 @@ final class LogRetention {
           hasBacklog |= tryToPurge(replica, stillBlocked);
         }
       } catch (RuntimeException | OutOfMemoryError e) {
-        // Uncaught, it would cancel all later rounds.
+        // An uncaught exception would cancel all later rounds.
         block("deleting old records", e, stillBlocked);
       }
       blocked.stream().filter(repair -> !stillBlocked.contains(repair)).forEach(repairs::clear);
@@ -121,7 +128,9 @@ final class LogRetention {
     }
   }
 
-  /** Returns whether the replica deleted a full round's segments, and so may have more. */
+  /**
+   * Deletes a replica's expired segments. Returns true if it reached the limit of one round, so that more may remain.
+   */
   private boolean tryToPurge(RaftServer.Division replica, Set<String> stillBlocked) {
     RaftGroupId group = replica.getMemberId().getGroupId();
     try {
@@ -142,7 +151,8 @@ final class LogRetention {
 
   private boolean purge(RaftServer.Division replica, PartitionMachine machine) throws IOException {
     long first = SnapshotStore.of(replica).index() + 1;
-    // Read before the listing, because only applied entries are safe from truncation.
+    // Read the applied index before listing the files, because only applied entries are safe from
+    // truncation.
     long applied = replica.getInfo().getLastAppliedIndex();
     List<SegmentFile> expired =
         expired(limits.orElseThrow(), segments(replica, first), first, applied);
@@ -167,7 +177,7 @@ final class LogRetention {
         long ageMs = System.currentTimeMillis() - stat.lastModifiedTime().toMillis();
         segments.add(new Segment(file, Math.max(0, bytes), ageMs));
       } catch (NoSuchFileException renamed) {
-        break; // Counting too little only delays a deletion.
+        break; // Omitting the remaining segments only delays a deletion.
       }
     }
     return segments;

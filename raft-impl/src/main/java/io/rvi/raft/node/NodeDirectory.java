@@ -67,7 +67,9 @@ final class NodeDirectory implements AutoCloseable {
     }
   }
 
-  /** The transport that the node last used. Releases that had only gRPC did not record it. */
+  /**
+   * Returns the transport that the node last used. Releases that had only gRPC did not record it.
+   */
   Transport transport() throws StartException {
     Path file = root.resolve(TRANSPORT);
     try {

@@ -39,7 +39,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   /** Closes a replica for good, and puts the cause into the node's status. */
   private final BiConsumer<RaftGroupId, String> abandon;
 
-  /** The parts that need the Ratis server, which in turn is built with this host. */
+  /**
+   * The node's components that depend on the Ratis server. They are supplied later, because the server itself is built with this host.
+   */
   record Parts(
       LocalReplicas groups,
       CommitPoints commits,
@@ -132,7 +134,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     }
   }
 
-  /** It covers all replicas, because others may be closed before a leader reaches them. */
+  /**
+   * Returns the instructions for discarding the conflicting records. They cover all of the node's replicas, because other replicas may be closed before a leader contacts them.
+   */
   private String giveUpRemedy(RaftServer.Division replica, long conflict) {
     return conflict <= SnapshotStore.of(replica).index()
         ? "check that every partition of this node accepts writes without it, empty the directory"
@@ -146,8 +150,7 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
   }
 
   /**
-   * Elections and the catalog go on when the heap is full, because reads depend on them. A new
-   * leader serves only once it has committed the tail of earlier terms.
+   * Whether a request adds records, and so must be refused when the heap is full. Elections and catalog changes continue, because reads depend on them. Uncommitted entries of earlier terms are accepted too, because a new leader serves only after it has committed them.
    */
   private static boolean addsRecords(
       RaftServer.Division replica, AppendEntriesRequestProto request) {
@@ -167,7 +170,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     return parts.get().heap().refusalAsLeader();
   }
 
-  /** The catalog could answer too, but a full disk closes it with the other replicas. */
+  /**
+   * Answers {@link Query.Standings} without a replica. The catalog's state machine could answer too, but a full disk closes the catalog along with the other replicas.
+   */
   @Override
   public Optional<ByteString> answer(ByteString query) {
     if (!(Query.parse(query) instanceof Query.Standings asked)) {
@@ -201,7 +206,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     var unused = readFailed(group, RootCause.of(cause).toString());
   }
 
-  /** A transfer deposes the leader even if its target then vetoes its own election. */
+  /**
+   * Refuses a transfer if the replica is unreadable or would veto its own election, because a transfer deposes the leader even if the target then does not campaign.
+   */
   @Override
   public boolean mayTakeOver(RaftGroupId group) {
     Parts node = parts.get();
@@ -222,7 +229,9 @@ final class NodeHost implements ReplicaHost, ReplicaChecks {
     return parts.get().elections().obstacle(group);
   }
 
-  /** An unreadable replica campaigns last: it may be the only one with the newest entries. */
+  /**
+   * Applies the election guard's veto, and lets an unreadable replica campaign only once its group is offline. It must campaign then, because it may be the only replica with the newest entries.
+   */
   @Override
   public OptionalLong veto(RaftServer.Division replica, RequestVoteRequestProto request) {
     ElectionGuard elections = parts.get().elections();

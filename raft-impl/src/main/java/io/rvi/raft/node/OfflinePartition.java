@@ -73,7 +73,7 @@ public final class OfflinePartition implements OfflineLog {
   @Override
   public long highWatermark() {
     // Ratis's log metadata is disabled, so the commit index is not stored in the log. Only the
-    // deleted records are known to be committed.
+    // records that retention has deleted are known to be committed.
     return startOffset;
   }
 

@@ -19,27 +19,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the other nodes have reported about one group, and what follows for the local replica.
- *
- * <p>A candidate that lacks an entry which a peer has reported as <b>committed</b> is always
- * refused. Only that peer's next report can withdraw the proof; its silence cannot. A majority of
- * intact replicas always has a member with that entry, so this never blocks one.
- *
- * <p>A replica that was opened from disk may be an older copy of itself, which has forgotten
- * entries that it acknowledged and votes that it cast. It is <i>in doubt</i> until it has caught up
- * with a leader. Until then it compares each candidate's log with those of the peers that respond
- * and could lead. A report need not be fresh: whatever the replica has forgotten, its peers had
- * before it was opened.
+ * Holds the other nodes' reports about one group, and decides which candidates the local replica may support. <p>A candidate that lacks an entry which a peer has reported as <b>committed</b> is always refused. Only a later report from that peer lifts the refusal, even if the peer falls silent. A majority of intact replicas always has a member with that entry, so this rule never blocks such a majority. <p>A replica that was opened from disk may be an older copy of itself, which has forgotten entries that it acknowledged and votes that it cast. It is <i>in doubt</i> until it has caught up with a leader. Until then it compares each candidate's log with those of the peers that respond and could lead. A report need not be fresh: the peers already had anything that the replica has forgotten before the replica was opened.
  *
  * <ul>
- *   <li>A peer whose log is merely <b>newer</b> may hold acknowledged entries, but usually has an
- *       uncommitted tail. The replica defers to it for a limited time, in which a healthy peer
- *       wins. That time does not run while the peer leads, and restarts whenever entries arrive.
- *   <li>A peer whose log is <b>unknown</b> is awaited for a limited time.
- * </ul>
- *
- * <p>All nodes are asked, because an older copy may not know the current voters. Times are
- * monotonic. Thread-safe.
+ * <li>A peer whose log is merely <b>newer</b> may hold acknowledged entries, but usually has an uncommitted tail. The replica defers to it for a limited time, in which a healthy peer wins. That time does not run while the peer leads, and restarts whenever entries arrive.
+ * <li>A peer whose log is <b>unknown</b> is awaited for a limited time.
+ * </ul> <p>All nodes are asked, because an older copy may not know the current voters. Times are monotonic. Thread-safe.
  */
 final class PeerLogs {
   /**
@@ -51,19 +36,27 @@ final class PeerLogs {
   /** How long a peer may take to open its log. Its disk may hang, or it may keep crashing. */
   static final Duration OPENING_MAX = Duration.ofSeconds(30);
 
-  /** How long a report proves that its peer is running. */
+  /**
+   * How long a report counts as evidence that its peer is running.
+   */
   static final Duration FRESH = Duration.ofMillis(500);
 
-  /** A peer that keeps crashing must not extend the waits with each of its returns. */
+  /**
+   * The minimum time before the same arrival restarts the waits again. Otherwise a peer that keeps crashing would extend the waits each time it returns.
+   */
   static final Duration RENEWAL_INTERVAL = Duration.ofMinutes(1);
 
-  /** The deference lasts at least this many rounds of voting, however long this node pauses. */
+  /**
+   * The replica defers to a newer log for at least this many rounds of voting, however long this node pauses.
+   */
   private static final int DEFERRED_ROUNDS_MIN = 4;
 
   private final Set<NodeId> peers;
   private final Map<NodeId, Report> reports = new TreeMap<>();
 
-  /** Unlike the reports, these two outlast a peer's silence. */
+  /**
+   * Each peer's last known commit point. Unlike {@link #reports}, this map and {@link #logEnds} keep their entries when a peer falls silent.
+   */
   private final Map<NodeId, TermIndex> committed = new TreeMap<>();
 
   private final Map<NodeId, TermIndex> logEnds = new HashMap<>();
@@ -71,13 +64,17 @@ final class PeerLogs {
   /** The end of the local log at the last review. */
   private @Nullable TermIndex ownLast;
 
-  /** What the peers have shown that have not fallen silent since. */
+  /**
+   * The arrivals of the peers that have not fallen silent since they arrived.
+   */
   private final Set<Arrival> present = new HashSet<>();
 
   /** When each arrival last restarted the waits. */
   private final Map<Arrival, Long> renewedNanos = new HashMap<>();
 
-  /** The peers to which a request has failed after the patience ended. */
+  /**
+   * The peers that count as crashed, because a request to them failed after {@link #PATIENCE} had elapsed.
+   */
   private final Set<NodeId> crashed = new HashSet<>();
 
   /** When each peer first reported that it is opening. Kept when the peer restarts. */
@@ -85,19 +82,27 @@ final class PeerLogs {
 
   private boolean inDoubt;
 
-  /** When the wait for silent nodes began. It restarts whenever another replica turns up. */
+  /**
+   * When the wait for silent nodes began. It restarts whenever another replica appears.
+   */
   private long waitingSinceNanos;
 
-  /** For how long candidates have been refused only in favour of a newer log. */
+  /**
+   * How long this replica has refused candidates only because a peer has a newer log.
+   */
   private long deferredNanos;
 
   private OptionalLong lastDeferredNanos = OptionalLong.empty();
   private boolean defers = true;
 
-  /** The first report of the newest leader. Fixed, so that the doubt also ends under load. */
+  /**
+   * The first report of the newest leader, which this replica must catch up with. Later reports of that leader do not replace it, so that the replica can also catch up under load.
+   */
   private @Nullable Standing goal;
 
-  /** A peer's replica has turned up. Once it is open, it begins waits of its own. */
+  /**
+   * The event that a peer's replica has appeared, either opening or open. Opening and open count separately, because the peer starts its own waits once it is open.
+   */
   private record Arrival(NodeId peer, boolean open) {}
 
   private record Report(Standing standing, long atNanos, boolean failedSince) {}
@@ -141,12 +146,16 @@ final class PeerLogs {
     }
   }
 
-  /** A peer holds this entry and knows it to be committed, and makes no claim beyond it. */
+  /**
+   * Records a peer's commit point: the last entry that it holds and knows to be committed.
+   */
   synchronized void committed(NodeId peer, TermIndex entry) {
     committed.put(peer, entry);
   }
 
-  /** A vote request stands in for the report of a peer that this node cannot connect to. */
+  /**
+   * Records a peer's vote request. The request serves as the peer's report if this node cannot connect to that peer.
+   */
   synchronized void campaigned(NodeId peer, TermIndex last, long nowNanos) {
     Report known = reports.get(peer);
     if (inDoubt && (known == null || known.failedSince())) {
@@ -182,7 +191,9 @@ final class PeerLogs {
     defers = true;
   }
 
-  /** On a slow link, the answers of a peer with a newer log queue behind its entries. */
+  /**
+   * Restarts the deference and refreshes the reports of peers with newer logs. On a slow link, the replies of such a peer queue behind the entries that it sends.
+   */
   private void entriesArrived(TermIndex last, long nowNanos) {
     restartDeference();
     reports.replaceAll(
@@ -192,7 +203,9 @@ final class PeerLogs {
                 : report);
   }
 
-  /** A request to a peer has failed. Its last report stands for {@link #PATIENCE}. */
+  /**
+   * Records that a request to a peer has failed. The peer's last report stays valid for {@link #PATIENCE}.
+   */
   synchronized void unanswered(NodeId peer, long nowNanos) {
     Report last = reports.get(peer);
     if (last != null && nowNanos - last.atNanos() > PATIENCE.toNanos()) {
@@ -261,8 +274,7 @@ final class PeerLogs {
   }
 
   /**
-   * Counts a vote request towards the limit of the deference, if nothing else speaks against its
-   * candidate. Only then has the peer with the newer log had the same chance to win.
+   * Counts a vote request towards the time limit for deferring to a newer log, provided that there is no other objection to the candidate. Only then has the peer with the newer log had the same chance to win.
    */
   synchronized void countDeference(
       TermIndex last, Set<NodeId> voters, long limitNanos, long nowNanos) {
@@ -281,18 +293,24 @@ final class PeerLogs {
     defers = deferredNanos < limitNanos;
   }
 
-  /** A peer that started after this replica waits correspondingly longer for one that is stuck. */
+  /**
+   * Whether other peers may still be waiting for a replica that is stuck opening. A peer that started after this replica stops waiting correspondingly later.
+   */
   private boolean peersMayAwaitAnOpening(long nowNanos) {
     return nowNanos - waitingSinceNanos < OPENING_MAX.toNanos()
         && !having(List.copyOf(peers), Set.of(Role.OPENING)).isEmpty();
   }
 
-  /** A peer that could lead, and whose log is newer than one that ends at {@code last}. */
+  /**
+   * Finds a peer that could lead and whose log is newer than a log that ends at {@code last}.
+   */
   private Optional<NodeId> ahead(TermIndex last, Set<NodeId> voters) {
     return newerThan(last, (peer, standing) -> couldLead(standing, voters.contains(peer)));
   }
 
-  /** A peer with a committed entry beyond a log that ends at {@code last}. */
+  /**
+   * Finds a peer whose commit point is later than {@code last}.
+   */
   private Optional<NodeId> witness(TermIndex last) {
     return committed.entrySet().stream()
         .filter(peer -> peer.getValue().compareTo(last) > 0)
@@ -301,9 +319,7 @@ final class PeerLogs {
   }
 
   /**
-   * A peer whose log proves that a sole voter's, which ends at {@code last}, is an older copy. A
-   * second voter may be ahead by entries that the sole voter sent but never flushed. It cannot be
-   * ahead by a term, because a leader changes the voters only after a commit in its own term.
+   * Finds a peer whose log proves that a sole voter's log, which ends at {@code last}, is an older copy. A second voter may be ahead by entries that the sole voter sent but never flushed. The second voter cannot be ahead by a term, because a leader changes the voters only after a commit in its own term.
    */
   synchronized Optional<NodeId> supersedingSoleVoter(TermIndex last) {
     return newerThan(
@@ -335,7 +351,9 @@ final class PeerLogs {
     return roles.size() == nodes.size() && roles.contains(Role.LEADER);
   }
 
-  /** A peer that counts and whose log is more up to date than one that ends at {@code last}. */
+  /**
+   * Finds a peer that satisfies {@code counts} and whose log is newer than a log that ends at {@code last}.
+   */
   private Optional<NodeId> newerThan(TermIndex last, BiPredicate<NodeId, Standing> counts) {
     return reports.entrySet().stream()
         .filter(peer -> counts.test(peer.getKey(), peer.getValue().standing()))
@@ -363,7 +381,9 @@ final class PeerLogs {
         .map(known -> new Objection(known, "term " + term + " is over"));
   }
 
-  /** Whether a voter may have been in terms that this replica has forgotten and cannot ask for. */
+  /**
+   * Whether a new term may repeat one that this replica has forgotten. That is possible while the replica is in doubt, knows no leader, and has not learned where some voter's log ends.
+   */
   synchronized boolean mayReuseATerm(Set<NodeId> voters) {
     return inDoubt
         && goal == null
@@ -375,7 +395,9 @@ final class PeerLogs {
     return committed.getOrDefault(peer, Standing.NO_ENTRY).getIndex() >= 0;
   }
 
-  /** Why the given voters, of which the local replica is one, have no leader; with the remedy. */
+  /**
+   * Explains why the given voters, which include the local replica, have no leader, and gives the remedy.
+   */
   synchronized String explain(TermIndex last, Set<NodeId> voters, long nowNanos) {
     List<NodeId> others = peers.stream().filter(voters::contains).toList();
     List<NodeId> silent = others.stream().filter(peer -> !reports.containsKey(peer)).toList();
@@ -414,7 +436,9 @@ final class PeerLogs {
         .toList();
   }
 
-  /** Deferring to a replica that cannot be elected would leave the group without a leader. */
+  /**
+   * Whether a peer could be elected. Deferring to a replica that cannot be elected would leave the group without a leader.
+   */
   private static boolean couldLead(Standing standing, boolean isKnownVoter) {
     return switch (standing.role()) {
       case ABSENT, PLANNED, OPENING, NON_VOTER -> false;
@@ -424,8 +448,7 @@ final class PeerLogs {
   }
 
   /**
-   * The peers whose log is unknown and still waited for. Time alone does not end the wait for a
-   * silent one, because this node may have stalled without asking it.
+   * Returns the peers whose logs are unknown and still awaited. The wait for a silent peer ends only after a failed request and not by time alone, because this node may have stalled without asking that peer.
    */
   synchronized List<NodeId> awaited(long nowNanos) {
     return peers.stream()

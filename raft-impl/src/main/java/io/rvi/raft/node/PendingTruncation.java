@@ -22,7 +22,9 @@ import org.slf4j.LoggerFactory;
  * @param index the first entry to remove
  */
 record PendingTruncation(Path home, long index) {
-  /** Includes the version of the format, and is followed by the index. */
+  /**
+   * The prefix of the file's name. It includes the format version, and is followed by the index.
+   */
   private static final String PREFIX = "truncating-1-";
 
   private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})");
@@ -43,7 +45,8 @@ record PendingTruncation(Path home, long index) {
     }
     for (Matcher name : names) {
       PendingTruncation pending = new PendingTruncation(home, Long.parseLong(name.group(1)));
-      // Ratis ignores a failed truncation and goes on writing. The usual checks judge such a log.
+      // Never truncate committed entries: Ratis ignores a failed truncation and goes on writing.
+      // The normal damage checks handle such a log.
       if (pending.index > committedIndex) {
         LoggerFactory.getLogger(PendingTruncation.class)
             .warn("finishing the interrupted truncation of {} at index {}", home, pending.index);
@@ -53,13 +56,17 @@ record PendingTruncation(Path home, long index) {
     }
   }
 
-  /** Must precede the first change to a segment. */
+  /**
+   * Creates the file. Must be called before the truncation changes any segment.
+   */
   void begin() throws IOException {
     Files.write(file(), new byte[0]);
     DurableFiles.force(directory());
   }
 
-  /** Must precede the next write to the log, which a restart would otherwise remove again. */
+  /**
+   * Deletes the file. Must be called before the next write to the log, or a restart would truncate the new entries.
+   */
   void end() throws IOException {
     DurableFiles.force(directory());
     Files.deleteIfExists(file());
@@ -80,7 +87,7 @@ record PendingTruncation(Path home, long index) {
     SegmentScanner scanner = SegmentScanner.open(segment);
     for (long next = segment.firstIndex(); next < index; next++) {
       if (scanner.next().isEmpty()) {
-        return; // The truncation does not explain this, so the usual checks judge the segment.
+        return; // The truncation did not cause this; the damage checks handle it.
       }
     }
     try (FileChannel channel = FileChannel.open(segment.path(), StandardOpenOption.WRITE)) {

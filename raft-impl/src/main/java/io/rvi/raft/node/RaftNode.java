@@ -50,7 +50,9 @@ public final class RaftNode implements LogNode {
   /** The maximum number of queued tasks that close failed groups, one per log failure. */
   private static final int CHANGES_QUEUED_MAX = 65_536;
 
-  /** How long a graceful stop waits for queued log writes; below its caller's stop timeout. */
+  /**
+   * How long a graceful stop waits for queued log writes. This is shorter than the caller's stop timeout.
+   */
   private static final Duration WRITE_MAX = Duration.ofSeconds(5);
 
   private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
@@ -233,7 +235,8 @@ public final class RaftNode implements LogNode {
       heartbeats.start(); // The TCP transport has its own timer.
     }
     localReplicas.introduceAll();
-    // Only now does the node read its logs. Its peers wait longer for one that answers.
+    // Read the logs only after the port is open, because peers wait longer for a node that
+    // responds.
     localReplicas.loadCommitPoints();
     reconnector.start();
     commits.start();

@@ -38,10 +38,14 @@ final class Reconnector {
   private static final long PERIOD_MS = 250;
   private static final int DIAL_MAX_MS = 1_000;
 
-  /** A leader's follower that has been silent for this long is dialled. */
+  /**
+   * A leader dials a follower that has been silent for this long.
+   */
   private static final long SILENCE_MAX_MS = 1_000;
 
-  /** A single failure may be one lost packet. */
+  /**
+   * The number of failed dials after which a peer counts as unreachable. A single failure may be one lost packet.
+   */
   private static final int FAILED_DIALS_MIN = 2;
 
   private final NodeSpec spec;
@@ -51,7 +55,7 @@ final class Reconnector {
   private final ScheduledThreadPoolExecutor threads;
 
   /**
-   * Idle until {@link #start}.
+   * Creates a reconnector that is idle until {@link #start}.
    *
    * @param led supplies the groups that this node leads
    * @param reconnect drops every connection that this node has opened to a peer
@@ -62,7 +66,8 @@ final class Reconnector {
     this.led = led;
     this.reconnect = reconnect;
     this.threads = Timers.create(spec.id(), "reconnector");
-    // A dial blocks, and a peer that stays away must not delay one that returns.
+    // Use one thread per peer, because a dial blocks, and a peer that is down must not delay a peer
+    // that has returned.
     threads.setCorePoolSize(spec.peers().size());
   }
 
@@ -76,7 +81,9 @@ final class Reconnector {
     threads.shutdownNow(); // A dial ignores the interrupt, and ends by its own timeout.
   }
 
-  /** A request to a peer has failed or may never be answered. Does not block. */
+  /**
+   * Reports that a request to a peer has failed or may never be answered. Does not block.
+   */
   void suspect(RaftPeerId peer) {
     NodeId node = Names.node(peer);
     Endpoint endpoint = spec.peers().get(node);
@@ -90,7 +97,7 @@ final class Reconnector {
       followers()
           .filter(follower -> follower.silentMs() > SILENCE_MAX_MS)
           .forEach(follower -> suspect(follower.id()));
-    } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
+    } catch (RuntimeException e) { // An uncaught exception would cancel all later rounds.
       LOG.warn("{}: looking for silent followers: {}", spec.id(), e.toString());
     }
   }
@@ -99,12 +106,14 @@ final class Reconnector {
     return led.get().stream().flatMap(group -> FollowerProgress.of(group.getInfo()).stream());
   }
 
-  /** A dial can also time out in the queue of a slow link, whose connections work. */
+  /**
+   * Whether the peer has recently responded as a follower. On a slow link, a dial can time out in the queue although the existing connections work.
+   */
   private boolean answers(NodeId peer) {
     try {
       return followers()
           .anyMatch(one -> one.id().equals(Names.peer(peer)) && one.silentMs() <= SILENCE_MAX_MS);
-    } catch (RuntimeException closing) { // Uncaught, it would end the dialling for good.
+    } catch (RuntimeException closing) { // If uncaught, this would stop all dialling.
       return false;
     }
   }

@@ -20,7 +20,9 @@ import org.slf4j.LoggerFactory;
 final class RoleThreads {
   private static final Logger LOG = LoggerFactory.getLogger(RoleThreads.class);
 
-  /** Twice the time for which a leader that steps down can hold the division's lock. */
+  /**
+   * The time limit of {@link #end}. It is twice as long as a leader that steps down can hold the division's lock.
+   */
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(2);

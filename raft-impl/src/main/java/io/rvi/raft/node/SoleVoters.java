@@ -25,10 +25,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Opens, at startup, the replicas that are their group's only voter according to their own files.
- *
- * <p>Such a replica elects itself without a request that {@link ElectionGuard} could veto. If it is
- * an older copy from before a reassignment, it would lead beside the real leader. So its {@link
- * PeerLogs} precedes its opening, and it stays closed if another voter has a newer log.
+ * <p>Such a replica elects itself without a request that {@link ElectionGuard} could veto. If it is an older copy from before a reassignment, it would lead beside the real leader. This class therefore collects the replica's {@link PeerLogs} before opening it, and keeps it closed if another voter has a newer log.
  */
 final class SoleVoters {
   private static final long POLL_INTERVAL_MS = 50;
@@ -38,7 +35,9 @@ final class SoleVoters {
   private final LocalReplicas localReplicas;
   private final UnreadableLogs unreadable;
 
-  /** The replicas not yet opened. Peers get these answers, so two nodes never await each other. */
+  /**
+   * The standings of the replicas that are not open yet. This node reports them to its peers, so that two nodes never wait for each other.
+   */
   private final Map<RaftGroupId, Standing> waiting = new ConcurrentHashMap<>();
 
   SoleVoters(NodeSpec spec, Path groups, LocalReplicas localReplicas, UnreadableLogs unreadable) {
@@ -78,9 +77,7 @@ final class SoleVoters {
   }
 
   /**
-   * Whether an entry is that of a planned sole voter, although the group has since run and gained
-   * other voters. May wait for the peers' reports. Call only after {@link #openAll}, and from one
-   * thread.
+   * Whether the entry plans this node as the group's sole voter, although the group has since run and gained other voters. May wait for the peers' reports. Call only after {@link #openAll}, and from one thread.
    *
    * @param row as the catalog's leader has just returned it
    */
@@ -93,7 +90,7 @@ final class SoleVoters {
       return false;
     }
     try {
-      // A completed reassignment is proof, whichever peers respond.
+      // A completed reassignment proves that the plan is outdated, even if no peer responds.
       return defer(entry)
           && (!row.replicas().equals(entry.replicas())
               || superseding(entry, peerLogs()).isPresent());
@@ -115,7 +112,7 @@ final class SoleVoters {
     try {
       StoredLog log = log(entry);
       if (spec.peers().size() == 1
-          || new RefillMarker(log.home()).exists() // That log is discarded when it is opened.
+          || new RefillMarker(log.home()).exists() // A partly refilled log is discarded.
           || entry.isCatalog()
           || !isSole(entry, log.appliedConfiguration())) {
         return false;

@@ -21,9 +21,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other nodes about their replicas, and passes the answers to each group's {@link PeerLogs}.
- * Each node gets one request for all groups, and no other while that is unanswered. Never waits for
- * a reply.
+ * Asks other nodes about their replicas, and passes the answers to each group's {@link PeerLogs}. Each node gets one request for all groups, and no further request until that one completes. Never waits for a reply.
  */
 final class StandingCalls implements AutoCloseable {
   private final NodeSpec spec;
@@ -38,7 +36,9 @@ final class StandingCalls implements AutoCloseable {
     exchange(peers, peerLogsByGroup, Map.of());
   }
 
-  /** Sends this node's commit points with the question. With no groups, closes the connections. */
+  /**
+   * Asks the peers for their standings, and sends them this node's commit points. Closes the connections if there is nothing to ask or send.
+   */
   synchronized void exchange(
       Set<NodeId> peers,
       Map<RaftGroupId, PeerLogs> peerLogsByGroup,

@@ -62,8 +62,7 @@ final class Successors {
   }
 
   /**
-   * Whether no follower serves yet, although one still may. Each call asks the followers again,
-   * except those that have yet to answer or have failed to.
+   * Whether no follower serves as leader yet, but one still may. Each call queries the followers again, except those whose previous query is pending or has failed.
    */
   boolean isTakeOverPending() {
     boolean pending = false;

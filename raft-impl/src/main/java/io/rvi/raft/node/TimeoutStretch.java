@@ -12,32 +12,42 @@ import java.util.List;
  * with many unfinished elections gives them longer. Pure; not thread-safe.
  */
 final class TimeoutStretch {
-  /** With up to this many replicas, a node always keeps the configured failure detection. */
+  /**
+   * A node with up to this many replicas always keeps the configured failure detection time.
+   */
   static final int REPLICAS_FREE = 24;
 
   private static final double FACTOR_MAX = 8;
 
-  /** Pauses grow with the load, and a follower must also sit out those of its leader. */
+  /**
+   * The ratio of the election timeout to the last observed pause. Pauses grow with the load, and a follower's timeout must also cover its leader's pauses.
+   */
   private static final int PAUSES_PER_TIMEOUT = 6;
 
-  /** Fewer simultaneous elections do not overload a node. */
+  /**
+   * The number of simultaneous elections that counts as an election storm. Fewer do not overload a node.
+   */
   private static final int STORM_ELECTIONS = 8;
 
-  /** Longer than the time between two collections. */
+  /**
+   * The half-life of the factor. It is longer than the time between two garbage collections.
+   */
   private static final Duration HALF_LIFE = Duration.ofSeconds(30);
 
   private final long timeoutMinMs;
   private final long periodMs;
   private double factor = 1;
 
-  /** For a node that means to call {@link #next} every {@code periodMs}. */
+  /**
+   * Creates an instance for a node that is scheduled to call {@link #next} every {@code periodMs}.
+   */
   TimeoutStretch(long timeoutMinMs, long periodMs) {
     this.timeoutMinMs = timeoutMinMs;
     this.periodMs = periodMs;
   }
 
   /**
-   * The factor from now on; at least 1.
+   * Returns the new factor, which is at least 1.
    *
    * @param sinceLastMs the time since the last call
    * @param campaignsMs how long each current candidate has been campaigning
@@ -50,7 +60,8 @@ final class TimeoutStretch {
     double wantedMs = Math.max(PAUSES_PER_TIMEOUT * (sinceLastMs - periodMs), stormMs);
     double decayed = factor * Math.pow(0.5, (double) sinceLastMs / HALF_LIFE.toMillis());
     double wanted = replicas > REPLICAS_FREE ? Math.min(FACTOR_MAX, wantedMs / timeoutMinMs) : 1;
-    // Never a sudden drop: Ratis may combine the old minimum with the new maximum.
+    // Lower the factor gradually, because Ratis may combine the old minimum timeout with the new
+    // maximum.
     factor = Math.max(1, Math.max(decayed, wanted));
     return factor;
   }

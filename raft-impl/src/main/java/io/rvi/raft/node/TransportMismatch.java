@@ -8,7 +8,9 @@ import org.slf4j.LoggerFactory;
 final class TransportMismatch {
   private static final Logger LOG = LoggerFactory.getLogger(TransportMismatch.class);
 
-  /** Such a peer dials many times a second, so the log gets one line in this time. */
+  /**
+   * How long the status shows a mismatch. The peer dials many times a second, so only one warning is logged in this time.
+   */
   private static final Duration SHOWN_FOR = Duration.ofSeconds(30);
 
   private String advice = "";
@@ -24,7 +26,9 @@ final class TransportMismatch {
     seenNanos = nowNanos;
   }
 
-  /** For the node's status; empty if there was no recent mismatch. */
+  /**
+   * Returns the advice for the node's status, or an empty string if there was no recent mismatch.
+   */
   synchronized String detail(long nowNanos) {
     return nowNanos - seenNanos > SHOWN_FOR.toNanos() ? "" : advice;
   }

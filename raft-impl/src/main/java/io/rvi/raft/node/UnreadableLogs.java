@@ -43,15 +43,21 @@ final class UnreadableLogs {
   /** The pause after a failed transfer. Ratis rejects writes during each attempt. */
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
-  /** How long a read waits for the transfer; that takes two seconds unless the disk hangs. */
+  /**
+   * How long a failed read waits for the leadership transfer. A transfer takes at most two seconds unless the disk hangs.
+   */
   private static final long ANSWER_MAX_S = 3;
 
-  /** A scan races with segment rolls and truncations, so a single one proves nothing. */
+  /**
+   * The number of consecutive scans that must find the same damage. A scan races with segment rolls and truncations, so a single scan proves nothing.
+   */
   private static final int SCANS_FOR_DAMAGE = 2;
 
   private static final Duration DAMAGE_PAUSE = Duration.ofMillis(200);
 
-  /** An I/O error counts as damage once this many consecutive scans have ended in the same one. */
+  /**
+   * An I/O error counts as damage once this many consecutive scans have ended in the same error.
+   */
   private static final int SCANS_FOR_ERROR = 10;
 
   private static final Duration ERROR_PAUSE = Duration.ofSeconds(1);
@@ -69,10 +75,14 @@ final class UnreadableLogs {
     final String cause;
     final CompletableFuture<Void> transferTried = new CompletableFuture<>();
 
-    /** Asked only once the replica is damaged, to learn whether it can be spared. */
+    /**
+     * The peers' reports. They are requested only once the replica is damaged, to learn whether it can be replaced.
+     */
     final PeerLogs peerLogs;
 
-    /** For the node's status; null while there is nothing to show. */
+    /**
+     * The message for the node's status, or null while there is nothing to show.
+     */
     volatile @Nullable String detail;
 
     volatile boolean damaged;
@@ -91,7 +101,9 @@ final class UnreadableLogs {
       this.peerLogs = new PeerLogs(peers, false, System.nanoTime());
     }
 
-    /** Returns how many consecutive scans have found this, and delays the next one. */
+    /**
+     * Records a scan's finding and delays the next scan. Returns how many consecutive scans have had this finding.
+     */
     int countFinding(String finding, Duration pause) {
       sameFindings = finding.equals(lastFinding) ? sameFindings + 1 : 1;
       lastFinding = finding;
@@ -100,7 +112,9 @@ final class UnreadableLogs {
     }
   }
 
-  /** Idle until {@link #start}. {@code groups} is the parent of the groups' directories. */
+  /**
+   * Creates an instance that is idle until {@link #start}. {@code groups} is the parent of the groups' directories.
+   */
   UnreadableLogs(NodeSpec spec, Path groups, LocalReplicas localReplicas, HandOver handOver) {
     this.spec = spec;
     this.groups = groups;
@@ -130,7 +144,9 @@ final class UnreadableLogs {
     return failure.transferTried.copy().completeOnTimeout(null, ANSWER_MAX_S, TimeUnit.SECONDS);
   }
 
-  /** Records that a replica which was never opened must not be used, with cause and remedy. */
+  /**
+   * Records that a replica that was never opened must not be used. The reason gives the cause and the remedy.
+   */
   void reject(GroupEntry entry, String reason) {
     Failure failure = new Failure(reason, peers);
     failure.rejected = true;
@@ -154,9 +170,7 @@ final class UnreadableLogs {
   }
 
   /**
-   * Whether a replica is damaged and can be spared: another one leads, no voter change is pending,
-   * and all others, at least two, have just reported that they are in sync. Most of a damaged log
-   * is still good, so it is not given up while fewer copies exist.
+   * Whether a replica is damaged and can safely be replaced. That requires that another replica leads, that no voter change is pending, and that all other replicas, of which there are at least two, have just reported that they are in sync. Most of a damaged log is still intact, so it is not deleted while fewer copies exist.
    */
   boolean isReplaceable(GroupEntry entry, Row row) {
     Failure failure = failures.isEmpty() ? null : failures.get(entry.id(spec.cluster()));
@@ -188,7 +202,9 @@ final class UnreadableLogs {
     failures.remove(entry.id(spec.cluster()));
   }
 
-  /** For the node's status: each damaged file and the remedy. */
+  /**
+   * Describes each damaged file and its remedy, for the node's status.
+   */
   Stream<String> details() {
     return failures.values().stream()
         .map(failure -> failure.detail)
@@ -219,7 +235,7 @@ final class UnreadableLogs {
             }
           });
       calls.ask(peers, peerLogsByGroup);
-    } catch (RuntimeException e) { // Uncaught, it would cancel all later rounds.
+    } catch (RuntimeException e) { // An uncaught exception would cancel all later rounds.
       LOG.warn("{}: handling unreadable logs: {}", spec.id(), e.toString());
     }
   }
@@ -241,7 +257,9 @@ final class UnreadableLogs {
         });
   }
 
-  /** A read can also fail for a passing reason, which must not cost the replica. */
+  /**
+   * Scans a replica's files for damage. A read can also fail for a transient reason, which must not cause the replica to be replaced.
+   */
   private void check(GroupEntry entry, Failure failure) {
     RaftGroupId group = entry.id(spec.cluster());
     Path home = groups.resolve(group.getUuid().toString());
@@ -250,7 +268,7 @@ final class UnreadableLogs {
       damage = LogDamage.findInClosed(home).map(LogDamage::toString);
     } catch (IOException e) {
       String error = "its log in " + home + " can't be read: " + e;
-      // A lack of descriptors can last, and says nothing about the files.
+      // A shortage of file descriptors can persist, and does not mean that the files are damaged.
       if (failure.countFinding(error, ERROR_PAUSE) >= SCANS_FOR_ERROR
           && !error.contains("Too many open files")) {
         markDamaged(entry, failure, error + "; " + remedy(entry));

@@ -16,13 +16,17 @@ public record RefillMarker(Path home) {
     return Files.exists(file());
   }
 
-  /** Must precede the first write to the log. */
+  /**
+   * Creates the marker. Must be called before the first write to the log.
+   */
   public void create() throws IOException {
     Files.write(file(), new byte[0]);
     DurableFiles.force(home);
   }
 
-  /** Must precede the first acknowledgement. The log is fsynced first, whatever the flush class. */
+  /**
+   * Fsyncs the log, regardless of the flush class, and then deletes the marker. Must be called before the first acknowledgement.
+   */
   public void delete() throws IOException {
     Path current = home.resolve("current");
     if (Files.exists(current)) {

@@ -40,7 +40,9 @@ final class CandidateTransport implements InvocationHandler {
             new CandidateTransport(transport, server, checks));
   }
 
-  /** Ratis's own transport, which its appenders require. */
+  /**
+   * Returns Ratis's own transport, which Ratis's appenders require.
+   */
   static GrpcServicesImpl unwrap(RaftServerRpc rpc) {
     return rpc instanceof GrpcServicesImpl plain
         ? plain
@@ -63,7 +65,8 @@ final class CandidateTransport implements InvocationHandler {
     try {
       return transport.requestVote(request);
     } catch (StatusRuntimeException e) {
-      // Ratis resets the backoff only in a leader's appenders, and it can grow to two minutes.
+      // Skip the reconnect backoff, which can grow to two minutes. Ratis resets it only in a
+      // leader's appenders.
       PeerChannels.skipBackoff(
           (GrpcServicesImpl) transport,
           RaftPeerId.valueOf(request.getServerRequest().getReplyId()));

@@ -18,7 +18,9 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * Both are Ratis's own messages, each preceded by its length.
  */
 final class HeartbeatRpc {
-  /** A new format needs a new service name. A peer that lacks the service gets plain heartbeats. */
+  /**
+   * The gRPC service's name. A new format needs a new service name. A peer that lacks the service gets plain heartbeats.
+   */
   static final String SERVICE = "rvi.raft.v1.Heartbeats";
 
   static final MethodDescriptor<List<AppendEntriesRequestProto>, List<AppendEntriesReplyProto>>

@@ -139,7 +139,7 @@ final class LeadershipRounds {
     long call = reply.getServerReply().getCallId();
     if (appender.getCallIdComparator().compare(call, first) < 0) {
       if (askedAgain.add(appender)) {
-        appender.triggerHeartbeat(); // Ratis may have counted that message as our heartbeat.
+        appender.triggerHeartbeat(); // Ratis may have taken the older message for our heartbeat.
       }
       return null;
     }

@@ -15,7 +15,9 @@ public final class NodeServices implements GrpcServices.Customizer {
     this.gate = gate;
   }
 
-  /** Equivalent to the other constructor. The transport reads terms itself, so it ignores these. */
+  /**
+   * Equivalent to the other constructor. It ignores {@code terms}, because the transport reads the terms itself.
+   */
   public NodeServices(OpenedGate gate, ToLongFunction<RaftGroupId> terms) {
     this(gate);
   }

@@ -46,7 +46,9 @@ import org.jspecify.annotations.Nullable;
  * SnapshotSender} sends the snapshot.
  */
 final class PacedAppender extends GrpcLogAppender {
-  /** Each group beyond this many on the follower adds 1 ms between polls of a full stream. */
+  /**
+   * The number of groups on a follower that need no extra pause. Each additional group adds 1 ms between polls of a full stream.
+   */
   private static final int POLLING_GROUPS_FREE = 4;
 
   private static final int POLL_PAUSE_MAX_MS = 16;
@@ -54,7 +56,9 @@ final class PacedAppender extends GrpcLogAppender {
   /** How long an idle appender sleeps while its heartbeats are shared, unless it is woken. */
   private static final long IDLE_WAIT_MS = 1_000;
 
-  /** How many shared rounds entries may go unacknowledged. A round is half the minimum timeout. */
+  /**
+   * The number of shared heartbeat rounds for which entries may stay unacknowledged. A round lasts half the minimum election timeout.
+   */
   private static final int STUCK_ROUNDS_MAX = 4;
 
   private final AppenderLifecycle lifecycle;
@@ -65,10 +69,14 @@ final class PacedAppender extends GrpcLogAppender {
   /** Whether the follower's last reply was a success. */
   private volatile boolean inStep;
 
-  /** Mirrors Ratis's private request for a fresh heartbeat, which a shared one cannot replace. */
+  /**
+   * Whether Ratis has requested an immediate heartbeat, which a shared heartbeat cannot replace. This mirrors a private flag in Ratis.
+   */
   private volatile boolean triggered;
 
-  /** Whether the follower has reported less than its match index since its last success. */
+  /**
+   * Whether the follower has reported a log shorter than its match index since its last successful reply.
+   */
   private final AtomicBoolean reportedLess = new AtomicBoolean();
 
   private final SnapshotSender snapshots;
@@ -102,7 +110,9 @@ final class PacedAppender extends GrpcLogAppender {
     this.lastSent = follower.getLastRpcSendTime();
   }
 
-  /** Also called by the superclass's constructor, so it uses no field. */
+  /**
+   * Returns the unwrapped transport. The superclass's constructor calls this too, so it must not use any field.
+   */
   @Override
   public GrpcServicesImpl getServerRpc() {
     return CandidateTransport.unwrap(getServer().getRaftServer().getServerRpc());
@@ -140,7 +150,9 @@ final class PacedAppender extends GrpcLogAppender {
     return request;
   }
 
-  /** Null if the entries that the follower needs have been purged, and no heartbeat is due. */
+  /**
+   * Builds the next request. If the entries that the follower needs have been purged, returns a heartbeat if one is due, and otherwise null.
+   */
   private @Nullable AppendEntriesRequestProto unlessPurged(long callId, boolean heartbeat)
       throws RaftLogIOException {
     long next = getFollower().getNextIndex();
@@ -155,12 +167,14 @@ final class PacedAppender extends GrpcLogAppender {
       if (!snapshots.replaces(next)) {
         throw e;
       }
-      PeerChannels.dropUnsentEntries(this); // The purge has overtaken the read.
+      PeerChannels.dropUnsentEntries(this); // The entries were purged during the read.
       return null;
     }
   }
 
-  /** Ratis asks before each send. The answer is null, so that Ratis sends no snapshot itself. */
+  /**
+   * Sends the snapshot if it is due. Ratis calls this before each send. Always returns null, so that Ratis does not send a snapshot itself.
+   */
   @Override
   public @Nullable SnapshotInfo shouldInstallSnapshot() {
     snapshots.sendIfDue();
@@ -175,7 +189,7 @@ final class PacedAppender extends GrpcLogAppender {
   private void prepareStream() {
     unanswered.clear();
     try {
-      if (isEager) { // Needed for each stream, because the node may have replaced the channel.
+      if (isEager) { // Repeat for each stream, as the channel may have been replaced.
         DirectReplies.fromFollower(getServerRpc(), getFollowerId());
       }
     } catch (IOException closed) {
@@ -187,7 +201,8 @@ final class PacedAppender extends GrpcLogAppender {
   public void start() {
     lifecycle.start(
         () -> {
-          // Ratis waits for this before it promotes a joining follower, which may need no snapshot.
+          // Ratis promotes a joining follower only once this flag is set, even if the follower
+          // needs no snapshot.
           getFollower().setAttemptedToInstallSnapshot();
           super.start();
           if (shared != null) {
@@ -219,7 +234,7 @@ final class PacedAppender extends GrpcLogAppender {
       if (isStuck()) {
         inStep = false;
       }
-      // The call id of Ratis's next message; the reply is not matched against it.
+      // Use the call id of Ratis's next message. The reply is not matched by call id.
       return isShared() ? super.newAppendEntriesRequest(getCallId(), true) : null;
     } catch (IOException | IllegalStateException e) { // The log has closed, or the term has ended.
       return null;
@@ -270,7 +285,9 @@ final class PacedAppender extends GrpcLogAppender {
     return signal;
   }
 
-  /** Ratis also calls this after each reply and commit, when there is usually nothing to send. */
+  /**
+   * Wakes the appender only if it may have work. Ratis also calls this after each reply and commit, when there is usually nothing to send.
+   */
   @Override
   public void notifyLogAppender() {
     if (!isEager || triggered || !inStep || mayHaveEntries()) {
@@ -314,8 +331,7 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Applies Ratis's heartbeat schedule to the configured election timeout. This replica's timeout
-   * may have been lengthened, but the follower's may not have been.
+   * Applies Ratis's heartbeat schedule to the configured election timeout. This replica's timeout may have been lengthened, while the follower still uses the configured one.
    */
   private long configuredHeartbeatWaitMs() {
     return Math.max(
@@ -324,9 +340,7 @@ final class PacedAppender extends GrpcLogAppender {
   }
 
   /**
-   * Ratis uses this only as the pause between polls of a stream that is not ready. At a millisecond
-   * each, the polls of many groups starve the network thread that they are waiting for. Ratis reads
-   * it when it opens a stream.
+   * Returns the pause between polls of a stream that is not ready, which is Ratis's only use of this value. With a pause of 1 ms, the polls of many groups would starve the network thread that they are waiting for. Ratis reads the value when it opens a stream.
    */
   @Override
   protected TimeDuration getWaitTimeMin() {
@@ -393,7 +407,8 @@ final class PacedAppender extends GrpcLogAppender {
         isBelowMatch && reportedLess.getAndSet(true)
             ? replyNextIndex
             : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
-    // A follower that has committed more than this leader has must get to see the conflict.
+    // Stay within the leader's log, so that a follower that has committed more than this leader
+    // still receives a request that reveals the conflict.
     return Math.min(next, getRaftLog().getNextIndex());
   }
 }

@@ -99,7 +99,7 @@ final class PeerHeartbeats {
               .disableRetry()
               .build();
     }
-    channel.resetConnectBackoff(); // Otherwise a peer that returns could wait for minutes.
+    channel.resetConnectBackoff(); // Reconnect now; the backoff can last minutes.
     CallOptions options =
         CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     ClientCalls.asyncUnaryCall(

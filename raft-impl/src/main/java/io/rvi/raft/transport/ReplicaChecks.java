@@ -18,7 +18,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  */
 public interface ReplicaChecks {
   /**
-   * Whether a replica may send this request as a candidate, or consider it as a voter.
+   * Checks whether a replica may send this request as a candidate, or may consider it as a voter.
    *
    * @return empty if it may; otherwise the term to put in the rejection
    */

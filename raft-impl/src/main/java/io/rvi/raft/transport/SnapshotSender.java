@@ -21,7 +21,9 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
  */
 final class SnapshotSender {
 
-  /** Long enough for a large producer table on a slow link. */
+  /**
+   * The timeout of a snapshot call. It is long enough for a large producer table on a slow link.
+   */
   private static final long CALL_MAX_S = 60;
 
   private final GrpcLogAppender appender;
@@ -31,7 +33,9 @@ final class SnapshotSender {
   private final SnapshotStore snapshots;
   private final long timeoutMinMs;
 
-  /** Appenders are created within their leader's term, and never send in a later one. */
+  /**
+   * The leader's term. An appender is created within that term, and never sends in a later one.
+   */
   private final long term;
 
   private volatile boolean inFlight;
@@ -82,7 +86,9 @@ final class SnapshotSender {
       this.index = index;
     }
 
-    /** If the follower is in a later term, the reply to the next heartbeat says so too. */
+    /**
+     * Advances the follower's next index if it accepted the snapshot. A later term is ignored here, because the reply to the next heartbeat reports it too.
+     */
     @Override
     public void onNext(InstallSnapshotReplyProto reply) {
       if (SnapshotMessages.isAccepted(reply)) {

@@ -31,14 +31,18 @@ public final class DirectRequests implements ServerInterceptor {
 
   private final RoutineAppends routine;
 
-  /** {@code isFenced} tells, without waiting, whether a vote or append holds up a replica. */
+  /**
+   * Creates the interceptor. {@code isFenced} must tell, without blocking, whether a vote or an append is holding up a replica.
+   */
   public DirectRequests(RaftServer server, Predicate<RaftServer.Division> isFenced) {
     this.server = server;
     this.isFenced = isFenced;
     this.routine = new RoutineAppends(server.getProperties());
   }
 
-  /** Must come after all other interceptors, so that their listeners run on the same thread. */
+  /**
+   * Installs this interceptor. Must be called after all other interceptors are added, so that their listeners run on the same thread.
+   */
   public NettyServerBuilder install(NettyServerBuilder builder) {
     return builder.directExecutor().intercept(this);
   }

@@ -9,7 +9,9 @@ final class PrivateField<T> {
   private final Field field;
   private final Class<T> type;
 
-  /** Throws unless the class declares such a field. */
+  /**
+   * Looks up a field, and throws unless the class declares a field of that name and type.
+   */
   PrivateField(Class<?> owner, String name, Class<T> type) throws NoSuchFieldException {
     this.field = owner.getDeclaredField(name);
     this.type = type;

@@ -53,7 +53,9 @@ public final class UnsyncedWrites {
         && !properties.getBoolean(KEEP_KEY, false);
   }
 
-  /** Must be called from {@code machine}'s {@code flush}, which must return the result. */
+  /**
+   * Writes the buffered entries and suppresses Ratis's fsync. Must be called from the {@code flush} method of {@code machine}, which must return the result.
+   */
   public CompletableFuture<Void> beforeFlush(
       RaftServer server, RaftGroupId group, StateMachine machine) {
     if (writer == null) {
@@ -62,7 +64,9 @@ public final class UnsyncedWrites {
     return writer == null ? DONE : write(ratis.segmentChannel.get(ratis.segmentStream.get(writer)));
   }
 
-  /** Null if the replica is being removed; Ratis then syncs its last writes as usual. */
+  /**
+   * Returns the replica's log writer, or null if the replica is being removed. In that case Ratis syncs the last writes as usual.
+   */
   private @Nullable Object findWriter(RaftServer server, RaftGroupId group, StateMachine machine) {
     try {
       RaftServer.Division replica = server.getDivision(group);

@@ -105,7 +105,7 @@ public final class VoteFile implements RaftStorageMetadataFile {
           write(file, next);
           return;
         } catch (ClosedByInterruptException e) {
-          interrupted = true; // Only another interrupt can cause another retry.
+          interrupted = true; // The loop is bounded by the number of interrupts.
         }
       }
     } finally {

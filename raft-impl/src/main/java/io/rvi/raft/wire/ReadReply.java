@@ -23,7 +23,9 @@ public record ReadReply(
     List<byte[]> payloads,
     String complaint,
     long startOffset) {
-  /** Follows a version 1 reply and precedes a start offset above 0. Earlier clients ignore both. */
+  /**
+   * The marker of version 2. If the start offset is above 0, this marker and the offset are appended to a version 1 reply. Earlier clients ignore both.
+   */
   private static final byte VERSION_2 = 2;
 
   private static final int HEADER_BYTES = 1 + 8 + 4;

@@ -42,9 +42,13 @@ public record Standing(Role role, long term, long lastTerm, long lastIndex, Term
     PLANNED,
     OPENING,
     NON_VOTER,
-    /** Joins a sole voter in a joint configuration, which that voter may never have flushed. */
+    /**
+     * A voter that is joining a sole voter through a joint configuration. The sole voter may never have flushed that configuration.
+     */
     SECOND_VOTER,
-    /** A voter of any other joint configuration, which other voters may never have received. */
+    /**
+     * A voter in any other joint configuration. The other voters may never have received that configuration.
+     */
     JOINT_VOTER,
     VOTER,
     LEADER

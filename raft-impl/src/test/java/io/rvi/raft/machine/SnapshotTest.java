@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A snapshot stands for exactly the entries that it replaces, and has a fixed format. */
+/**
+ * Tests that a snapshot is equivalent to the entries that it replaces, and that its format is stable.
+ */
 final class SnapshotTest {
   private static final Snapshot SAMPLE =
       new Snapshot(

@@ -16,7 +16,8 @@ final class GroupCloserTest {
 
   @Test
   void shouldCloseALogWhoseEvictingThreadWaitsForItsLock() throws Exception {
-    // given a group that closes as Ratis's log does: its lock held, its evicting thread joined
+    // given a group that closes like Ratis's log: it holds its lock while it joins the eviction
+    // thread
     ReentrantLock logLock = new ReentrantLock();
     CountDownLatch closed = new CountDownLatch(1);
     AwaitToRun eviction = new AwaitToRun("eviction", () -> waitFor(logLock)).start();
@@ -25,7 +26,7 @@ final class GroupCloserTest {
           logLock.lock();
           try {
             while (!logLock.hasQueuedThreads()) {
-              eviction.signal(); // One that comes before the thread waits is lost.
+              eviction.signal(); // A signal is lost if the thread is not waiting yet.
               Thread.onSpinWait();
             }
             eviction.close();
@@ -67,7 +68,7 @@ final class GroupCloserTest {
     // when
     new GroupCloser("n1", Duration.ofMillis(50)).closeAll(List.of(() -> await(never)));
 
-    // then it came back
+    // then closeAll has returned although the group is still closing
     assertThat(never.getCount()).isEqualTo(1);
     never.countDown();
   }

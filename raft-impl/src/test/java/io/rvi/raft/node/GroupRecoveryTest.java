@@ -11,7 +11,9 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is made durable before Ratis opens a log. */
+/**
+ * Tests which files are made durable before Ratis opens a log.
+ */
 final class GroupRecoveryTest {
   @TempDir Path home;
 

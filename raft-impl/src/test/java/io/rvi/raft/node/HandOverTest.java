@@ -39,7 +39,9 @@ final class HandOverTest {
   private static final RaftPeerId THREE = RaftPeerId.valueOf("n3");
   private static final List<RaftPeerId> FOLLOWERS = List.of(TWO, THREE);
 
-  /** The leader has committed up to here, and applied it. */
+  /**
+   * The last index that the leader has committed and applied.
+   */
   private static final long COMMITTED = 100;
 
   /** The last entry of the leader's log. */

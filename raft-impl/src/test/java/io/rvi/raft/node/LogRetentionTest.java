@@ -10,7 +10,9 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which of four segments, of 100 bytes and ten entries each, retention deletes. */
+/**
+ * Tests which segments retention deletes from a log of four segments, each with 100 bytes and ten entries.
+ */
 final class LogRetentionTest {
   private static final List<LogRetention.Segment> LOG =
       List.of(segment(10, 400), segment(20, 300), segment(30, 200), segment(40, 100));

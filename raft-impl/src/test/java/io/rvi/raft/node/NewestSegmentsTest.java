@@ -17,7 +17,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which missing segments count as damage. */
+/**
+ * Tests which missing segments count as damage.
+ */
 final class NewestSegmentsTest {
   private static final RaftGroupId GROUP = Names.catalog("c");
 
@@ -47,7 +49,9 @@ final class NewestSegmentsTest {
     assertThat(marks.missing(GROUP, home)).map(LogDamage::index).contains(0L);
   }
 
-  /** The second segment holds the last committed entry. */
+  /**
+   * Creates and marks a log of three segments, the second of which holds the last committed entry.
+   */
   private static NewestSegments markThreeSegments(Path home) throws IOException {
     Path current = Files.createDirectory(home.resolve("current"));
     Files.createFile(current.resolve("log_0-4"));

@@ -90,7 +90,7 @@ final class RoleThreadsTest {
     closed.get();
 
     // then
-    synchronized (division) { // The role change is complete once its lock is free.
+    synchronized (division) { // The role change ends when it releases this lock.
       assertThat(roleThreads()).isEmpty();
     }
   }
@@ -104,7 +104,7 @@ final class RoleThreadsTest {
           @Override
           public Integer getInt(String name, Integer defaultValue) {
             if (name.equals(RaftServerConfigKeys.STAGING_CATCHUP_GAP_KEY)) {
-              hold(); // The first thing that a new leader reads.
+              hold(); // A new leader reads this key first.
             }
             return super.getInt(name, defaultValue);
           }
@@ -169,7 +169,9 @@ final class RoleThreadsTest {
     new GroupCloser("n1", WAIT_MAX).closeAll(List.of(closeable));
   }
 
-  /** A thread that has returned from Ratis's code is still listed for a moment while it exits. */
+  /**
+   * Lists the role threads that are still running Ratis's code. A thread that has returned from that code stays alive for a moment while it exits.
+   */
   private List<String> roleThreads() {
     return Thread.getAllStackTraces().entrySet().stream()
         .filter(thread -> Arrays.toString(thread.getValue()).contains("org.apache.ratis"))

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 final class ShutdownTest {
   private static final long WAIT_MAX_S = 30;
 
-  /** Never over in a test. */
+  /**
+   * A timeout that never expires during a test.
+   */
   private static final Duration FOR_EVER = Duration.ofDays(1);
 
   private final Shutdown shutdown = new Shutdown();

@@ -16,20 +16,26 @@ import org.slf4j.LoggerFactory;
  * limit is therefore the same in every run and after a restart. Thread-safe.
  */
 public final class LogHeap {
-  /** The upper end of what the indexes of Ratis and of the state machine were measured to take. */
+  /**
+   * The heap per log entry: the highest measured size of Ratis's index plus the state machine's index.
+   */
   public static final int BYTES_PER_ENTRY = 440;
 
   private static final Logger LOG = LoggerFactory.getLogger(LogHeap.class);
 
-  /** What a node with empty logs needs. */
+  /**
+   * The heap that a node with empty logs needs.
+   */
   private static final long RESERVED_BYTES = 16 << 20;
 
   /**
-   * A follower must accept all that a leader with the same heap has logged, or reads would stop.
+   * The ratio of a follower's limit to a leader's limit. A follower must accept every entry that a leader with the same heap has logged, or reads would stop.
    */
   private static final double FOLLOWER_MARGIN = 1.1;
 
-  /** Embedded nodes share one heap. */
+  /**
+   * The entries of all nodes in this JVM, because embedded nodes share one heap.
+   */
   private static final AtomicLong ENTRIES_IN_JVM = new AtomicLong();
 
   private final long entriesMax;
@@ -37,7 +43,9 @@ public final class LogHeap {
   private long ownEntries;
   private boolean wasFull;
 
-  /** The logs may take the old generation's usual share of the heap, which is two thirds. */
+  /**
+   * Derives the entry limit from the heap size. The logs may use two thirds of the heap, which is the old generation's usual share.
+   */
   public LogHeap(NodeId node, long heapBytes) {
     this.entriesMax =
         Math.max(heapBytes / 8, (heapBytes - RESERVED_BYTES) / 3 * 2) / BYTES_PER_ENTRY;
@@ -52,7 +60,9 @@ public final class LogHeap {
             entriesMax);
   }
 
-  /** Counts the entries of the node's open replicas; a node that stops passes none. */
+  /**
+   * Counts the entries of the node's open replicas. A node that is stopping passes an empty list.
+   */
   public synchronized void update(List<RaftServer.Division> open) {
     long entries =
         open.stream()
@@ -67,12 +77,16 @@ public final class LogHeap {
     wasFull = isFull;
   }
 
-  /** Why the node takes no records from clients, with the remedy; empty if it does. */
+  /**
+   * Returns why the node refuses records from clients, with the remedy, or empty if it accepts them.
+   */
   public Optional<String> refusalAsLeader() {
     return ENTRIES_IN_JVM.get() >= entriesMax ? Optional.of(reason) : Optional.empty();
   }
 
-  /** The same for records from a leader, which may have a larger heap or fewer replicas. */
+  /**
+   * Returns why the node refuses records from a leader, or empty if it accepts them. The leader may have a larger heap or fewer replicas than this node.
+   */
   public Optional<String> refusalAsFollower() {
     return ENTRIES_IN_JVM.get() >= entriesMax * FOLLOWER_MARGIN
         ? Optional.of(reason)

@@ -10,9 +10,7 @@ import java.util.Optional;
 
 /**
  * The files that make up a group's log: the snapshot, if any, and the segments after it.
- *
- * <p>A snapshot is stored before any segment is deleted, and no segment ever holds entries from
- * both sides of it. Whichever deletions a crash has cut short, the log is therefore the same.
+ * <p>A snapshot is stored before any segment is deleted, and no segment ever holds entries from both sides of it. The log is therefore the same even if a crash interrupts the deletions.
  *
  * @param segments in index order; gaps and overlaps are not checked here
  * @param obsolete the segments that the snapshot replaces, but that still exist
@@ -21,7 +19,8 @@ public record RetainedLog(
     Optional<Snapshot> snapshot, List<SegmentFile> segments, List<SegmentFile> obsolete) {
   /** Lists the log of the group whose directory is {@code home}. */
   public static RetainedLog read(Path home) throws IOException {
-    // In this order, a running replica's purge cannot look like a missing prefix.
+    // List the segments before reading the snapshot, so that a concurrent purge cannot look like a
+    // missing prefix.
     List<SegmentFile> files = SegmentFile.of(home);
     Optional<Snapshot> snapshot = SnapshotStore.read(home);
     long first = firstIndex(snapshot);

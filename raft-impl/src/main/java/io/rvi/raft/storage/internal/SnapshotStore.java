@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotStore implements StateMachineStorage {
   private volatile @Nullable Snapshot latest;
 
-  /** Null unless the replica is open. Guarded by this, like {@link #received}. */
+  /**
+   * The snapshot's file, or null unless the replica is open. This field and {@link #received} are guarded by this.
+   */
   private @Nullable Path file;
 
   private @Nullable Snapshot received;
@@ -40,14 +42,18 @@ public final class SnapshotStore implements StateMachineStorage {
     }
   }
 
-  /** The store of a replica. That of the catalog, which keeps its whole log, stays empty. */
+  /**
+   * Returns a replica's snapshot store. The catalog keeps its whole log, so its store is always empty.
+   */
   public static SnapshotStore of(RaftServer.Division replica) {
     return replica.getStateMachine().getStateMachineStorage() instanceof SnapshotStore store
         ? store
         : new SnapshotStore();
   }
 
-  /** The name includes the version of the format. */
+  /**
+   * Returns the path of the snapshot's file. Its name includes the format version.
+   */
   public static Path fileIn(Path home) {
     return home.resolve("current").resolve("snapshot-1");
   }
@@ -73,12 +79,16 @@ public final class SnapshotStore implements StateMachineStorage {
     file = fileIn(home);
   }
 
-  /** Never blocks. */
+  /**
+   * Returns the current snapshot, if there is one. Never blocks.
+   */
   public Optional<Snapshot> latest() {
     return Optional.ofNullable(latest);
   }
 
-  /** The last entry that the snapshot replaces, or -1. It rises before Ratis purges that entry. */
+  /**
+   * Returns the index of the last entry that the snapshot replaces, or -1 if there is no snapshot. The index advances before Ratis purges that entry.
+   */
   public long index() {
     Snapshot snapshot = latest;
     return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.index();
@@ -106,12 +116,16 @@ public final class SnapshotStore implements StateMachineStorage {
     received = null;
   }
 
-  /** Waits for a write in progress and refuses later ones, which could reach a new replica. */
+  /**
+   * Waits for a write in progress and refuses later writes, which could otherwise end up in a new replica's directory.
+   */
   public synchronized void close() {
     file = null;
   }
 
-  /** It lists no files, because the appenders send the snapshot from memory. */
+  /**
+   * Describes the snapshot to Ratis. The result lists no files, because the appenders send the snapshot from memory.
+   */
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
     Snapshot snapshot = latest;

@@ -75,7 +75,7 @@ final class AppendFence {
   }
 
   /**
-   * Runs a call while no vote can begin. Returns null at once if a vote or append has the fence.
+   * Runs a call while no vote can begin. Returns null at once if a vote or an append holds the fence's lock.
    */
   <T> @Nullable T ifFree(Supplier<@Nullable T> call) {
     if (!delivery.tryLock()) {
@@ -110,14 +110,18 @@ final class AppendFence {
         .thenApply(reply -> withMatchIndex(log, request, reply));
   }
 
-  /** Ratis can apply a voter change while its entry is still queued and not yet in the log. */
+  /**
+   * Whether a batch overlaps the replica's log. The configuration's index counts too, because Ratis can apply a voter change while its entry is still queued and not yet in the log.
+   */
   private static boolean overlaps(RaftServer.Division replica, AppendEntriesRequestProto request) {
     long first = request.getEntries(0).getIndex();
     return first < replica.getRaftLog().getNextIndex()
         || first <= replica.getRaftConf().getLogEntryIndex();
   }
 
-  /** Directly, or by starting a joining replica's election timer, which ignores earlier appends. */
+  /**
+   * Whether a request can raise the replica's term, either directly or by starting a joining replica's election timer. That timer does not wait for earlier appends.
+   */
   private static boolean canAdvanceTerm(
       RaftServer.Division replica, AppendEntriesRequestProto request) {
     DivisionInfo info = replica.getInfo();
@@ -126,8 +130,7 @@ final class AppendFence {
   }
 
   /**
-   * Without a previous entry, Ratis commits one entry more than the request has verified. If that
-   * entry is from a deposed leader, the replica could never replace it.
+   * Limits the request's commit index to the entries that the request verifies. If a request has no previous entry, Ratis commits one entry more than that. If the extra entry came from a deposed leader, the replica could never replace it.
    */
   private static AppendEntriesRequestProto withVerifiedCommit(
       RaftLog log, AppendEntriesRequestProto request) {
@@ -144,7 +147,7 @@ final class AppendFence {
   private AppendEntriesReplyProto withMatchIndex(
       RaftLog log, AppendEntriesRequestProto heartbeat, AppendEntriesReplyProto reply) {
     long previous = heartbeat.getPreviousLog().getIndex();
-    // In this order: an append joins inFlight before it releases the lock.
+    // Check the lock before inFlight, because an append joins inFlight before it releases the lock.
     boolean delivering = delivery.isLocked() && !delivery.isHeldByCurrentThread();
     boolean flushed = !delivering && inFlight.isDone() && log.getFlushIndex() >= previous;
     return flushed && heartbeat.hasPreviousLog() && reply.getResult() == AppendResult.SUCCESS
@@ -159,7 +162,9 @@ final class AppendFence {
     return result;
   }
 
-  /** Ratis has no notification for a completed flush. */
+  /**
+   * Polls the flush index, because Ratis has no notification for a completed flush.
+   */
   private static void poll(
       RaftLog log,
       AppendEntriesReplyProto reply,
@@ -188,7 +193,7 @@ final class AppendFence {
 
   private void drain() throws IOException {
     try {
-      // A failed append was reported to its own sender; here only its end matters.
+      // A failed append has been reported to its own sender, so only wait for its completion here.
       inFlight.handle((reply, failure) -> true).get(timeoutNanos, TimeUnit.NANOSECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("earlier appends are still in flight", e);

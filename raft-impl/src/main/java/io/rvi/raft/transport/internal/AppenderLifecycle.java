@@ -25,7 +25,9 @@ public final class AppenderLifecycle {
   private final ReplicaChecks replicas;
   private final AtomicBoolean reportedSnapshot = new AtomicBoolean();
 
-  /** Does not call the appender, which may still be under construction. */
+  /**
+   * Creates the lifecycle without calling the appender, which may still be under construction.
+   */
   public AppenderLifecycle(LogAppender appender, LeadershipChecks checks, ReplicaChecks replicas) {
     this.appender = appender;
     this.checks = checks;
@@ -43,17 +45,14 @@ public final class AppenderLifecycle {
     begin.run();
     checks.started(appender);
     if (!appender.isRunning()) {
-      checks.ended(appender); // It was stopped, or its group closed, before it was registered.
+      checks.ended(appender); // It stopped or its group closed before registration.
     }
     scheduleStagingCheck();
   }
 
   /**
    * Stops the appender through {@code end}.
-   *
-   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted, and
-   * those voters receive nothing until the next election. Another restart is no cure: Ratis would
-   * then add no voter while this follower is down. The leader therefore steps down.
+   * <p>When Ratis gives up on a new voter, it also drops every appender that it has restarted, and those voters receive nothing until the next election. Restarting the appender again does not help, because Ratis would then add no voter while this follower is down. The leader therefore steps down.
    */
   public <T> T stop(Supplier<T> end) {
     boolean stillNeeded = appender.isRunning() && followerIsVoter();
@@ -96,9 +95,7 @@ public final class AppenderLifecycle {
   }
 
   /**
-   * Ratis times out a new voter only while the group is idle, so under load an unresponsive one
-   * blocks every later voter change. This uses a timer because sending to it can block the
-   * appender.
+   * Schedules a check of a new voter's progress. Ratis times out a new voter only while the group is idle, so under load an unresponsive new voter blocks every later voter change. The check runs on a timer, because sending to that voter can block the appender.
    */
   private void scheduleStagingCheck() {
     if (isStaging()) {
@@ -114,7 +111,8 @@ public final class AppenderLifecycle {
 
   private void checkStaging() {
     if (isStaging()) {
-      // Despite its name, this acknowledges nothing: it queues Ratis's check of the progress.
+      // Despite its name, this call acknowledges nothing. It queues Ratis's check of the new
+      // voter's progress.
       appender.getLeaderState().onFollowerSuccessAppendEntries(appender.getFollower());
       scheduleStagingCheck();
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DivergedTail {
   /**
-   * The search by the leader of one term.
+   * The state of one leader's search for the last matching entry.
    *
    * @param startIndex the index of its first conflict
    * @param conflict the follower's earliest entry that this leader is known not to have
@@ -43,7 +43,9 @@ final class DivergedTail {
     }
   }
 
-  /** Null in steady state, so that replies take no lock. Written under the lock. */
+  /**
+   * The current search. It is null in steady state, so that replies take no lock. Written under the lock.
+   */
   private volatile @Nullable Search search;
 
   /**
@@ -58,7 +60,8 @@ final class DivergedTail {
     if (reply.getResult() == AppendResult.INCONSISTENCY
         && request.hasPreviousLog()
         && request.getPreviousLog().getIndex() < log.getSnapshotIndex()) {
-      // Ratis takes a deleted entry for a missing one, and would send the leader back for ever.
+      // Ratis treats a deleted entry as missing, and would keep telling the leader to go further
+      // back.
       return reply.toBuilder().setNextIndex(log.getLastCommittedIndex() + 1).build();
     }
     Search current = reply.getResult() == AppendResult.INCONSISTENCY ? refused(log, request) : null;

@@ -50,12 +50,16 @@ public final class FencedServer {
   private final long timeoutNanos;
   private final boolean isEager;
 
-  /** By instance, because the appends of a closed replica may never complete. */
+  /**
+   * Keyed by replica instance and not by group id, because the appends of a closed replica may never complete.
+   */
   private final Map<RaftServer.Division, Guards> guards = new WeakHashMap<>();
 
   private record Guards(AppendFence fence, Refill refill, DivergedTail tail) {}
 
-  /** With {@code isEager}, a client's request stays on the thread that submits it. */
+  /**
+   * Creates the wrapper. If {@code isEager} is set, a client's request stays on the thread that submits it.
+   */
   public FencedServer(RaftServer server, ReplicaChecks checks, boolean isEager) {
     this.server = server;
     this.checks = checks;
@@ -65,7 +69,9 @@ public final class FencedServer {
             .toLong(TimeUnit.NANOSECONDS);
   }
 
-  /** Ratis would pass the request to a pool, and block this thread until the pool has taken it. */
+  /**
+   * Submits a client's request. In eager mode it goes directly to the replica, because Ratis's server would pass it to a pool and block this thread until the pool has taken it.
+   */
   public CompletableFuture<RaftClientReply> submit(RaftClientRequest request) {
     try {
       Optional<ByteString> answer =
@@ -113,7 +119,7 @@ public final class FencedServer {
                       replica,
                       request.getLeaderTerm(),
                       own.tail().withResumeIndex(log, request, ifTermIsStored(replica, reply))));
-    } catch (IOException | IllegalStateException e) { // The latter: its log is not open.
+    } catch (IOException | IllegalStateException e) { // The latter means that the log is not open.
       return CompletableFuture.failedFuture(e);
     }
   }
@@ -127,7 +133,9 @@ public final class FencedServer {
     return own.fence().exclusively(() -> install.run(checks, own.fence()));
   }
 
-  /** After a restart in its earlier term, a deposed leader could undo what it acknowledged. */
+  /**
+   * Returns the reply, or throws if the replica could not store its term. Such a replica would restart in its earlier term, where a deposed leader could overwrite the entries that it had acknowledged.
+   */
   private static AppendEntriesReplyProto ifTermIsStored(
       RaftServer.Division replica, AppendEntriesReplyProto reply) {
     if (VoteFile.hasFailed(replica)) {
@@ -137,7 +145,9 @@ public final class FencedServer {
     return reply;
   }
 
-  /** The running followers that have had a request. Does not wait for a replica that is opening. */
+  /**
+   * Returns the running followers that have received a request. Does not wait for a replica that is opening.
+   */
   public synchronized Map<RaftGroupId, RaftServer.Division> following() {
     Map<RaftGroupId, RaftServer.Division> following = new HashMap<>();
     for (RaftServer.Division replica : guards.keySet()) {
@@ -221,8 +231,7 @@ public final class FencedServer {
   }
 
   /**
-   * Runs a call while no vote of the replica can begin, and so none can make the call wait for the
-   * disk. Returns null at once if a vote or an append is being delivered.
+   * Runs a call while no vote can begin on the replica, so that no vote can make the call wait for the disk. Returns null at once if a vote or an append is being delivered.
    */
   public <T> @Nullable T ifUnfenced(RaftServer.Division replica, Supplier<@Nullable T> call) {
     return guards(replica).fence().ifFree(call);

@@ -80,7 +80,7 @@ final class SnapshotInstall {
   }
 
   private void truncate(RaftLog log, long from) throws IOException {
-    // They are not committed, so the limit on pending appends bounds their number.
+    // The truncated entries are not committed, so the limit on pending appends bounds their number.
     List<LogEntryProto> entries = new ArrayList<>();
     for (long index = from; index < log.getNextIndex(); index++) {
       entries.add(log.get(index));
@@ -106,7 +106,8 @@ final class SnapshotInstall {
                   .build());
     } catch (IOException | RuntimeException e) {
       if (replica.getInfo().isAlive()) {
-        // The snapshot may be stored while the log is not yet discarded. A restart finishes that.
+        // The snapshot may already be stored although the log has not been discarded. Fail the log,
+        // so that a restart completes the installation.
         replica.getStateMachine().event().notifyLogFailed(e, null);
       }
       throw IOUtils.asIOException(e);
@@ -132,7 +133,9 @@ final class SnapshotInstall {
     return low < end ? Optional.ofNullable(snapshot.entryAt(low)) : Optional.empty();
   }
 
-  /** It has the leader's term checked and stored, but commits nothing and starts no timer. */
+  /**
+   * Builds a heartbeat that makes Ratis check and store the leader's term. It commits nothing and does not start the election timer.
+   */
   private AppendEntriesRequestProto heartbeatAfter(TermIndex previous) {
     return AppendEntriesRequestProto.newBuilder()
         .setServerRequest(request.getServerRequest())

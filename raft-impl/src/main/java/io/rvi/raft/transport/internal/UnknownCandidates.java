@@ -38,7 +38,9 @@ final class UnknownCandidates {
     return reply.build();
   }
 
-  /** A removed node is unknown too, but its log is not ahead, so it cannot raise the term. */
+  /**
+   * Whether the candidate is outside the replica's configuration and has a newer log. A removed node is outside the configuration too, but its log is not newer, so it cannot raise the term.
+   */
   private static boolean isUnknownAndAhead(
       RaftServer.Division replica, RequestVoteRequestProto request) {
     RaftConfiguration known = replica.getRaftConf();

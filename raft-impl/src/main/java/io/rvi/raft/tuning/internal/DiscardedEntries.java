@@ -15,7 +15,9 @@ import org.apache.ratis.server.protocol.TermIndex;
 public final class DiscardedEntries {
   private DiscardedEntries() {}
 
-  /** For entries that the caller has truncated. It also withdraws any change of voters in them. */
+  /**
+   * Makes Ratis forget entries that the caller has truncated, and reverts any voter change in them.
+   */
   public static void truncated(RaftServer.Division replica, List<LogEntryProto> entries) {
     try {
       Method notify =
@@ -29,7 +31,9 @@ public final class DiscardedEntries {
     }
   }
 
-  /** For the entries up to the last index of an installed snapshot. */
+  /**
+   * Makes Ratis forget the entries up to the last index of an installed snapshot.
+   */
   public static void coveredBySnapshot(RaftServer.Division replica, long index) {
     contexts(replica).keySet().removeIf(entry -> ((TermIndex) entry).getIndex() <= index);
   }

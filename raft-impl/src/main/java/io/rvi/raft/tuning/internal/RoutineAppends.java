@@ -19,13 +19,19 @@ import org.apache.ratis.util.LifeCycle;
 public final class RoutineAppends {
   private static final int BACKLOG_MAX = 16;
 
-  /** What a segment roll adds to the log writer's queue. */
+  /**
+   * The number of tasks that a segment roll adds to the log writer's queue.
+   */
   private static final int ROLL_TASKS = 2;
 
-  /** Unwritten entries, those of the message included, that are sure to fit in the queue. */
+  /**
+   * The number of unwritten entries that is sure to fit in the queue, including the entries of the new message.
+   */
   private final long backlogMax;
 
-  /** For the replicas of a server with these properties. */
+  /**
+   * Creates the check for the replicas of a server with these properties.
+   */
   public RoutineAppends(RaftProperties properties) {
     long largestEntries =
         RaftServerConfigKeys.Log.queueByteLimit(properties).getSize()
@@ -34,7 +40,9 @@ public final class RoutineAppends {
     this.backlogMax = Math.min(BACKLOG_MAX, Math.min(largestEntries, tasks / (1 + ROLL_TASKS)));
   }
 
-  /** Whether a leader's request, or else a client's write, is routine. Takes no lock. */
+  /**
+   * Whether an append is routine. The append is either a leader's request or a client's write. Takes no lock.
+   */
   public boolean test(RaftServer.Division replica, Object append) {
     DivisionInfo info = replica.getInfo();
     if (info.getLifeCycleState() != LifeCycle.State.RUNNING) {
@@ -52,7 +60,8 @@ public final class RoutineAppends {
             && (request.getEntriesCount() == 0 || request.getEntries(0).getIndex() == next)
             && !conflicts(log, request);
       }
-      // A leader that has been removed sleeps with its lock held.
+      // Exclude a leader that was removed from the voters, because it sleeps while holding its
+      // lock.
       return info.isLeaderReady()
           && room > 0
           && replica.getRaftConf().getPeer(replica.getId()) != null;
@@ -61,7 +70,9 @@ public final class RoutineAppends {
     }
   }
 
-  /** The node may have to read the log to decide whether the conflicting entries can go. */
+  /**
+   * Whether the request's previous entry conflicts with the log. Such a request is not routine, because the node may have to read the log to decide whether the conflicting entries may be truncated.
+   */
   private static boolean conflicts(RaftLog log, AppendEntriesRequestProto request) {
     TermIndex own =
         request.hasPreviousLog() ? log.getTermIndex(request.getPreviousLog().getIndex()) : null;

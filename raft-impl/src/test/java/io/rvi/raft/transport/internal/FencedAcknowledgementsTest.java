@@ -14,19 +14,22 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 
-/** What a follower says of entries that it took in a term that may be over. */
+/**
+ * Tests a follower's reply to entries that it accepted in a term that may have ended.
+ */
 final class FencedAcknowledgementsTest {
   private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 2));
   private static final long CALL = 7;
 
   @Test
   void shouldNotAcknowledgeEntriesToALeaderAgainstWhichItHasVoted() {
-    // given a follower that took entries in term 1 and voted in term 2 before they were in its log
+    // given a follower that accepted entries in term 1 and voted in term 2 before they were in its
+    // log
 
     // when
     AppendEntriesReplyProto sent = check(1, 2, reply(AppendResult.SUCCESS, 1));
 
-    // then the old leader learns of the term, and of which of its messages this is the answer
+    // then the reply tells the old leader the new term, and identifies the request that it answers
     assertThat(sent.getResult()).isEqualTo(AppendResult.NOT_LEADER);
     assertThat(sent.getTerm()).isEqualTo(2);
     assertThat(sent.getServerReply().getSuccess()).isFalse();
@@ -44,7 +47,7 @@ final class FencedAcknowledgementsTest {
 
   @Test
   void shouldAcknowledgeEntriesThatBringTheNewsOfTheirTerm() {
-    // given a follower that names the term which it was in when the entries came
+    // given a follower that replies with the term that it was in when the entries arrived
     AppendEntriesReplyProto success = reply(AppendResult.SUCCESS, 1);
 
     assertThat(check(2, 2, success)).isSameAs(success);

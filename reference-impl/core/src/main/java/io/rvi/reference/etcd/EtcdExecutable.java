@@ -20,7 +20,9 @@ final class EtcdExecutable {
   private static final Pattern VERSION =
       Pattern.compile("etcd Version: ((\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})\\S*)");
 
-  /** Older versions lack unsafe-no-fsync, or do not write their log at all when it is set. */
+  /**
+   * The oldest supported version. Older versions lack unsafe-no-fsync, or do not write their log at all when it is set.
+   */
   private static final int[] OLDEST = {3, 4, 16};
 
   /** Environment variables that etcd or the Go runtime reads despite the configuration file. */

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class BackendJars {
   private static final long BUILD_MINUTES_MAX = 20;
 
-  // Guarded by the class. Loaders stay open, because client libraries keep threads of their own.
+  // The jars found so far, by backend name. Guarded by the class's lock. Their loaders stay open,
+  // because client libraries keep their own threads.
   private static final Map<String, BackendJars> FOUND = new HashMap<>();
 
   private final Path directory;
@@ -98,7 +99,8 @@ public final class BackendJars {
     ProcessBuilder script =
         new ProcessBuilder("bash", module.resolveSibling("build").toString(), name);
     if (!Files.isWritable(Files.exists(target) ? target : module)) {
-      // The script writes nothing if the jars are current, so there is nothing to lock.
+      // The directory is read-only, so take no lock. The script writes nothing if the jars are
+      // current.
       script.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
       if (!succeeds(script.start())) {
         throw missing(

@@ -13,7 +13,9 @@ import java.util.stream.IntStream;
 
 /** The topics of a cluster in which one consensus group holds every partition on every node. */
 public record OneGroup(List<NodeId> nodes) {
-  /** Limited because describing a topic reads the end offsets of all partitions in one request. */
+  /**
+   * The maximum partitions per topic. It is limited because describing a topic reads the end offsets of all partitions in one request.
+   */
   public static final int PARTITIONS_MAX = 1000;
 
   private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,100}");
@@ -59,7 +61,9 @@ public record OneGroup(List<NodeId> nodes) {
         topic, IntStream.range(0, partitions).mapToObj(i -> partition(i, views)).toList());
   }
 
-  /** A node shows only what it has applied, so log end and high watermark coincide. */
+  /**
+   * Describes one partition. A node reports only what it has applied, so its log end equals its high watermark.
+   */
   private TopicDescription.Partition partition(int partition, List<View> views) {
     Optional<View> leader =
         views.stream().filter(View::leads).max(Comparator.comparingLong(View::epoch));

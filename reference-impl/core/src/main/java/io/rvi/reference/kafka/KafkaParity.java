@@ -81,14 +81,17 @@ final class KafkaParity {
 
   private static String detection(Settings settings) {
     long mean = meanDetection(settings).toMillis();
-    // The leader checks twice per lag limit, and may evict a follower before it is fenced.
+    // The leader checks for lagging followers twice per lag limit, and may evict a follower from
+    // the ISR before the controller fences it.
     long evicted = settings.get(KafkaSettings.LAG).toMillis() * 5 / 4;
     return mean
         + "ms"
         + (evicted > 0 && evicted < mean ? " but " + evicted + "ms for followers" : "");
   }
 
-  /** rvi's topics have no settings of their own, so the brokers' codec is also the topic's. */
+  /**
+   * Describes the compression in effect. The topics that rvi creates have no settings of their own, so they use the brokers' codec.
+   */
   private static String compression(Settings settings) {
     Map<String, String> given = KafkaSettings.nativeKeys(settings);
     String sent = given.getOrDefault("producer.compression.type", "none").trim();

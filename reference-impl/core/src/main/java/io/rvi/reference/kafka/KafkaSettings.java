@@ -66,9 +66,7 @@ public final class KafkaSettings {
   private static final int IDEMPOTENT_IN_FLIGHT_MAX = 5;
 
   /**
-   * Kafka treats this as a limit and does not allocate it, and pendingBytes is always reached
-   * first. Every open or in-flight batch takes a whole buffer, so the worst case is 6 buffers of 16
-   * MiB for each of 10,000 partitions.
+   * The producer's buffer.memory. Kafka treats it as a limit and does not allocate it, and pendingBytes is always reached first. Every open or in-flight batch takes a whole buffer, so the worst case is 6 buffers of 16 MiB for each of 10,000 partitions.
    */
   private static final long BUFFER_MEMORY = 1L << 40;
 
@@ -93,7 +91,9 @@ public final class KafkaSettings {
     return given;
   }
 
-  /** Whether a native key belongs to the producer. Servers have keys such as producer.id.*. */
+  /**
+   * Whether a native key belongs to the producer. Some server keys, such as producer.id.*, have the same prefix.
+   */
   public static boolean isProducerKey(String key) {
     return key.startsWith(PRODUCER) && !key.matches("producer\\.(id|purgatory)\\..*");
   }
@@ -169,7 +169,8 @@ public final class KafkaSettings {
       config.put("leader.imbalance.check.interval.seconds", balance);
     }
     config.put("auto.create.topics.enable", false);
-    // The defaults, 1 s and 25 ms, suit a session of 9 s; here they would dominate a failover.
+    // The default backoffs of 1 s and 25 ms suit a session of 9 s. Here they would dominate the
+    // failover time.
     config.put("replica.fetch.backoff.ms", 10);
     config.put("controller.quorum.append.linger.ms", 0);
     // The default takes 128 MiB of the heap for compaction, which no topic here uses.
@@ -237,8 +238,9 @@ public final class KafkaSettings {
     config.put("socket.connection.setup.timeout.ms", request);
     config.put("retry.backoff.ms", 2);
     config.put("retry.backoff.max.ms", 100);
-    // Kafka's default. The producer waits for a pending connection before it asks another broker
-    // for metadata, so reconnecting to a silent leader at once can cost a second request timeout.
+    // Keep Kafka's default. The producer waits for a pending connection before it asks another
+    // broker for metadata, so reconnecting to a silent leader at once can cost a second request
+    // timeout.
     config.put("reconnect.backoff.ms", 50);
     config.put("reconnect.backoff.max.ms", 100);
     // With these settings, send never blocks and the producer never drops a topic's metadata.

@@ -20,11 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One client's appends to one partition, one batch at a time. Used only on the client's thread.
- *
- * <p>Every attempt to write a batch expects the same version of the head, so at most one attempt
- * takes effect. If the version has changed, the batch stored at that index shows which producer
- * changed it. The records move to a new batch only if it was another batch. A late, abandoned
- * attempt either precedes the next batch or fails, so the order of records is preserved too.
+ * <p>Every attempt to write a batch expects the same version of the head, so at most one attempt takes effect. If the version has changed, the batch stored at that index shows which producer changed it. The records are sent again in a new batch only if the stored batch is a different one. A late, abandoned attempt either precedes the next batch or fails, so the order of records is preserved too.
  */
 final class Appender {
   private static final int DELETES_MAX = 256;
@@ -165,7 +161,7 @@ final class Appender {
     } else if (outcome.committed()) {
       List<Pending> committed = List.copyOf(batch);
       batch.clear();
-      // The next batch need not wait for the callers' continuations.
+      // Start the next batch first, so that it does not wait for the callers' continuations.
       proceed();
       for (Pending pending : committed) {
         client.release(pending.payload);

@@ -27,7 +27,9 @@ import java.util.function.Supplier;
 
 /** The log API on a {@link Store}. */
 public final class KvClient implements LogClient {
-  /** Limited because describing a topic reads the heads of all partitions in one request. */
+  /**
+   * The maximum partitions per topic. It is limited because describing a topic reads the heads of all partitions in one request.
+   */
   public static final int PARTITIONS_MAX = OneGroup.PARTITIONS_MAX;
 
   static final String CLOSED = "the client is closed";
@@ -107,7 +109,7 @@ public final class KvClient implements LogClient {
     String what = "describing topic " + topic;
     Integer known = partitionCounts.get(topic);
     if (known != null) {
-      // Needs no leader, so it also works during an election.
+      // This path needs no leader, so it also works during an election.
       return submit(what, () -> describer.describe(topic, known));
     }
     return submit(

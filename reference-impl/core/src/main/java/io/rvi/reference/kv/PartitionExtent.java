@@ -10,7 +10,9 @@ import java.util.Optional;
  * @param deleted the number of batches deleted so far; it can trail {@code start}
  */
 record PartitionExtent(long deleted, Position start, Position end) {
-  /** A partition has no head until its first batch. */
+  /**
+   * Decodes the value of a head key. The value is absent until the partition has its first batch.
+   */
   static PartitionExtent decode(Optional<byte[]> value) {
     return value
         .map(ByteBuffer::wrap)

@@ -13,7 +13,9 @@ import java.util.stream.LongStream;
 
 /** Reads one partition from a given node. Thread-safe. */
 final class Reader {
-  /** Batch sizes are unknown in advance, so the number of batches limits a response's size. */
+  /**
+   * The maximum batches per response. Batch sizes are unknown in advance, so the response's size is limited by this count.
+   */
   private static final int BATCHES_MAX = 32;
 
   private final KvClient client;

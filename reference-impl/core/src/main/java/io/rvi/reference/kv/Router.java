@@ -77,7 +77,9 @@ final class Router {
     return status;
   }
 
-  /** Forgets the leader on a newer epoch. A deposed leader forwards writes, which costs a hop. */
+  /**
+   * Forgets the leader when a newer epoch appears. A deposed leader would forward writes, which costs an extra hop.
+   */
   void sawEpoch(long seen) {
     if (seen > epoch) {
       epoch = seen;

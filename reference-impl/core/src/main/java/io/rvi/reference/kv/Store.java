@@ -40,7 +40,7 @@ public interface Store extends AutoCloseable {
    * @param creates keys that do not exist if the version matches
    * @param deletes keys that exist if the version matches
    */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared or changed.
+  @SuppressWarnings("ArrayRecordComponent") // The array is never compared or changed.
   record Write(
       String key, long version, byte[] value, Map<String, byte[]> creates, List<String> deletes) {}
 }

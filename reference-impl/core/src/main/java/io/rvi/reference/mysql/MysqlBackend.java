@@ -48,7 +48,9 @@ public final class MysqlBackend extends KvBackend {
           "install it with \"micromamba create -p DIR -c conda-forge mysql-server\","
               + " and set mysql.executable to DIR/bin/mysqld");
 
-  /** MariaDB, which has no Group Replication, appends its name to the version. */
+  /**
+   * Matches MySQL's version but not MariaDB's. MariaDB has no Group Replication, and appends its name to the version.
+   */
   private static final Pattern VERSION =
       Pattern.compile("Ver ((\\d{1,4})\\.\\d+\\.\\d+)(?!\\S*MariaDB)");
 
@@ -56,13 +58,17 @@ public final class MysqlBackend extends KvBackend {
   private static final int OLDEST_MAJOR = 9;
   private static final int MEMBERS_MAX = 9;
 
-  /** XCom checks once a second for a member that has been silent for DETECTOR_LIVE_TIMEOUT, 5 s. */
+  /**
+   * The mean failure detection time. XCom checks once a second for a member that has been silent for DETECTOR_LIVE_TIMEOUT, 5 s.
+   */
   private static final Duration DETECTION = Duration.ofMillis(5_500);
 
   /** The memory of an idle server, plus InnoDB's buffer pool and XCom's message cache. */
   private static final long MEMORY_BYTES = 900L << 20;
 
-  /** For {@link java.util.ServiceLoader}. */
+  /**
+   * Called by {@link java.util.ServiceLoader}.
+   */
   public MysqlBackend() {}
 
   @Override

@@ -38,7 +38,9 @@ public final class StockLoader extends ClassLoader {
     return (LogClient) create("Client", ClientSpec.class, spec);
   }
 
-  /** Ratis finds its own classes through the context class loader of its first caller. */
+  /**
+   * Instantiates a class with this loader as the context class loader, because Ratis finds its own classes through the context class loader of its first caller.
+   */
   private <T> Object create(String name, Class<T> type, T argument)
       throws ReflectiveOperationException {
     Thread thread = Thread.currentThread();
@@ -77,7 +79,9 @@ public final class StockLoader extends ClassLoader {
     }
   }
 
-  /** Removes rvi's providers from service files, which the merged jar shares with Ratis's. */
+  /**
+   * Removes rvi's providers from service files, because the merged jar lists them in the same files as Ratis's providers.
+   */
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
     if (!name.startsWith("META-INF/services/")) {

@@ -45,13 +45,17 @@ public final class ZooKeeperBackend extends KvBackend {
   private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
   private static final int SYNC_LIMIT_TICKS = 6;
 
-  /** Time for a follower to load a snapshot from its leader. */
+  /**
+   * The time limit for a follower to load a snapshot from its leader.
+   */
   private static final long INIT_LIMIT_MS = 20_000;
 
   /** A client reads at most 2 MB of a value, unless a JVM-wide property says otherwise. */
   private static final int PAYLOAD_BYTES_MAX = 1536 << 10;
 
-  /** For {@link java.util.ServiceLoader}. */
+  /**
+   * Called by {@link java.util.ServiceLoader}.
+   */
   public ZooKeeperBackend() {}
 
   @Override
@@ -180,7 +184,9 @@ public final class ZooKeeperBackend extends KvBackend {
     return String.join("\n", lines) + "\n";
   }
 
-  /** ZooKeeper reads the file as Latin-1 properties. */
+  /**
+   * Escapes a value for the configuration file, which ZooKeeper reads as Latin-1 properties.
+   */
   private static String escaped(String text) {
     return text.chars()
         .mapToObj(

@@ -67,7 +67,7 @@ final class KvClientTest {
 
   @Test
   void shouldFollowANewLeaderWhileTheOldOneIsSilent() throws Exception {
-    // The attempt's own timeout is beyond the deadline.
+    // With these settings, an attempt times out only after the request's deadline.
     ReplicatedLog log = log(Map.of("request.deadline", "60s", "failureDetection", "1min"));
     script(Fate.SILENT);
     CompletableFuture<Appended> append = append(log, "a");

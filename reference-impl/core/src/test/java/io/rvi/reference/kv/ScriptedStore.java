@@ -44,7 +44,9 @@ final class ScriptedStore implements Store {
     fates = next;
   }
 
-  /** Node 0 stands for no leader. */
+  /**
+   * Makes a node the leader. Node 0 means that there is no leader.
+   */
   synchronized void elect(int node) {
     leader = node;
     epoch++;

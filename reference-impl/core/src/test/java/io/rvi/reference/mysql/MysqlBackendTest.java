@@ -128,7 +128,9 @@ final class MysqlBackendTest {
     return Settings.resolve(BACKEND.settings(), Map.of(key, text));
   }
 
-  /** The first of two servers. Nothing is bound. */
+  /**
+   * The site of the first of two servers. No port is bound.
+   */
   private record Site(String host, String flush) implements ServerSite {
     @Override
     public String cluster() {

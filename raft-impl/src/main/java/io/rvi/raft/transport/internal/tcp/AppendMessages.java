@@ -23,14 +23,18 @@ import org.jspecify.annotations.Nullable;
  * commit indexes of the followers, which would be the bulk of their fields. Not thread-safe.
  */
 final class AppendMessages {
-  /** A damaged replica needs those commit indexes to tell whether it can be replaced. */
+  /**
+   * How often a message includes the commit indexes of all replicas. A damaged replica needs them to tell whether it can be replaced.
+   */
   private static final long ALL_COMMITS_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final RaftServer.Division leader;
   private final RaftRpcRequestProto header;
   private final RaftPeerProto self;
 
-  /** Appenders are created within their leader's term, and never send in a later one. */
+  /**
+   * The leader's term. An appender is created within that term, and never sends in a later one.
+   */
   private final long term;
 
   private long allCommitsDueNanos = System.nanoTime();
@@ -77,14 +81,16 @@ final class AppendMessages {
     return (previous == null ? request : request.setPreviousLog(previous.toProto())).build();
   }
 
-  /** Builds the message with a snapshot. That is committed, so it is valid even in a past term. */
+  /**
+   * Builds a message that carries a snapshot. A snapshot holds only committed state, so the message is valid even after the term has ended.
+   */
   InstallSnapshotRequestProto build(Snapshot snapshot) {
     return SnapshotMessages.request(
         leader, term, RaftPeerId.valueOf(header.getReplyId()), snapshot);
   }
 
   /**
-   * The leader's own commit index always comes first, where a replica that is refilled reads it.
+   * Returns the commit indexes for the next message. The leader's own index always comes first, because a replica that is being refilled reads it from that position.
    */
   private Collection<CommitInfoProto> commits() {
     long now = System.nanoTime();

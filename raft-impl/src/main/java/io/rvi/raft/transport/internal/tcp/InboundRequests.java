@@ -38,7 +38,9 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
   private final ReplicaChecks checks;
   private final ReplyWriter replies;
 
-  /** By group. A lane exists only while it has requests; its first one is being handled. */
+  /**
+   * The queued requests of each group. A lane exists only while it has requests, and its first request is the one being handled.
+   */
   private final Map<ByteString, Queue<Frame>> lanes = new HashMap<>();
 
   private int queuedRequests;
@@ -103,7 +105,9 @@ final class InboundRequests extends ChannelInboundHandlerAdapter {
             });
   }
 
-  /** A lane without a worker would hold its group's requests forever. */
+  /**
+   * Advances a lane, or closes the connection if that fails. A lane without a worker would hold its group's requests forever.
+   */
   private void advanceOrClose(ChannelHandlerContext context, ByteString group) {
     try {
       advance(context, group);

@@ -13,11 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 
 /**
- * The two connections from a node to one peer, which all groups share. One carries entries. The
- * other carries heartbeats and votes, which therefore never queue behind entries.
- *
- * <p>They end together. If the peer's host restarts, only a connection that sends something learns
- * of it, and the one for entries may be waiting for replies. Thread-safe.
+ * The two connections from a node to one peer, which all groups share. One carries entries. The other carries heartbeats and votes, which therefore never queue behind entries.
+ * <p>If either connection ends, both are closed. If the peer's host restarts, only a connection that sends something learns of it, and the one for entries may be waiting for replies. Thread-safe.
  */
 final class Peer implements Connection.Listener {
   private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(20);
@@ -31,7 +28,7 @@ final class Peer implements Connection.Listener {
   /** Replaced only on the network thread. */
   private volatile Connections connections;
 
-  // These two belong to the network thread.
+  // The next two fields are accessed only on the network thread.
   private long keepAliveDueNanos = System.nanoTime() + KEEP_ALIVE_INTERVAL.toNanos();
   private boolean keepAliveInFlight;
 
@@ -79,7 +76,9 @@ final class Peer implements Connection.Listener {
     keepAlive(System.nanoTime());
   }
 
-  /** A firewall could silently drop an idle connection for entries, while heartbeats still pass. */
+  /**
+   * Periodically sends a keep-alive on the connection for entries. A firewall could silently drop that connection when it is idle, while heartbeats still pass on the other one.
+   */
   private void keepAlive(long nowNanos) {
     if (!appenders.isEmpty() && !keepAliveInFlight && nowNanos - keepAliveDueNanos >= 0) {
       keepAliveDueNanos = nowNanos + KEEP_ALIVE_INTERVAL.toNanos();

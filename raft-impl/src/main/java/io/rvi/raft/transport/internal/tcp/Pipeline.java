@@ -3,20 +3,12 @@ package io.rvi.raft.transport.internal.tcp;
 import java.util.function.IntToLongFunction;
 
 /**
- * What a leader knows of the messages in flight to one follower, and what it may send next. Not
- * thread-safe.
- *
- * <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the
- * window. A refusal or a failure ends that. The leader then waits until no entries are in flight,
- * and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So
- * a follower that is down or has diverged costs no entries.
- *
- * <p>No timer resends anything: a connection delivers in order or fails, and the follower answers
- * every request. Each setback begins a new <i>generation</i>. The replies to older messages still
- * acknowledge entries, but their refusals describe a state that has been dealt with.
+ * What a leader knows of the messages in flight to one follower, and what it may send next. Not thread-safe. <p>While it is <i>streaming</i>, the leader sends entries without waiting for replies, up to the window. A refusal or a failure ends that. The leader then waits until no entries are in flight, and <i>probes</i> with heartbeats until the follower confirms the entry before the next index. So no entries are wasted on a follower that is down or has diverged. <p>No timer resends anything: a connection delivers in order or fails, and the follower answers every request. Each refusal or failure begins a new <i>generation</i>. The replies to older messages still acknowledge entries, but their refusals describe a state that has been dealt with.
  */
 final class Pipeline {
-  /** Bounds what a paused follower accumulates, and still covers a round trip of seconds. */
+  /**
+   * The limit on unanswered heartbeats. It bounds the backlog of a paused follower, and still covers a round trip of several seconds.
+   */
   private static final int HEARTBEATS_IN_FLIGHT_MAX = 32;
 
   /**
@@ -33,21 +25,27 @@ final class Pipeline {
   private long generation;
   private boolean streaming;
 
-  /** Whether a heartbeat of this generation that verifies is in flight, while not streaming. */
+  /**
+   * Whether a probe is in flight: a verifying heartbeat of this generation, sent while not streaming.
+   */
   private boolean probing;
 
-  /** Messages with entries, of any generation: {@code 0 <= batchesInFlight <= window}. */
+  /**
+   * The number of messages with entries in flight, of any generation. Invariant: {@code 0 <= batchesInFlight <= window}.
+   */
   private int batchesInFlight;
 
   private int heartbeatsInFlight;
 
-  /** Setbacks without progress since the follower last accepted entries. */
+  /**
+   * The number of failures and refusals without progress since the follower last accepted entries.
+   */
   private int failures;
 
   private long retryAtNanos;
 
   /**
-   * Creates one with nothing in flight.
+   * Creates a pipeline with nothing in flight.
    *
    * @param streaming whether to assume that the follower has all entries before its next index
    * @param backoffNanos the pause after a given number of failures
@@ -83,7 +81,9 @@ final class Pipeline {
     return generation;
   }
 
-  /** A heartbeat can overtake entries, so it verifies nothing while any are in flight. */
+  /**
+   * Whether a message with this many entries verifies the follower's log. A heartbeat can overtake entries, so it verifies nothing while any entries are in flight.
+   */
   boolean verifies(int entries) {
     return entries > 0 || batchesInFlight == 0;
   }
@@ -116,7 +116,7 @@ final class Pipeline {
   }
 
   /**
-   * The follower's log does not fit the message. Returns whether to continue at {@code nextIndex}.
+   * Records that the follower refused a message because its log does not match. Returns whether the leader should continue at {@code nextIndex}.
    */
   boolean refused(Sent sent, long nextIndex, long nowNanos) {
     if (!end(sent)) {
@@ -130,7 +130,9 @@ final class Pipeline {
     return true;
   }
 
-  /** A message got no reply. Returns whether to continue at its first index. */
+  /**
+   * Records that a message got no reply. Returns whether the leader should continue at the message's first index.
+   */
   boolean failed(Sent sent, long nowNanos) {
     // The failure of a heartbeat says nothing about the entries that were sent after it.
     if (!end(sent) || (streaming && sent.entries() == 0)) {
@@ -153,7 +155,9 @@ final class Pipeline {
     retryAtNanos = atNanos;
   }
 
-  /** Takes a message out of flight, and returns whether its outcome describes the present. */
+  /**
+   * Marks a message as no longer in flight. Returns whether it is a verifying message of the current generation.
+   */
   private boolean end(Sent sent) {
     if (sent.entries() > 0) {
       batchesInFlight--;

@@ -12,10 +12,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.nio.AbstractNioChannel;
 
 /**
  * Writes the replies of one connection. Thread-safe, and never blocks.
- *
- * <p>Ratis completes requests on its own threads, and Netty would wake the network thread to write
- * each reply. Here the completing thread writes a small reply to the socket itself. Netty gets a
- * large reply, whatever the socket does not take, and everything behind those.
+ * <p>Ratis completes requests on its own threads, and Netty would wake the network thread to write each reply. Here the completing thread writes a small reply to the socket itself. Netty writes large replies, any bytes that the socket does not accept, and all replies that queue behind them.
  */
 final class ReplyWriter {
   private static final int SMALL_BYTES_MAX = 512;
@@ -27,7 +24,9 @@ final class ReplyWriter {
   // Guarded by this.
   private final ByteBuffer small = ByteBuffer.allocate(SMALL_BYTES_MAX);
 
-  /** Writes that Netty has yet to finish. Only while there are none may this use the socket. */
+  /**
+   * The number of writes that Netty has yet to finish. This class may write directly to the socket only while it is 0.
+   */
   private int queued;
 
   ReplyWriter(Channel channel, int bodyBytesMax) {
@@ -36,7 +35,9 @@ final class ReplyWriter {
     this.bodyBytesMax = bodyBytesMax;
   }
 
-  /** A reply that cannot be written ends the connection, because its peer must not wait for it. */
+  /**
+   * Writes a reply. If that fails, closes the connection, so that the peer does not keep waiting for the reply.
+   */
   void write(Frame reply) {
     try {
       if (reply.size(bodyBytesMax) > SMALL_BYTES_MAX) {
@@ -62,7 +63,9 @@ final class ReplyWriter {
     }
   }
 
-  /** Always goes through the loop's queue, so that the rest of a frame is not overtaken. */
+  /**
+   * Passes bytes to Netty. They always go through the event loop's queue, so that they cannot overtake the rest of an earlier frame.
+   */
   private synchronized void queue(ByteBuf bytes) {
     queued++;
     try {

@@ -38,11 +38,13 @@ final class RequestHandler {
   private final RoutineAppends routine;
 
   /**
-   * The replicas that have had an append, by group. Ratis's own lookup waits for an opening one.
+   * The replicas that have received an append, by group. They are cached because Ratis's own lookup blocks while a replica is opening.
    */
   private final Map<ByteString, RaftServer.Division> replicas = new ConcurrentHashMap<>();
 
-  /** The leaders' requests that await a reply. Ratis never answers those of a closed replica. */
+  /**
+   * The requests from leaders that await a reply. Ratis never answers the pending requests of a closed replica.
+   */
   private final Set<Unanswered> unanswered = ConcurrentHashMap.newKeySet();
 
   private record Unanswered(RaftServer.Division replica, CompletableFuture<?> reply) {}
@@ -134,7 +136,9 @@ final class RequestHandler {
         .thenApply(ClientReplies::toProto);
   }
 
-  /** A restarting node must not say that it has no groups, or a peer may found a new cluster. */
+  /**
+   * Lists the node's groups, but fails until all are open. If a restarting node reported no groups, a peer could found a new cluster.
+   */
   private GroupListReplyProto listGroups(GroupListRequestProto request) throws IOException {
     if (!checks.hasOpenedGroups()) {
       throw new IOException("groups are being opened");

@@ -113,7 +113,8 @@ final class TcpAppender extends LogAppenderBase {
   public void start() {
     lifecycle.start(
         () -> {
-          // Ratis waits for this before it promotes a joining follower, which may need no snapshot.
+          // Ratis promotes a joining follower only once this flag is set, even if the follower
+          // needs no snapshot.
           getFollower().setAttemptedToInstallSnapshot();
           started = true;
           peer.add(this);
@@ -141,7 +142,9 @@ final class TcpAppender extends LogAppenderBase {
     return Comparator.naturalOrder();
   }
 
-  /** Ratis also calls this after each commit, when there is usually nothing to send. */
+  /**
+   * Wakes the appender only if it has unsent entries. Ratis also calls this after each commit, when there is usually nothing to send.
+   */
   @Override
   public void notifyLogAppender() {
     if (!started || !hasUnsentEntries()) {
@@ -181,7 +184,8 @@ final class TcpAppender extends LogAppenderBase {
 
   void tick() {
     FollowerInfo follower = getFollower();
-    // No append waits for this, and it costs as much as the rest of a reply.
+    // Report the follower's commit index once per tick and not per reply. No append waits for it,
+    // and it costs as much as the rest of handling a reply.
     getLeaderState().onFollowerCommitIndex(follower, followerCommit);
     commitAtTick = getRaftLog().getLastCommittedIndex();
     boolean announcesCommit = !sentSinceTick && pipeline.isIdle() && commitSent < commitAtTick;
@@ -210,7 +214,9 @@ final class TcpAppender extends LogAppenderBase {
     }
   }
 
-  /** A leader that cannot read its log must fall silent, so that its group elects another. */
+  /**
+   * Whether a read of the log has outlasted the minimum election timeout. A leader that cannot read its log must stop sending, so that its group elects another leader.
+   */
   private boolean isReadHung(long nowNanos) {
     return nowNanos - readingSinceNanos.orElse(nowNanos) > times.timeoutMinNanos();
   }
@@ -236,7 +242,9 @@ final class TcpAppender extends LogAppenderBase {
     }
   }
 
-  /** Runs on the pool. */
+  /**
+   * Reads a backlog of entries, and passes the result to the network thread. Runs on the pool.
+   */
   private void readBacklog(long generation, long next, long end) {
     Runnable result;
     try {
@@ -298,7 +306,7 @@ final class TcpAppender extends LogAppenderBase {
                 }
                 wake();
               } else {
-                if (failure != null) { // Otherwise the next probe reveals a later term.
+                if (failure != null) { // If it was refused, the next probe reveals any later term.
                   lifecycle.snapshotFailed(failure);
                 }
                 var unused = pipeline.failed(sent, System.nanoTime());
@@ -308,7 +316,7 @@ final class TcpAppender extends LogAppenderBase {
 
   private void failed(Throwable cause) {
     pipeline.backOff(System.nanoTime());
-    if (isRunning()) { // Otherwise the term has ended, or the log has closed.
+    if (isRunning()) { // A failure is expected once the term ends or the log closes.
       LOG.warn("{} can't send: {}", this, cause.toString());
       NetworkThread.executeOrRun(network.blocking(), () -> lifecycle.failed(cause));
     }
@@ -356,7 +364,7 @@ final class TcpAppender extends LogAppenderBase {
     if (reply instanceof AppendEntriesReplyProto answer) {
       try {
         answered(sent, answer);
-      } catch (IllegalStateException e) { // It must not end a connection that other groups share.
+      } catch (IllegalStateException e) { // Must not close the shared connection.
         failed(e);
       }
       if (!pipeline.isStreaming() || heartbeatRequested.get() || hasUnsentEntries()) {
@@ -379,7 +387,8 @@ final class TcpAppender extends LogAppenderBase {
       }
       followerCommit = reply.getFollowerCommit();
     } else if (reply.getResult() == AppendResult.INCONSISTENCY) {
-      // The follower is believed even below its match index, because it may have been rolled back.
+      // Trust the follower's next index even if it is below the match index, because the follower
+      // may have been rolled back.
       if (pipeline.refused(sent, reply.getNextIndex(), now)) {
         resumeAt(Math.min(reply.getNextIndex(), getRaftLog().getNextIndex()));
       }
@@ -387,7 +396,8 @@ final class TcpAppender extends LogAppenderBase {
       if (pipeline.failed(sent, now)) {
         resumeAt(sent.firstIndex());
       }
-      // This takes the replica's lock, which is held while a vote is stored.
+      // Run this on the pool, because it takes the replica's lock, which is held while a vote is
+      // written to disk.
       NetworkThread.executeOrRun(network.blocking(), () -> onFollowerTerm(reply.getTerm()));
     }
     leadership.heard(this, reply);

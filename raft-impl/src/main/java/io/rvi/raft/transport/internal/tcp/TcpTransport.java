@@ -14,12 +14,16 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/** The TCP transport, as Ratis sees it. Ratis makes an instance by the name of this class. */
+/**
+ * The TCP transport, as Ratis sees it. Ratis instantiates this class by name.
+ */
 public final class TcpTransport implements RpcType {
   private static final String LISTEN_KEY = "raft.tcp.listen";
   private static final String WINDOW_KEY = "raft.tcp.window";
 
-  /** For Ratis. */
+  /**
+   * Called by Ratis through reflection.
+   */
   public TcpTransport() {}
 
   /**

@@ -123,7 +123,9 @@ final class FrameTest {
     assertThatThrownBy(() -> bytesOf(large)).hasMessageContaining("exceeds the limit of 8192");
   }
 
-  /** Every message keeps a field that it does not know, which serves as its random content. */
+  /**
+   * Creates random frames. Protobuf preserves unknown fields, so an unknown field holds each message's random content.
+   */
   private static List<Frame> randomFrames(Random random) throws IOException {
     List<Frame> made = new ArrayList<>();
     for (int left = 1 + random.nextInt(8); left > 0; left--) {

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a leader may send to a follower after each kind of reply. */
+/**
+ * Tests what a leader may send to a follower after each kind of reply.
+ */
 final class PipelineTest {
   private static final int WINDOW = 3;
   private static final long PAUSE = 100;
@@ -70,7 +72,9 @@ final class PipelineTest {
     assertThat(pipeline.maySendEntries()).isTrue();
   }
 
-  /** Whatever happened before, the window is whole again once the follower answers everything. */
+  /**
+   * After any sequence of events, the full window is available again once the follower has answered every message.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
   void shouldNeverExceedTheWindowAndAlwaysRecover(int seed) {

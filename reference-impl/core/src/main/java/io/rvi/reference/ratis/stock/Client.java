@@ -48,7 +48,9 @@ import org.apache.ratis.util.TimeDuration;
 final class Client implements LogClient {
   static final String CLOSED = "the client is closed";
 
-  /** By default RaftClient retries without a pause, which would starve an election of CPU time. */
+  /**
+   * The pause between retries. By default RaftClient retries without a pause, which would starve an election of CPU time.
+   */
   private static final int RETRY_MS = 20;
 
   /** The number of attempts of a query between checks of its deadline. */
@@ -91,7 +93,9 @@ final class Client implements LogClient {
     group.nodes().forEach(node -> observers.put(node, thread("ratis-status-" + node)));
   }
 
-  /** Once RaftClient gives up on one write, it fails all later ones, so it must never give up. */
+  /**
+   * Returns the retry policy. Writes are retried forever, because once RaftClient gives up on one write, it fails all later ones.
+   */
   private static RetryPolicy retries() {
     TimeDuration pause = TimeDuration.valueOf(RETRY_MS, MILLISECONDS);
     return RequestTypeDependentRetryPolicy.newBuilder()
@@ -104,7 +108,7 @@ final class Client implements LogClient {
 
   private static RaftClient connect(RaftGroup group, RetryPolicy retries) {
     RaftProperties properties = new RaftProperties();
-    // inFlight limits the requests instead.
+    // Lift RaftClient's own limit, because the inFlight setting limits the requests.
     RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, Integer.MAX_VALUE);
     return RaftClient.newBuilder()
         .setRaftGroup(group)
@@ -142,7 +146,7 @@ final class Client implements LogClient {
     Request status = new Request(Request.Kind.STATUS, topic, 0, 0, 0, List.of());
     Integer known = partitionCounts.get(topic);
     if (known != null && !closed) {
-      // Needs no leader, so it also works during an election.
+      // This path needs no leader, so it also works during an election.
       return describe(status, known);
     }
     return ask("describing topic " + topic, status, reply -> true)

@@ -24,8 +24,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition. It hands up to {@code inFlight} batches to RaftClient, each exactly once. A batch
- * that misses the deadline has an unknown outcome, because RaftClient goes on retrying it.
+ * The log of one partition. It hands up to {@code inFlight} batches to RaftClient, each exactly once. A batch that misses the deadline has an unknown outcome, because RaftClient goes on retrying it.
  */
 final class Log implements ReplicatedLog {
   /** Bounds the overhead of empty records in an entry. */
@@ -46,7 +45,8 @@ final class Log implements ReplicatedLog {
   /** Used only by the client's sender. */
   private long sequence;
 
-  // Guarded by this. Both hold appends in call order, and waiting is a suffix of open.
+  // Guarded by this. Both collections hold appends in call order, and {@code waiting} is a suffix
+  // of {@code open}.
   private final Set<Pending> open = new LinkedHashSet<>();
   private final Deque<Pending> waiting = new ArrayDeque<>();
   private int inFlight;

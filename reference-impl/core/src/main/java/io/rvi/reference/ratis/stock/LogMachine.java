@@ -79,7 +79,9 @@ final class LogMachine extends BaseStateMachine {
     return new Reply(null, entry.getTerm(), false, List.of(partition.end), List.of());
   }
 
-  /** The inherited method would wait for a log index, which no query here asks for. */
+  /**
+   * Answers a query at once. The inherited method would wait for a log index, which no query here needs.
+   */
   @Override
   public CompletableFuture<Message> queryStale(Message message, long minIndex) {
     return query(message);

@@ -29,7 +29,9 @@ public final class Adapter implements KafkaAdapter {
   private static final String NAMES_CLASSES =
       ".*metrics?\\.reporters|interceptor\\.classes|(?!remote\\.).*\\.class(\\.name)?";
 
-  /** For {@link java.util.ServiceLoader}. */
+  /**
+   * Called by {@link java.util.ServiceLoader}.
+   */
   public Adapter() {}
 
   @Override

@@ -47,7 +47,8 @@ final class Appends implements AutoCloseable {
   private final long deadlineNs;
   private final AtomicLong pendingBytes = new AtomicLong();
 
-  // Guarded by this. Created on first use, as observers and readers need none.
+  // Guarded by this. The producer is created on first use, because observers and readers do not
+  // need one.
   private @Nullable Producer<byte[], byte[]> producer;
   private volatile boolean closed;
 
@@ -223,7 +224,7 @@ final class Appends implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // A private copy that is never compared.
+  @SuppressWarnings("ArrayRecordComponent") // The payload is a private copy and is never compared.
   private record Waiting(Pending append, byte[] payload, long endNs) {
     void atDeadline(Runnable action) {
       CompletableFuture.delayedExecutor(

@@ -109,7 +109,9 @@ final class AttachFailures {
     return new Known(type, Kind.CONFIGURATION, text);
   }
 
-  /** Makes a call and explains any failure. {@code action} follows "cannot": "read a topic". */
+  /**
+   * Makes a call and explains any failure. {@code action} completes the phrase "cannot ...", for example "read a topic".
+   */
   static <T> T guard(String action, Call<T> call) throws StartException, InterruptedException {
     try {
       return call.run();

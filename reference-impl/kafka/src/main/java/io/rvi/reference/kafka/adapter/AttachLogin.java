@@ -15,7 +15,9 @@ final class AttachLogin {
   private static final String URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
   private static final String FILES = "org.apache.kafka.sasl.oauthbearer.allowed.files";
 
-  /** The allow-lists that the user has not set. One that is set stays as it is. */
+  /**
+   * The allow-lists that the user has not set. This class never changes a list that the user has set.
+   */
   private static final List<String> UNSET =
       Stream.of(URLS, FILES).filter(list -> System.getProperty(list) == null).toList();
 
@@ -34,7 +36,7 @@ final class AttachLogin {
         throw AttachSettings.refusal("a PEM store has no password; remove " + store + ".password");
       }
     }
-    // A plug-in that builds the TLS engine has rules of its own.
+    // Skip the check if a plug-in builds the TLS engine, because the plug-in has its own rules.
     if (protocol.endsWith("SSL") && settings.getClass("ssl.engine.factory.class") == null) {
       checkStores(settings);
     }
@@ -107,7 +109,7 @@ final class AttachLogin {
   }
 
   /**
-   * Extends an allow-list. The lists guard against untrusted settings, but these are the user's.
+   * Adds an entry to an allow-list. The lists guard against untrusted settings, but these settings come from the user.
    */
   private static void allow(String list, @Nullable String entry) {
     if (entry != null && UNSET.contains(list)) {

@@ -37,13 +37,19 @@ final class AttachSettings {
   private static final String BUFFER = "buffer.memory";
   private static final long BUFFER_BYTES_MIN = 128L << 20;
 
-  /** The headers of a batch and of its only record take at most this much. */
+  /**
+   * An upper bound on the header bytes of a batch with one record.
+   */
   private static final int HEADER_BYTES = 88;
 
-  /** Kafka's own linger of 5 ms would hide most differences between clusters. */
+  /**
+   * The producer's defaults. Kafka's default linger of 5 ms would hide most differences between clusters.
+   */
   private static final Map<String, Object> PRODUCER_DEFAULTS = Map.of("linger.ms", "0");
 
-  /** A send that blocks would hold up the appends to every other partition. */
+  /**
+   * The producer settings that the user cannot override. A send that blocks would delay the appends to every other partition.
+   */
   private static final Map<String, Object> PRODUCER_FIXED =
       Map.of(
           "max.block.ms",
@@ -63,11 +69,15 @@ final class AttachSettings {
           "allow.auto.create.topics", "false",
           "auto.offset.reset", "earliest");
 
-  /** These would join the user's own group, or fence the user's own producer. */
+  /**
+   * The keys that are removed from the user's settings. With them, rvi's clients would join the user's consumer group or fence the user's producer.
+   */
   private static final List<String> REMOVED =
       List.of("group.id", "group.instance.id", "transactional.id");
 
-  /** Kafka accepts only numbers or fixed words for these, so they cannot hold a secret. */
+  /**
+   * The keys whose values are recorded. Kafka accepts only numbers or fixed words for them, so they cannot hold a secret.
+   */
   private static final List<String> RECORDED =
       List.of(
           "security.protocol",
@@ -131,8 +141,7 @@ final class AttachSettings {
   }
 
   /**
-   * Keeps only one client's interceptors. The producer and consumer share one file, and each would
-   * reject the other's.
+   * Keeps only one client's interceptors. The producer and consumer share one file, and each would reject the interceptors of the other.
    */
   private static void selectInterceptors(Map<String, Object> settings, Class<?> kept)
       throws StartException {
@@ -174,7 +183,9 @@ final class AttachSettings {
     return all;
   }
 
-  /** Validates values. Errors name only Kafka's own keys, as others may be parts of secrets. */
+  /**
+   * Validates values. Errors name only Kafka's own keys, because any other key may be a fragment of a secret.
+   */
   private static void checkValues(ConfigDef known, Map<String, Object> settings)
       throws StartException {
     for (ConfigDef.ConfigKey key : known.configKeys().values()) {

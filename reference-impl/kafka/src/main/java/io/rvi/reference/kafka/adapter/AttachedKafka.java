@@ -54,8 +54,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Any cluster that speaks Kafka's protocol, through Kafka's official clients alone. It needs no
- * permission beyond its own topics.
+ * Accesses any cluster that speaks Kafka's protocol, using only Kafka's official clients. It needs no permission beyond its own topics.
  */
 final class AttachedKafka implements ExistingCluster {
   /** The time limit of one request, including retries. */
@@ -115,7 +114,9 @@ final class AttachedKafka implements ExistingCluster {
     return urls;
   }
 
-  /** Kafka finds classes through the thread's loader, which the clients' threads inherit. */
+  /**
+   * Runs work with the plug-ins' loader as the context class loader. Kafka finds classes through that loader, and the clients' threads inherit it.
+   */
   private static <T> T withPlugIns(ClassLoader loader, Work<T> work)
       throws StartException, InterruptedException {
     Thread thread = Thread.currentThread();
@@ -128,7 +129,9 @@ final class AttachedKafka implements ExistingCluster {
     }
   }
 
-  /** Building a client involves no broker, so its settings are at fault if that fails. */
+  /**
+   * Builds a client. That involves no broker, so a failure is reported as an error in the settings.
+   */
   private static <T> T build(ClassLoader loader, String action, AttachFailures.Call<T> constructor)
       throws StartException, InterruptedException {
     try {
@@ -156,7 +159,9 @@ final class AttachedKafka implements ExistingCluster {
         timesNs[timesNs.length / 2]);
   }
 
-  /** No request returns a broker's release, but KRaft clusters report their feature level. */
+  /**
+   * Returns the cluster's feature level, or null if it is unknown. No request returns a broker's release, but KRaft clusters report their feature level.
+   */
   private static @Nullable String version(Admin admin) throws InterruptedException {
     try {
       return Optional.ofNullable(
@@ -330,8 +335,7 @@ final class AttachedKafka implements ExistingCluster {
   }
 
   /**
-   * Redpanda waits for fsync unless {@code write.caching} is on, and ignores Kafka's two keys for
-   * the minimum ISR and for flushing even where it reports them.
+   * Derives a topic's guarantees from its configuration. Redpanda waits for fsync unless {@code write.caching} is on. It ignores Kafka's keys for the minimum ISR and for flushing, even if it reports them.
    */
   static Guarantees guarantees(@Nullable Config config) {
     Boolean unclean =
@@ -347,7 +351,7 @@ final class AttachedKafka implements ExistingCluster {
             .filter(text -> text.matches("\\d{1,4}"))
             .map(Integer::valueOf)
             .orElse(null),
-        // A flush interval of 0 ms runs on a timer, so an acknowledgement may precede it.
+        // Even with flush.ms=0 the flush runs on a timer, so an acknowledgement may precede it.
         byCount.filter(syncs -> syncs || !byTime).orElse(null),
         unclean);
   }
@@ -403,7 +407,9 @@ final class AttachedKafka implements ExistingCluster {
     return build(plugIns, "write", () -> new KafkaProducer<>(settings.producer));
   }
 
-  /** The producer never blocks, so without metadata it would fail the first appends. */
+  /**
+   * Waits until the producer has the topic's metadata. The producer never blocks, so it would otherwise fail the first appends.
+   */
   private static int awaitMetadata(Producer<byte[], byte[]> producer, String topic)
       throws InterruptedException {
     long endNs = System.nanoTime() + REQUEST.toNanos();
@@ -443,7 +449,7 @@ final class AttachedKafka implements ExistingCluster {
     try {
       closing.run();
     } catch (KafkaException e) {
-      // Kafka has set the interrupt flag again if that was the cause.
+      // If an interrupt caused the exception, Kafka has already restored the interrupt flag.
     }
   }
 

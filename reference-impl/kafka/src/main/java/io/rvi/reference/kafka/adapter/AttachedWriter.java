@@ -39,7 +39,8 @@ final class AttachedWriter implements ExistingCluster.Writer {
                   result.complete(stored.hasOffset() ? stored.offset() : NO_OFFSET);
                 } else if (failure instanceof TimeoutException
                     && Thread.currentThread().equals(caller)) {
-                  // A producer that may block would have waited here for metadata or buffer space.
+                  // The record was not sent. A blocking producer would have waited here for
+                  // metadata or buffer space.
                   result.completeExceptionally(
                       new NotCommittedException(
                           failure instanceof BufferExhaustedException

@@ -265,7 +265,9 @@ final class Topics implements AutoCloseable {
     return description;
   }
 
-  /** Takes the newest epoch, and within it the leader's view: ISR changes keep the epoch. */
+  /**
+   * Merges the brokers' reports on a partition. It takes the newest epoch, and within that epoch prefers the leader's view, because ISR changes do not raise the epoch.
+   */
   private static TopicDescription.Partition merge(int index, List<Report> reports) {
     Map<NodeId, MetadataResponsePartition> views = new TreeMap<>();
     List<ReplicaState> states = new ArrayList<>();

@@ -164,7 +164,7 @@ final class AdapterTest {
 
         assertThatThrownBy(first::join).hasCauseInstanceOf(NotCommittedException.class);
         assertThatThrownBy(late::join).hasCauseInstanceOf(NotCommittedException.class);
-        // A lower bound, which a slow machine cannot break.
+        // This asserts only a lower bound, so a slow machine cannot fail the test.
         assertThat(Duration.ofNanos(System.nanoTime() - startNs))
             .isGreaterThanOrEqualTo(Duration.ofMillis(400));
       }

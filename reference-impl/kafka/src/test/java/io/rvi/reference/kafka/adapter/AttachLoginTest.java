@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks TLS and SASL settings. Nothing connects. */
 final class AttachLoginTest {
-  /** Takes keys without their prefix {@code ssl.}. A key without a value gets a secret one. */
+  /**
+   * Builds TLS settings from keys that are given without their {@code ssl.} prefix. A key without a value gets a secret value.
+   */
   private static Map<String, String> tls(String keys) {
     Map<String, String> settings =
         new HashMap<>(Map.of("bootstrap.servers", "127.0.0.1:1", "security.protocol", "SSL"));

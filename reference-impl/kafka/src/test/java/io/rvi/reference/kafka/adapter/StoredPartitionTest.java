@@ -81,7 +81,9 @@ final class StoredPartitionTest {
     assertThat(read()).isEmpty();
   }
 
-  /** Two records, each named after its offset. */
+  /**
+   * Encodes a batch of two records, each named after its offset.
+   */
   private static byte[] batch(long offset, Compression compression) {
     return Utils.toArray(
         MemoryRecords.withRecords(offset, compression, EPOCH, record(offset), record(offset + 1))

@@ -25,7 +25,9 @@ final class GroupAdministrator {
   private static final System.Logger LOG = System.getLogger(GroupAdministrator.class.getName());
   private static final Duration POLL = Duration.ofMillis(250);
 
-  /** Leaving a group that has lost its majority waits for MySQL's own timeouts. */
+  /**
+   * The timeout of a statement. Leaving a group that has lost its majority waits for MySQL's own timeouts.
+   */
   private static final Duration STATEMENT_MAX = Duration.ofMinutes(2);
 
   private static final String START = "START GROUP_REPLICATION USER = 'rvi'";
@@ -35,14 +37,17 @@ final class GroupAdministrator {
       SELECT @@server_uuid, @@group_replication_bootstrap_group, member_id, member_state
       FROM performance_schema.replication_group_members""";
 
-  /** Includes received transactions, because a server applies them when it bootstraps a group. */
+  /**
+   * Queries a server's transactions. The result includes those that it has only received, because a server applies them when it bootstraps a group.
+   */
   private static final String TRANSACTIONS =
       """
       SELECT CONCAT_WS(',', @@gtid_executed, MAX(received_transaction_set))
       FROM performance_schema.replication_connection_status
       WHERE channel_name = 'group_replication_applier'""";
 
-  // Guarded by the class, as is the number of clients.
+  // The instance of each cluster. The class's lock guards this map and each instance's number of
+  // clients.
   private static final Map<String, GroupAdministrator> BY_CLUSTER = new HashMap<>();
 
   private final String cluster;
@@ -51,8 +56,7 @@ final class GroupAdministrator {
   private int clients;
 
   /**
-   * Servers that have joined. One that then goes offline by itself is shutting down, and a rejoin
-   * would delay its exit.
+   * The servers that have joined the group. If one of them goes offline by itself, it is shutting down, and a rejoin would delay its exit.
    */
   private final Set<Server> joined = new HashSet<>();
 
@@ -106,7 +110,8 @@ final class GroupAdministrator {
         try {
           step();
         } catch (SQLException e) {
-          // Only a server's error has a code. A lost connection is an expected crash.
+          // Only errors from a server have a code. A lost connection has none and is not logged,
+          // because crashes are expected.
           if (e.getErrorCode() != 0 && e.getErrorCode() != reported) {
             reported = e.getErrorCode();
             LOG.log(System.Logger.Level.WARNING, "cannot form the group of {0}: {1}", cluster, e);
@@ -196,7 +201,7 @@ final class GroupAdministrator {
     String most = "";
     for (Server server : servers) {
       String own = server.query(TRANSACTIONS, row -> row.next() ? row.getString(1) : "");
-      // A single primary orders all transactions, so one set contains the other.
+      // A single primary orders all transactions, so one of the two GTID sets contains the other.
       if (!server.query(
           "SELECT GTID_SUBSET(?, ?)", row -> row.next() && row.getBoolean(1), own, most)) {
         newest = server;

@@ -21,9 +21,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Keeps keys in one table. JDBC blocks, so each call in flight has a thread. */
+/**
+ * A store on MySQL that keeps all keys in one table. JDBC blocks, so each call in flight has a thread.
+ */
 public final class MysqlStore implements Store {
-  /** A primary counts as leader only once it has applied its backlog and others have joined. */
+  /**
+   * Queries a server's role. A primary counts as the leader only once it has applied its backlog and other servers have joined.
+   */
   private static final String STATUS =
       """
       SELECT member_role = 'PRIMARY' AND member_state = 'ONLINE' AND NOT @@super_read_only
@@ -40,7 +44,9 @@ public final class MysqlStore implements Store {
   private final ExecutorService threads = threads("mysql-client");
   private final GroupAdministrator operator;
 
-  /** Connects on first use. */
+  /**
+   * Creates a store that connects on first use.
+   */
   public MysqlStore(ClientSpec spec) throws ClassNotFoundException {
     // DriverManager does not search this class loader by itself.
     Class.forName("com.mysql.cj.jdbc.Driver");
@@ -84,7 +90,9 @@ public final class MysqlStore implements Store {
         : ((Long.parseLong(parts[0]) / TICKS_PER_SECOND) << VIEW_BITS) + Long.parseLong(parts[1]);
   }
 
-  /** One statement reads one snapshot, so the order of the keys does not matter. */
+  /**
+   * Reads all keys in one statement. A statement sees one snapshot, so the order of the keys does not matter.
+   */
   @Override
   public CompletableFuture<List<Optional<byte[]>>> get(
       NodeId node, List<String> keys, boolean linearizable) {
@@ -101,7 +109,9 @@ public final class MysqlStore implements Store {
     return found;
   }
 
-  /** A commit does not report its view, so the epoch is that of the node's latest status. */
+  /**
+   * Performs the write. A commit does not report its view id, so the returned epoch comes from the node's latest status.
+   */
   @Override
   public CompletableFuture<OptionalLong> write(NodeId node, Write write) {
     if (write.creates().size() > 1 || !write.deletes().isEmpty()) {
