@@ -9,16 +9,22 @@ import io.rvi.bench.internal.documents.report.Summary;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The decision table as lines of a terminal. */
+/**
+ * Formats the decision table for a terminal.
+ */
 public final class DecisionText {
   private final DecisionTable table;
 
-  /** A table to print. */
+  /**
+   * Creates a formatter for a table.
+   */
   public DecisionText(DecisionTable table) {
     this.table = table;
   }
 
-  /** The stamp, the measured figures, and the marks and notes. */
+  /**
+   * Returns the lines to print: the table's stamp, the measured figures, and the marks and notes.
+   */
   public List<String> lines(int width) {
     if (table.rows().stream().noneMatch(DecisionTable.Row::tried)) {
       return List.of();

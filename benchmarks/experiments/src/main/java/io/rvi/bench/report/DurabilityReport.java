@@ -15,7 +15,9 @@ import java.util.List;
 public final class DurabilityReport {
   private DurabilityReport() {}
 
-  /** The table; none if the run had no such trials. */
+  /**
+   * Returns the table, or an empty list if the run had no durability trials.
+   */
   public static List<SideTable> of(Plan plan, Findings findings) {
     return SideTable.of(new DurabilityReporter().tables(new RunData(plan, findings, null)));
   }

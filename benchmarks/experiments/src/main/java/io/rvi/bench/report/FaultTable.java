@@ -13,7 +13,9 @@ import java.util.List;
 public final class FaultTable {
   private FaultTable() {}
 
-  /** The table; none if there are no trials. */
+  /**
+   * Returns the table, or an empty list if there are no trials.
+   */
   public static List<SideTable> of(List<FaultFinding> findings) {
     return SideTable.of(FaultsReporter.sections(findings));
   }

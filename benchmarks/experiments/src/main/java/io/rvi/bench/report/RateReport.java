@@ -15,7 +15,9 @@ import java.util.List;
 public final class RateReport {
   private RateReport() {}
 
-  /** The table; none if the run had no such trials. */
+  /**
+   * Returns the table, or an empty list if the run had no rate sweeps.
+   */
   public static List<SideTable> of(Plan plan, Findings findings) {
     return SideTable.of(new RateReporter().tables(new RunData(plan, findings, null)));
   }

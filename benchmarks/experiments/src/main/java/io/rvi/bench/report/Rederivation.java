@@ -66,7 +66,8 @@ public final class Rederivation {
     try {
       RunReport report = RunReport.of(bundle);
       complaints.addAll(report.check());
-      // The samples of a fork that was removed from the results look like those of a warm-up.
+      // Check the number of forks separately. If a fork was removed from the results, its samples
+      // would pass as those of a warm-up.
       if (bundle.validity() != Validity.INVALID && JmhAnalysis.lacksForks(report.run())) {
         complaints.add("raw/jmh.json: lacks a planned fork, although the bundle is not INVALID");
       }
@@ -132,7 +133,9 @@ public final class Rederivation {
     }
   }
 
-  /** The parts of a basis that are not wording, which a later version may improve. */
+  /**
+   * The parts of a basis that are compared. Its wording is excluded, because a later version may improve it.
+   */
   private record Facts(Optional<Sample> sample, Basis.Subject subject) {
     static Facts of(Basis basis) {
       return new Facts(Optional.ofNullable(basis.sample()), basis.subject());
@@ -144,7 +147,9 @@ public final class Rederivation {
         .collect(Collectors.toMap(Map.Entry::getKey, one -> Facts.of(one.getValue())));
   }
 
-  /** Citations print the stored unit. Version 1 of the file has none. */
+  /**
+   * Whether the stored units match the derived ones, which matters because citations print the stored unit. Version 1 of the file stores no units.
+   */
   private static boolean haveSameUnits(Map<FigureId, Basis> held, Map<FigureId, Basis> derived) {
     return derived.entrySet().stream()
         .allMatch(
@@ -163,9 +168,7 @@ public final class Rederivation {
   }
 
   /**
-   * Whether every stored verdict is derived again. Claims that the bundle did not judge are
-   * skipped: the version that wrote it may have known fewer experiments, or worded the reason
-   * differently.
+   * Whether recomputing the claims reproduces every stored verdict. Claims that the bundle did not judge are skipped: the version that wrote it may have known fewer experiments, or worded the reason differently.
    *
    * @param held the bundle's claims, as JSON
    * @param derived the recomputed claims, as JSON
@@ -189,7 +192,8 @@ public final class Rederivation {
 
   private void compare(String json, String csv, List<CitedFigure> derived, List<String> complaints)
       throws BundleException {
-    // Versions differ in the order of their figures, and later ones derive more.
+    // Match the figures by id, because versions order them differently and later versions derive
+    // more.
     Map<FigureId, CitedFigure> byId =
         derived.stream().collect(Collectors.toMap(CitedFigure::id, figure -> figure));
     List<CitedFigure> figures =

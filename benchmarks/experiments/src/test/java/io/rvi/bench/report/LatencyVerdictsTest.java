@@ -124,7 +124,7 @@ final class LatencyVerdictsTest {
 
   @Test
   void shouldJudgeNothingByACellWhoseRepetitionsDiffer() {
-    // given a backend whose every other cluster is twice as slow
+    // given a backend for which every second cluster is twice as slow
     Findings findings = both(fork -> fork % 2 == 0 ? 2 : 1, fork -> 3 + 0.001 * fork);
 
     assertThat(ReportFiles.doubts(PLAN, findings))

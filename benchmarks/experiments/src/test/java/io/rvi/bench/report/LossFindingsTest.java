@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What reports say of power losses and disk losses follows from the trials alone. */
+/**
+ * Checks that the report's statements about power losses and disk losses are derived only from the trials.
+ */
 final class LossFindingsTest {
 
   private static SampleLosses oneLoses(Cell loser, Cell keeper) {

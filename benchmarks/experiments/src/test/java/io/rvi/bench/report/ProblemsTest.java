@@ -29,11 +29,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Warnings follow from the stored records of a bundle, whatever their words are. */
+/**
+ * Checks that warnings are derived from a bundle's stored problem records, regardless of their wording.
+ */
 final class ProblemsTest {
   private static final Path STORED = Checkout.RESULTS.resolve("20261226T031446Z-fec6476f");
 
-  /** The stored run has too few repetitions, whatever problems a test gives it. */
+  /**
+   * The caveat that is always present, because the stored run has too few repetitions.
+   */
   private static final String PREVIEW = "preview (do not cite)";
 
   private static final String WARNING = "A backend violated a safety guarantee";
@@ -133,7 +137,9 @@ final class ProblemsTest {
         .orElseThrow();
   }
 
-  /** A new bundle with the stored one's figures, and this problem alone. */
+  /**
+   * Returns a new bundle that has the stored bundle's figures and only the given problem.
+   */
   private Bundle with(Problem problem) throws IOException {
     BundleWriter writer =
         BundleWriter.create(

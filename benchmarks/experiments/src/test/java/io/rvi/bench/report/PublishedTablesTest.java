@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a reader of a pasted table must be told, so as not to draw a conclusion that is wrong. */
+/**
+ * Checks that a pasted table includes the caveats that its reader needs to avoid a wrong conclusion.
+ */
 final class PublishedTablesTest {
   private static final String DESIGNS = "20261230T062655Z-fd431d2f";
   private static final String RATIS = "20261230T113431Z-e9a96d9b";

@@ -107,7 +107,7 @@ final class RawCheckTest {
     Findings found = RunJson.findings(findings);
     RateFinding climb = found.rate().get(0);
     List<RateFinding.Rung> rungs = climb.rungs();
-    // Drop the missed rate, without which the rate below it would become a lower bound.
+    // Remove the missed rate, which would turn the rate below it into a lower bound.
     List<RateFinding.Rung> left = new ArrayList<>(rungs);
     left.removeIf(rung -> rung.rate() == 4_000);
 

@@ -51,7 +51,8 @@ final class ReportFilesTest {
 
   @BeforeAll
   static void write() throws IOException {
-    // The sample's own report was made without its findings, so it names fewer samples.
+    // Regenerate the sample's report. The original was rendered without the findings, so it names
+    // fewer samples.
     Bundle copy = SharedRuns.copy(SharedRuns.of(10).directory(), temp);
     Renewal.of(copy);
     bundle = Bundle.open(copy.directory());
@@ -308,7 +309,7 @@ final class ReportFilesTest {
 
     for (String path : evil.files("report/")) {
       if (path.endsWith(".csv")) {
-        continue; // plain text, which no program takes for markup
+        continue; // CSV is plain text, which no program interprets as markup.
       }
       assertThat(evil.read(path).replaceAll("data:text/csv[^\"]*", ""))
           .as(path)

@@ -36,10 +36,14 @@ final class RewordingTest {
   private static final Set<String> SENTENCES =
       Set.of("note", "notes", "remark", "expected", "claim", "meaning");
 
-  /** Nothing is decided from these either, but verification checks what they quote. */
+  /**
+   * Fields whose text affects no decision, but whose contents verification checks.
+   */
   private static final Set<String> EVIDENCE = Set.of("stamp", "marks", "seen");
 
-  /** Holds what a parser of the former wordings would act on. */
+  /**
+   * Replacement text with phrases that would mislead any code that still parsed the old wording.
+   */
   private static final String MISLEADING =
       "SATURATED: pooled over 17 operations, FAILED, 3 VIOLATED";
 
@@ -94,7 +98,9 @@ final class RewordingTest {
         .isFalse();
   }
 
-  /** The report up to its reference part, which quotes the sentences themselves. */
+  /**
+   * Returns the report up to its reference section, which quotes the stored sentences.
+   */
   private static String firstScreen(Bundle bundle) throws IOException {
     String report = Objects.requireNonNull(ReportFiles.of(bundle).get(ReportFiles.MARKDOWN));
     assertThat(report).contains("## Reference");

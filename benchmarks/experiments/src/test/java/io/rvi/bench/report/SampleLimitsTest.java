@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A published bundle's figures state the limits of their samples, although it stores none. */
+/**
+ * Checks that a published bundle's figures state the limits of their samples, although the bundle does not store those limits.
+ */
 final class SampleLimitsTest {
 
   private static Bundle bundle;

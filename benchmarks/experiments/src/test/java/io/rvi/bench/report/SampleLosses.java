@@ -52,7 +52,9 @@ final class SampleLosses {
     return new Cell(backend, 3, flush, 64, Topology.PROCESSES, settings, true);
   }
 
-  /** Adds a trial of one node's power loss. Writes resume 2 s after the restart that they need. */
+  /**
+   * Adds a trial in which one node loses power. Writes resume 2 s after the restart that they depend on.
+   */
   SampleLosses onePowerLoss(Cell cell, long erased, long lost, boolean waits) {
     return powerLoss(cell, DurabilityEvent.ACKER_WITH_LAGGARDS, erased, lost, waits);
   }
@@ -83,7 +85,9 @@ final class SampleLosses {
     return this;
   }
 
-  /** Adds a repetition with the counts of theory, and this outcome on the last disk. */
+  /**
+   * Adds a repetition whose loss counts match theory, with the given outcome when only one disk is left.
+   */
   SampleLosses diskLosses(Cell cell, boolean served, long lost) {
     LossFinding loss =
         new LossFinding(

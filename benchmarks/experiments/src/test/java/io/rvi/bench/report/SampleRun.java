@@ -101,12 +101,16 @@ public final class SampleRun {
     return new SampleRun(parent, repetitions, "", 1).write();
   }
 
-  /** As above, with a prefix on each text that comes from the configuration. */
+  /**
+   * Writes a bundle in which each text that comes from the configuration starts with {@code prefix}.
+   */
   static Bundle write(Path parent, int repetitions, String prefix) throws IOException {
     return new SampleRun(parent, repetitions, prefix, 1).write();
   }
 
-  /** As above, with each response time multiplied by {@code slowdown}. */
+  /**
+   * Writes a bundle in which each response time is multiplied by {@code slowdown}.
+   */
   static Bundle write(Path parent, int repetitions, double slowdown) throws IOException {
     return new SampleRun(parent, repetitions, "", slowdown).write();
   }
@@ -270,13 +274,17 @@ public final class SampleRun {
     return climbs;
   }
 
-  /** An open loop that follows {@link #WARM_UP_S} seconds of warm-up; its files have its name. */
+  /**
+   * An open-loop load that follows {@link #WARM_UP_S} seconds of warm-up. Its files are named after it.
+   */
   private record Load(String name, int rate, int measuredS, double medianMs) {
     boolean isOfCell() {
       return name.equals(CELL_LOAD);
     }
 
-    /** A cell's load counts as having more samples than it has, so that there are tails to show. */
+    /**
+     * Whether there are enough samples for a quantile. A cell's load is treated as having more samples than it does, so that the report has tail percentiles to show.
+     */
     boolean carries(double quantile, long samples) {
       return isOfCell() ? quantile < 0.999 : SampleSize.carries(quantile, samples);
     }

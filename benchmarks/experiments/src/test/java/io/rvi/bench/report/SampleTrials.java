@@ -52,7 +52,9 @@ final class SampleTrials {
     }
   }
 
-  /** Ten events of each of two types on two clusters; one isr follower's outage does not end. */
+  /**
+   * Returns ten leader kills and ten follower kills per backend, spread over two clusters. For isr, the outage after the last follower kill does not end.
+   */
   ArrayNode outages() {
     ArrayNode outages = Json.object().putArray("outages");
     for (String backend : BACKENDS) {
@@ -94,7 +96,9 @@ final class SampleTrials {
     return node.putArray("trials");
   }
 
-  /** One trial of each event, and nothing lost. */
+  /**
+   * Returns one trial of each durability event, none of which loses a record.
+   */
   ArrayNode durability(BundleWriter writer) throws IOException {
     ArrayNode findings = Json.object().putArray("durability");
     for (String backend : BACKENDS) {
@@ -127,7 +131,9 @@ final class SampleTrials {
     return findings;
   }
 
-  /** An in-sync set waits for its slowest follower, a majority does not. */
+  /**
+   * Returns slow-follower findings in which an in-sync set waits for its slowest follower and a majority does not.
+   */
   ArrayNode slow() {
     ArrayNode findings = Json.object().putArray("slow");
     for (String backend : BACKENDS) {

@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 
 /** Sample bundles that are written once per JVM. A test that changes one works on a copy. */
 final class SharedRuns {
-  /** Committed bundles: preset standard on cold JVMs, and a default run. */
+  /**
+   * The ids of two committed bundles: the preset {@code standard} on cold JVMs, and a default run.
+   */
   static final String STANDARD = "20261218T173512Z-b20d1058";
 
   static final String DEFAULT = "20261225T044204Z-aeca36ea";
@@ -21,7 +23,9 @@ final class SharedRuns {
   /** The current run of the preset {@code standard}. */
   static final String HEADLINE = "20261229T021101Z-02299a9a";
 
-  /** Released bundles: preset standard on warm JVMs, three zones, and five backends. */
+  /**
+   * The ids of three released bundles: the preset {@code standard} on warm JVMs, a run in three zones, and a run with five backends.
+   */
   static final String WARM = "20261226T083233Z-a03e4f2d";
 
   static final String ZONES = "20261226T024127Z-608e3a81";

@@ -17,7 +17,9 @@ import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Every number of the report leads to a derived value, and from there to files that are there. */
+/**
+ * Checks that every number in the report can be traced to a derived value, and from there to files that exist.
+ */
 final class TraceTest {
   private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
 
@@ -105,7 +107,9 @@ final class TraceTest {
     assertThat(count).isPositive();
   }
 
-  /** Each number of a text is the rounded value of the id in its place; a dash stands for none. */
+  /**
+   * Asserts that each number in the text is the rounded value of the figure whose id has the same position. A figure without a value must be shown as a dash or "n/a".
+   */
   private static void assertShows(String text, String... ids) {
     Matcher numbers = NUMBER.matcher(text);
     List<Double> shown = new ArrayList<>();

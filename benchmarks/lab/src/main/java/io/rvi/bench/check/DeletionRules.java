@@ -4,14 +4,15 @@ import io.rvi.bench.check.HistoryEvent.Deleted;
 import java.util.List;
 
 /**
- * Decides how much of a deleted prefix retention explains. Every doubt counts in the backend's
- * favour, so a deletion that is rejected here certainly broke the policy.
+ * Decides how much of a log's deleted prefix the retention policy can account for. Doubts are resolved in the backend's favour, so a deletion that is rejected here certainly violated the policy.
  */
 final class DeletionRules {
   /** An upper bound on the headers that a backend stores with a record in a batch of its own. */
   private static final int FRAMING_BYTES = 256;
 
-  /** The first copy of a batch, and one resend without a pause. */
+  /**
+   * The copies of a batch that may be sent without a pause: the original and one resend.
+   */
   private static final int PROMPT_COPIES = 2;
 
   /** The shortest pause of the Raft client between repeated resends. */
@@ -25,7 +26,9 @@ final class DeletionRules {
     this.placements = placements;
   }
 
-  /** The end of the longest deleted prefix that the policy allows. Needs all events. */
+  /**
+   * Returns the end offset of the longest deleted prefix that the policy allows. Call this only after all events have been collected.
+   */
   long allowedStart(Deleted deleted) {
     int low = 0;
     int high = (int) Math.min(deleted.startOffset(), placements.size());
@@ -76,7 +79,9 @@ final class DeletionRules {
     return bytes[0];
   }
 
-  /** Raft logs every resend and discards it only when applying it, so a slow append takes more. */
+  /**
+   * Returns an upper bound on the bytes that an append takes on disk. Raft logs every resend and discards the duplicate only when applying it, so a slow append can take more space.
+   */
   private double storedBytes(Deleted deleted, long id) {
     List<Integer> sizes = deleted.recordBytes();
     int payload = sizes.get(Math.min(Appends.producer(id), sizes.size() - 1));

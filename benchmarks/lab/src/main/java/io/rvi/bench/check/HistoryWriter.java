@@ -149,7 +149,7 @@ public final class HistoryWriter implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      failure = e; // Thrown by close(). Later events are discarded, so no caller blocks.
+      failure = e; // close() throws this failure. Later events are discarded, so no caller blocks.
     }
   }
 

@@ -59,8 +59,8 @@ public final class RecordedReader {
         .exceptionallyCompose(
             failure ->
                 isOutOfRange(failure)
-                    // The offset may also be beyond a log that has shrunk, which the checker finds
-                    // in the recorded high watermark.
+                    // The offset may instead be past the end of a log that has shrunk. Record the
+                    // high watermark, so that the checker can detect that.
                     ? highWatermark(consistency)
                         .thenCompose(end -> log.startOffset())
                         .thenApply(start -> Math.max(start, fromOffset))

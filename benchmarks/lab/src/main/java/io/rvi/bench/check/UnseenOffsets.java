@@ -7,20 +7,18 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * Accounts for the deleted offsets at which nobody saw a record. Each must have held a different
- * append with an unknown outcome that was seen nowhere else. Otherwise the log stored a retry
- * twice, or stored a record that it had refused.
+ * Accounts for deleted offsets at which no record was ever observed. Each such offset must have held a different append that has an unknown outcome and was not observed elsewhere. Otherwise the log stored a retry twice, or stored a record that it had refused.
  *
- * <p>A history with many faults has many unknown appends that were never stored, and their mere
- * number would excuse any duplicate. Each one therefore excuses only an offset at which {@link
- * OrderRules} would have accepted it.
+ * <p>A history with many faults has many such appends that were never stored, so merely counting them could hide any duplicate. An append therefore accounts only for an offset at which {@link OrderRules} would have accepted it.
  */
 final class UnseenOffsets {
   private final Appends appends;
   private final CommittedRecords placements;
   private final List<Range> candidates = new ArrayList<>();
 
-  /** The id at which the last search for a producer's next record with an offset stopped. */
+  /**
+   * The append id at which the last search stopped. The search looks for the producer's next append with a known offset.
+   */
   private long successor = -1;
 
   /** The offsets that an append can have taken; {@code to} is exclusive. */
@@ -40,7 +38,9 @@ final class UnseenOffsets {
     }
   }
 
-  /** Must be called with ascending ids. */
+  /**
+   * Adds an append as a candidate, unless its offset is known. Must be called with ascending ids.
+   */
   private void consider(long id) {
     if (appends.offset(id) >= 0) {
       return;
@@ -57,7 +57,9 @@ final class UnseenOffsets {
     return appends.has(Appends.producer(id), Appends.sequence(id));
   }
 
-  /** Gives each offset the candidate whose range ends first, which explains the most offsets. */
+  /**
+   * Assigns each offset the candidate whose range ends first. This greedy choice accounts for as many offsets as possible.
+   */
   private void match(long start, Violations found) {
     candidates.sort(Comparator.comparingLong(Range::from));
     PriorityQueue<Long> ends = new PriorityQueue<>();

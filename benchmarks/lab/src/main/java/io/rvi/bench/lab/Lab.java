@@ -124,7 +124,9 @@ public final class Lab implements AutoCloseable {
     return Optional.ofNullable(classArchive);
   }
 
-  /** Returns where its servers run. {@link Testbed} is internal and may change in any release. */
+  /**
+   * Returns where this lab's servers run. {@link Testbed} is internal and may change in any release.
+   */
   public Testbed testbed() {
     return testbed;
   }
@@ -236,11 +238,13 @@ public final class Lab implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException shutdownUnderWay) {
-      // The hook is running or has run, and a second close has no effect.
+      // The hook is running or has run, and closing twice has no effect.
     }
   }
 
-  /** A second caller waits, so that the JVM cannot exit in the middle of the cleanup. */
+  /**
+   * Closes all clusters. A concurrent caller waits, so that the JVM cannot exit in the middle of the cleanup.
+   */
   private void closeClusters() {
     synchronized (closing) {
       List<Cluster> open;

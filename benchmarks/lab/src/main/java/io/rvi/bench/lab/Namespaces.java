@@ -51,7 +51,9 @@ public final class Namespaces implements Connections, AutoCloseable {
 
   private static final int PROBE_WAIT_MS = 200;
 
-  /** Rules with a lower number apply before local delivery. */
+  /**
+   * The priority of the rule for local delivery. Rules with a lower number apply before it.
+   */
   private static final String LOCAL_PRIORITY = "100";
 
   private static final String CUT_PRIORITY = "10";
@@ -125,7 +127,7 @@ public final class Namespaces implements Connections, AutoCloseable {
     Commands.run("ip", "-n", namespace, "addr", "add", address + "/24", "dev", "eth0");
     Commands.run("ip", "-n", namespace, "link", "set", "eth0", "up");
     Commands.run("ip", "-n", namespace, "link", "set", "lo", "up");
-    // Otherwise local packets would be delivered before our rules apply.
+    // Move the rule for local delivery back, so that the blackhole rules apply before it.
     Commands.run("ip", "-n", namespace, "rule", "add", "pref", LOCAL_PRIORITY, "lookup", "local");
     Commands.run("ip", "-n", namespace, "rule", "del", "pref", "0", "lookup", "local");
     return new Place(namespace, address, probe(namespace, address), FIRST_PORT);
@@ -167,7 +169,9 @@ public final class Namespaces implements Connections, AutoCloseable {
         .count();
   }
 
-  /** A socket stays in the namespace of the thread that created it. */
+  /**
+   * Creates the probe socket inside a namespace. A socket stays in the namespace of the thread that created it.
+   */
   private static DatagramSocket probe(String namespace, String address) {
     return Posix.inNetwork(
         NetworkNames.PLACE.resolve(namespace),

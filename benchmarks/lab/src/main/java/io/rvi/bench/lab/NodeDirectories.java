@@ -89,7 +89,9 @@ final class NodeDirectories implements AutoCloseable {
     return Optional.ofNullable(volumes.get(node));
   }
 
-  /** The lab decides when a node loses power, so no node depends on the host's boot id. */
+  /**
+   * Adds the node's boot token file to its settings, if the backend supports one. The lab decides when a node loses power, so no node should depend on the host's boot id.
+   */
   Settings withBootToken(NodeId node, LogBackend backend, Settings settings) {
     if (backend.settings().stream().noneMatch(known -> known.key().equals(BOOT_TOKEN))) {
       return settings;
@@ -99,7 +101,9 @@ final class NodeDirectories implements AutoCloseable {
     return Settings.resolve(backend.settings(), given);
   }
 
-  /** A file whose content changes when the node's volume loses power; constant without one. */
+  /**
+   * Returns the file whose content changes when the node's volume loses power. If the node has no volume, the file never changes.
+   */
   Path bootToken(NodeId node) {
     return volume(node)
         .map(LoopVolume::bootToken)

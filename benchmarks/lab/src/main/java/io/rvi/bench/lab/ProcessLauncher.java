@@ -48,7 +48,9 @@ final class ProcessLauncher implements Launcher, HostLauncher {
   private static final JvmSpec ZOOKEEPER_JVM =
       new JvmSpec(96, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
 
-  /** Coordinators are off the path of an append, so their JIT should not compete with it. */
+  /**
+   * Coordinators take no part in an append, so their JIT compilers should not compete with the nodes for CPU time.
+   */
   private static final JvmSpec COORDINATOR_JVM = new JvmSpec(256, ZOOKEEPER_JVM.flags());
 
   /** The suffix of the file that records a running process. */
@@ -238,7 +240,7 @@ final class ProcessLauncher implements Launcher, HostLauncher {
       builder.command().addAll(0, entering.apply(name));
       Process process =
           builder.redirectError(ProcessBuilder.Redirect.appendTo(log(name).toFile())).start();
-      // Our own servers shut down gracefully when their input ends.
+      // Our own servers need no watchdog by default, because they shut down when their input ends.
       boolean needsGuard = guardsAll || !builder.command().contains(ServerProcess.class.getName());
       Runnable endGuard = needsGuard ? Watchdog.guard(process) : () -> {};
       return new ProcessServer(

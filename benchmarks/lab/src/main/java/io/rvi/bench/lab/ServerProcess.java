@@ -183,7 +183,9 @@ public final class ServerProcess {
     return server;
   }
 
-  /** Starts the node whose spec follows the request name, and responds. Empty on failure. */
+  /**
+   * Starts a node from the spec that follows the request name in the line, and prints the response. Returns empty if the start fails.
+   */
   private Optional<Running> start(String request, String line) {
     try {
       Running node =

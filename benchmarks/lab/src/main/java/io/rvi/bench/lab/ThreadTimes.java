@@ -60,7 +60,9 @@ public final class ThreadTimes {
     return isCounted ? Optional.of(new ThreadTimes(threads, compilers)) : Optional.empty();
   }
 
-  /** The kernel keeps 15 characters of a name such as {@code C2 CompilerThread0}. */
+  /**
+   * Whether a thread is a JIT compiler. The kernel keeps only the first 15 characters of a name such as {@code C2 CompilerThread0}.
+   */
   private static boolean isCompiler(Path thread) {
     try {
       return Files.readString(thread.resolve("comm"), StandardCharsets.ISO_8859_1)

@@ -20,7 +20,9 @@ final class DeletionRulesTest {
   private static final long MINUTE_NS = 60_000_000_000L;
   private static final long END_NS = 4 * MINUTE_NS;
 
-  /** Keeps two records, or three with the one that was in flight when the last was deleted. */
+  /**
+   * A size limit of two records. The checker counts the newest deleted record towards the limit too, so it accepts a log that keeps only one.
+   */
   private static final RetentionPolicy SMALL = new RetentionPolicy(4_000, 0, 0);
 
   @TempDir Path directory = Path.of("");
@@ -88,7 +90,9 @@ final class DeletionRulesTest {
     return story.retained("n1", policy, END_NS, 2, "a2 a3").judge(directory).violations();
   }
 
-  /** Nobody saw the deleted offsets 1 and 2. Refused appends make the offsets look possible. */
+  /**
+   * Returns a history in which the deleted offsets 1 and 2 were never observed. Two refused appends raise the number of appends, so that the offsets are not rejected as too high.
+   */
   private static Story withUnseenOffsets() {
     return new Story()
         .acked("a0", 10, 11, 0)
@@ -129,7 +133,7 @@ final class DeletionRulesTest {
   @Test
   void shouldNotAccountForOffsetsInAHistoryThatWasCutShort() throws IOException {
     Story story = withUnseenOffsets();
-    // The cut must fall after the scan.
+    // Pad the history, so that truncating the file cuts it after the scan.
     for (long i = 0; i < 1_000; i++) {
       story.readFailed(0, i * i, i * i * i);
     }

@@ -125,7 +125,8 @@ final class HistoryTest {
 
   @Test
   void shouldReadTheFirstVersionOfTheFormat() throws Exception {
-    // given: a log and its replica; producer 3, sequence 4, hash, three times, outcome, offset
+    // given a version 1 file that names a log and its replica, and has one append: producer 3,
+    // sequence 4, a hash, three timestamps, the outcome and the offset
     Path file = directory.resolve("first");
     try (OutputStream bytes = Files.newOutputStream(file)) {
       bytes.write(HistoryWriter.MAGIC_FIRST);

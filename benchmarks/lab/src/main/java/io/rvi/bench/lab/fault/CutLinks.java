@@ -8,7 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Cut links. The cut is verified if no byte has passed, and healing delivers the held bytes. */
+/**
+ * A set of links that have been cut. The cut is verified if no byte has passed since, and healing delivers the bytes that were held back.
+ */
 final class CutLinks implements Injected {
   private final String what;
   private final Connections links;

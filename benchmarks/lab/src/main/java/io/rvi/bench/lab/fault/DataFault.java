@@ -65,7 +65,9 @@ record DataFault(Kind kind, Aim aim) implements Fault {
     }
   }
 
-  /** An earlier fault may already have stopped the node. */
+  /**
+   * Kills the node, unless an earlier fault has already stopped it.
+   */
   private static void takeDown(Cluster cluster, NodeId node) {
     if (cluster.status(node).state() != NodeStatus.State.STOPPED) {
       cluster.kill(node);

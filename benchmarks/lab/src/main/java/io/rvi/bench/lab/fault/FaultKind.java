@@ -128,7 +128,7 @@ public enum FaultKind {
   }
 
   /**
-   * An error that names the offending key if a cluster does not support the fault at {@code key}.
+   * Returns an error that names the offending key if the cluster does not support the fault configured at {@code key}, and otherwise empty.
    */
   static Optional<SettingException> unavailable(String key, FaultSpec spec, ClusterSpec cluster) {
     Optional<SettingException> fault =

@@ -126,7 +126,9 @@ public final class FaultRunner {
     }
   }
 
-  /** Checks the cluster's health only if that cannot delay the fault. */
+  /**
+   * Returns the cluster's health before a fault, but skips the check if it could delay the fault.
+   */
   private static String lookBefore(Health health, long dueNs) {
     if (dueNs - System.nanoTime() < LOOK_AHEAD_NS) {
       return NOT_LOOKED_AT;

@@ -95,7 +95,9 @@ public record FaultSchedule(List<Entry> entries, long seed) {
         .anyMatch(FaultKind::needsVolume);
   }
 
-  /** An error that names the entry and key which a cluster would not support, if there is one. */
+  /**
+   * Returns an error that names the first entry and key that the cluster does not support, or empty if it supports them all.
+   */
   public Optional<SettingException> unavailable(ClusterSpec cluster) {
     return entries.stream()
         .flatMap(entry -> FaultKind.unavailable(entry.key(), entry.spec(), cluster).stream())

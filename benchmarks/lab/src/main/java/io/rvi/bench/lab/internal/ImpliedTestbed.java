@@ -1,9 +1,7 @@
 package io.rvi.bench.lab.internal;
 
 /**
- * The testbed of the released methods that take none, such as {@code Lab.open(Path)}. It is this
- * machine, except in a user's JMH benchmark whose {@code ClusterParams} have connected to hosts.
- * The harness itself never reads it.
+ * The testbed used by released methods that have no testbed parameter, such as {@code Lab.open(Path)}. It is this machine, except in a user's JMH benchmark whose {@code ClusterParams} have connected to hosts. The harness itself never reads it.
  */
 public final class ImpliedTestbed {
   // Guarded by the class lock.
@@ -15,7 +13,9 @@ public final class ImpliedTestbed {
     return implied;
   }
 
-  /** Also disconnects the previous one, because JMH skips the tear-down of a failed benchmark. */
+  /**
+   * Replaces the implied testbed. It also disconnects the previous one, because JMH skips the tear-down of a failed benchmark.
+   */
   public static synchronized void replace(Testbed testbed) {
     implied.fleet().close();
     implied = testbed;

@@ -31,7 +31,7 @@ public record Placement(List<Place> places, int nodes, Testbed testbed) {
     if (spec.wiring() == Wiring.NAMESPACES || spec.volumes() == Volumes.LOOP_MOUNTS) {
       throw refusal("network namespaces and loop mounts need topology processes");
     }
-    // Several labs may use the same hosts, so the name includes that of the lab's directory.
+    // Several labs may use the same hosts, so include the name of this lab's run directory.
     Path path = local.directory();
     String name = path.getName(path.getNameCount() - 2) + "-" + path.getFileName();
     return new Placement(

@@ -6,20 +6,24 @@ import io.rvi.bench.internal.figures.description.Figures;
 import java.util.List;
 
 /**
- * A figure that a benchmark exists to measure.
+ * One of the figures that a benchmark is designed to measure.
  *
- * @param meaning the start of a sentence
+ * @param meaning describes the figure, worded as the start of a sentence
  */
 record MainFigure(String name, Kind kind, String meaning) {
 
   /** How values combine, and which direction is better. */
   enum Kind {
     LATENCY,
-    /** A percentile that a few slow operations decide, so its marks do not degrade a bundle. */
+    /**
+     * A tail percentile. A few slow operations decide its value, so its warning marks do not degrade a bundle.
+     */
     TAIL,
     RATE,
     OUTAGE,
-    /** Holds only if it held in every trial. */
+    /**
+     * A count of tolerated failures, which is valid only if every trial reached it.
+     */
     TOLERANCE,
     TOTAL;
 
@@ -49,7 +53,9 @@ record MainFigure(String name, Kind kind, String meaning) {
   static final MainFigure DISK_LOSSES_IN_SYNC =
       of("permanentLossFull", Kind.TOLERANCE, "Disk losses survived by a record on all replicas");
 
-  /** Those that single-shot benchmarks report as secondary results. */
+  /**
+   * The main figures that single-shot benchmarks report as JMH secondary results.
+   */
   static final List<MainFigure> SECONDARY =
       List.of(
           P50,

@@ -5,9 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** A benchmark's parameters as a citation states them. A figure's cell states the others. */
+/**
+ * Describes a benchmark's parameters in words, for citations. It omits the parameters that the figure's cell already states.
+ */
 final class ParameterWords {
-  /** These say what was measured, so they are stated even at their defaults. */
+  /**
+   * The parameters that define what was measured. They are stated even at their defaults.
+   */
   private static final Set<String> ALWAYS =
       Set.of("seconds", "depth", "event", "consistency", "readBytes");
 

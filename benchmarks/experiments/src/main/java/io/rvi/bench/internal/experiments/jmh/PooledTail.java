@@ -22,11 +22,9 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A p99 of all forks of a paired benchmark together. As in a run, it is reported where one
- * repetition has too few appends for its own. JMH's own results cannot hold it, because a fork does
- * not see the others.
+ * A p99 computed from the appends of all forks of a paired benchmark. As in an ordinary run, it is reported when a single repetition has too few appends for a p99. JMH's results cannot contain it, because a fork does not see the other forks.
  *
- * @param operations the number of appends that it is pooled over
+ * @param operations the number of appends from which the p99 is computed
  */
 record PooledTail(Score score, long operations) {
   private static final double QUANTILE = 0.99;
@@ -35,9 +33,11 @@ record PooledTail(Score score, long operations) {
 
   private record All(List<PooledTail> tails) {}
 
-  /** The pooled figures of a bundle's backends and baselines. */
+  /**
+   * Returns the pooled p99 figures of a bundle's backends and baselines.
+   */
   static List<PooledTail> of(RunData run) {
-    // One derivation must not start another, because they share a map.
+    // Get the entries first: calls to run.derived share one map, so they must not be nested.
     List<JmhEntry> entries =
         JmhPlan.of(run).poolsTails() ? JmhResults.of(run).entries() : List.of();
     return run.derived(
@@ -61,8 +61,7 @@ record PooledTail(Score score, long operations) {
   }
 
   /**
-   * Empty unless every stored trial is the only one of its fork. Otherwise the trials include
-   * warm-ups or failures, or they are not independent.
+   * Returns the plan and findings of each fork, or an empty list unless each fork stored exactly one trial. Otherwise the stored trials would include warm-ups or failures, or would not be independent.
    */
   private static List<Fork> forks(RunData run, JmhEntry entry) {
     Combination combination = entry.combination();
@@ -114,7 +113,9 @@ record PooledTail(Score score, long operations) {
     return of(entry, cell, MainFigure.BASELINE_P99, p99, operations);
   }
 
-  /** Empty if the forks reported the figure themselves. */
+  /**
+   * Wraps a pooled p99 as a score, or returns empty if the forks reported that figure themselves.
+   */
   private static Optional<PooledTail> of(
       JmhEntry entry, Cell cell, MainFigure main, Figure p99, long operations) {
     return entry.reported(Labels.of(cell, entry.combination().cells(), main.name())).isEmpty()

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One main figure of one cell.
+ * The value of one main figure for one cell.
  *
- * @param values of each fork's iterations; a fork without a value is left out
- * @param method how the figure follows from them, in words
+ * @param values the iteration values of each fork; a fork without a value is left out
+ * @param method describes in words how the figure is computed from those values
  */
 record Score(
     JmhEntry entry,
@@ -25,16 +25,22 @@ record Score(
     List<List<Double>> values,
     String method) {
 
-  /** The first part of the ids. */
+  /**
+   * The first segment of each score's figure id.
+   */
   static final String JMH = "jmh";
 
-  /** Such as {@code jmh/isr-n3-none-1024/AppendLatency.p50}. */
+  /**
+   * Returns the figure with its id, such as {@code jmh/isr-n3-none-1024/AppendLatency.p50}.
+   */
   CitedFigure cited() {
     String metric = entry.combination().name() + "." + main.name() + entry.variant();
     return Figures.cite(JMH + "/" + cell.name() + "/" + metric, figure);
   }
 
-  /** Why it must not be cited, by the rule that {@code Caveats} applies to a bundle. */
+  /**
+   * Returns the reasons why this score must not be cited. The rules are the same that {@code Caveats} applies to a bundle.
+   */
   Set<Uncitable> against(boolean isInvalid, boolean isCold) {
     Set<Uncitable> reasons = EnumSet.noneOf(Uncitable.class);
     if (isInvalid) {

@@ -12,8 +12,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * JMH's JSON format with an entry for each main figure, for tools that read only primary scores.
- * They name a series by benchmark and parameters, so neither may depend on where a command ran.
+ * Writes JMH's JSON format with one entry for each main figure, for tools that read only primary scores. Such tools identify a series by its benchmark name and parameters, so neither may depend on where the command ran.
  */
 final class ScoresFile {
 
@@ -22,7 +21,9 @@ final class ScoresFile {
   /** The parameter that tells apart two modes of one benchmark, which can give the same figure. */
   static final String MODE = "jmhMode";
 
-  /** What JMH writes where it has no interval. */
+  /**
+   * The value that JMH writes when a score has no confidence interval.
+   */
   private static final String NONE = "NaN";
 
   private static final List<String> PERCENTILES =
@@ -30,7 +31,11 @@ final class ScoresFile {
 
   private ScoresFile() {}
 
-  /** {@code shared} are the {@link JmhPlan#sharedParameters}. */
+  /**
+   * Returns the file's JSON text.
+   *
+   * @param shared the {@link JmhPlan#sharedParameters}
+   */
   static String json(List<Score> scores, Map<String, String> shared) {
     ArrayNode entries = Json.object().arrayNode();
     scores.stream()
@@ -42,7 +47,7 @@ final class ScoresFile {
   static ObjectNode entry(Score score, Map<String, String> shared) {
     ObjectNode entry = (ObjectNode) score.entry().json().deepCopy();
     entry.put("benchmark", name(score));
-    // The JMH visualizer takes from the mode whether higher is better.
+    // The JMH visualizer uses the mode to decide whether a higher score is better.
     entry.put("mode", score.main().kind().isBetterIfHigher() ? "thrpt" : "avgt");
     ObjectNode params = entry.putObject("params");
     params(score, shared).forEach((name, value) -> params.put(name, label(value)));
@@ -51,14 +56,15 @@ final class ScoresFile {
     return entry;
   }
 
-  /** The visualizer splits its labels at spaces and equals signs. */
+  /**
+   * Replaces spaces and equals signs in a value, because the visualizer splits its labels there.
+   */
   static String label(String value) {
     return value.replace('=', ':').replace(' ', '_');
   }
 
   /**
-   * The figure extends the class name, because the visualizer draws all methods of a class on one
-   * axis, whatever their units.
+   * Returns the benchmark's name with the figure's name appended to the class name. The visualizer draws all methods of a class on one axis, even if their units differ.
    */
   private static String name(Score score) {
     String benchmark = score.entry().combination().benchmark();

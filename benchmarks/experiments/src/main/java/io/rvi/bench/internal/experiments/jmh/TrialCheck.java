@@ -21,7 +21,9 @@ import org.apache.commons.math3.util.Precision;
 record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
   private static final String RESULTS = "raw/" + JmhPlan.FILE;
 
-  /** A batch's mean depends on the order of addition. */
+  /**
+   * The tolerance for comparing values. A batch's mean varies slightly with the order of addition.
+   */
   private static final double RELATIVE_ERROR_MAX = 1e-9;
 
   void verify() {
@@ -50,7 +52,9 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
         .forEach(label -> check.complain(RESULTS, label + " does not follow from raw/" + parent));
   }
 
-  /** Checks a trial as a run of one repetition, and returns the results that it gives. */
+  /**
+   * Checks a trial as if it were a run with one repetition, and returns the results derived from it.
+   */
   private Map<String, TrialScores.Value> derive(String directory) throws IOException {
     boolean isPaired = entry.combination().isPaired();
     String own = isPaired ? directory : directory + entry.combination().cells().get(0).name() + "/";
@@ -78,7 +82,9 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
     return isPaired ? TrialScores.paired(plan, findings) : TrialScores.of(findings.cells().get(0));
   }
 
-  /** A trial that failed may have left an unfinished history, and gave JMH no result. */
+  /**
+   * Recomputes a trial's results from its histories. An unreadable history is tolerated if a fork failed, because a failed trial may leave an unfinished history and reports no result to JMH.
+   */
   private Map<String, TrialScores.Value> recount(String directory) throws IOException {
     try {
       return TrialScores.ofHistories(run, directory);
@@ -91,8 +97,7 @@ record TrialCheck(RunData run, RawCheck check, JmhEntry entry) {
   }
 
   /**
-   * Whether JMH has the trials' values, in their order. Warm-ups and failed trials store samples
-   * too, so only if there were such trials may JMH have fewer values.
+   * Returns whether JMH's values for a label match those of the trials, in order. Warm-ups and failed trials store samples too, so JMH may have fewer values if there were such trials.
    */
   private boolean follows(String label, List<Map<String, TrialScores.Value>> trials) {
     Deque<Double> reported = new ArrayDeque<>(entry.reported(label));

@@ -31,8 +31,7 @@ final class Units {
   private Units() {}
 
   /**
-   * Copies JMH's results, with the times that JMH took in microseconds and its rates per second.
-   * The figures that a trial reports itself do not depend on {@code -tu}.
+   * Returns a copy of JMH's results in fixed units: microseconds for the times that JMH measured, and operations per second for its rates. Figures that a trial reports itself do not depend on {@code -tu}.
    */
   static JsonNode fixed(JsonNode results) {
     JsonNode copy = results.deepCopy();
@@ -61,7 +60,8 @@ final class Units {
     VALUES.stream()
         .filter(metric::has)
         .forEach(field -> metric.set(field, times(metric.path(field), factor)));
-    // Forks hold iterations, which hold pairs of a value and its count.
+    // The histogram is a list of forks. Each fork is a list of iterations, and each iteration is a
+    // list of (value, count) pairs.
     metric
         .path("rawDataHistogram")
         .valueStream()
@@ -79,7 +79,7 @@ final class Units {
       List.copyOf(object.propertyNames())
           .forEach(name -> object.set(name, times(object.path(name), factor)));
     } else if (node.isNumber()) {
-      // Decimal arithmetic adds no stray digits.
+      // Multiply as decimals, because binary floating point would add spurious digits.
       return DoubleNode.valueOf(
           BigDecimal.valueOf(node.asDouble()).multiply(BigDecimal.valueOf(factor)).doubleValue());
     }

@@ -8,8 +8,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The entries of {@link ScoresFile}, adapted to the JMH visualizer. It rounds a chart to whole
- * numbers once a score exceeds 5, and labels each bar with the values of all parameters.
+ * The entries of {@link ScoresFile}, adapted to the JMH visualizer. The visualizer rounds a chart to whole numbers once a score exceeds 5, and labels each bar with the values of all parameters.
  */
 final class VisualizerFile {
 
@@ -42,10 +41,11 @@ final class VisualizerFile {
   }
 
   /**
-   * All bars of a chart must have the same parameters, so a varied one stays at its default too.
+   * Returns the parameters that label a score's bar. All bars of a chart must have the same parameter names, so a parameter that varies is included even where it has its default value.
    */
   private static ObjectNode params(JmhResults results, Score score, List<String> changed) {
-    // With only these two, the visualizer groups by the first and colours by the second.
+    // If these are the only two parameters, the visualizer groups the bars by replica count and
+    // colours them by backend.
     ObjectNode params =
         Json.object()
             .put("replicas", Integer.toString(score.cell().replicas()))

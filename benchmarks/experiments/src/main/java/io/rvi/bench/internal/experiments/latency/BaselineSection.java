@@ -29,7 +29,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Shows each latency as baseline plus overhead, and gives both parts their ids. */
+/**
+ * Shows each latency as the baseline's latency plus an overhead, and gives each part a figure id.
+ */
 final class BaselineSection {
   private static final String FINDING =
       "The baseline is the cost of the acknowledgement rule; the implementation adds the rest";
@@ -68,7 +70,8 @@ final class BaselineSection {
   static List<DescribedFigure> figures(RunData run) {
     List<DescribedFigure> figures = new ArrayList<>();
     for (Row row : run.derived(BaselineTable.class, BaselineTable::of).rows()) {
-      // Without a slow follower, the baseline is already a figure of the decision table.
+      // Add the baseline only for slow-follower rows. For the other rows, the decision table
+      // already lists it as a figure.
       if (row.level() != null) {
         figures.add(
             how(run, row).asBaseline().statistic(baseline(row), baselineMeaning(row.statistic())));
@@ -84,7 +87,9 @@ final class BaselineSection {
     return figures;
   }
 
-  /** Like a backend's p99, it is pooled unless each repetition is long enough for its own. */
+  /**
+   * Returns the p99 of a cell's baseline, or empty if there is too little data. Like a backend's p99, it is pooled over the repetitions unless each one has enough appends for a p99.
+   */
   private static Optional<DescribedFigure> tail(RunData run, Cell cell) {
     List<FloorFinding> runs = BaselineSpecs.measured(cell, run.plan().shape(), run.findings());
     LongSummaryStatistics appends =

@@ -60,7 +60,9 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
         cluster.links().map(links -> sent(cluster, clients.topic(), links)).orElse(null));
   }
 
-  /** Adds the growth between two counts; nothing if one of them is missing. */
+  /**
+   * Returns this count plus the growth between two snapshots, or this count unchanged if either snapshot is null.
+   */
   ByteCount plusGrowth(@Nullable ByteCount before, @Nullable ByteCount after) {
     if (before == null || after == null) {
       return this;
@@ -73,7 +75,9 @@ record ByteCount(long records, long storedBytes, @Nullable Long sentBytes) {
             : sentBytes + after.sentBytes - before.sentBytes);
   }
 
-  /** This growth as a finding; null if no record was appended or none reached a file. */
+  /**
+   * Converts this count to a finding. Returns null if no record was appended or no bytes were stored.
+   */
   @Nullable LoadBytes asLoadBytes(int recordBytes) {
     return records <= 0 || storedBytes <= 0
         ? null

@@ -15,12 +15,18 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 
-/** One cell's topic, which takes turns with the others and counts the bytes that they add. */
+/**
+ * The topic of one cell. It takes turns under load with the other cells' topics, and counts the bytes that its own turns add.
+ */
 final class CellTopic {
-  /** Counting bytes lists every file, so only this many slices of a topic do it. */
+  /**
+   * The number of slices per topic in which bytes are counted. It is small because counting lists every file.
+   */
   private static final int COUNTED_SLICES = 3;
 
-  /** Fewer dirty bytes do not get a later slice throttled. */
+  /**
+   * Dirty pages are written back once they exceed this size. A smaller amount does not make the kernel throttle a later slice.
+   */
   private static final long UNWRITTEN_BYTES_MAX = 1 << 20;
 
   private final Cell cell;
@@ -31,7 +37,9 @@ final class CellTopic {
   private ByteCount bytes = ByteCount.ZERO;
   private int slices;
 
-  /** The appends that were sent before the last write-back. */
+  /**
+   * The number of appends that had been sent at the last write-back.
+   */
   private long written;
 
   CellTopic(
@@ -63,7 +71,9 @@ final class CellTopic {
     return clients;
   }
 
-  /** Its load at the base rate, which has the idle period and the bursts too. */
+  /**
+   * Returns the topic's trial at the base rate, which also includes the idle period and the bursts.
+   */
   LoadTrial trial() {
     return trial(LoadLevel.BASE);
   }
@@ -95,7 +105,7 @@ final class CellTopic {
       throws StartException, TrialException, IOException, InterruptedException {
     ByteCount before = countsBytes ? ByteCount.of(cluster, clients) : null;
     load.run();
-    // A follower that is still catching up would work during the next turn.
+    // Wait for the followers, because one that is still catching up would disturb the next turn.
     LoadedCluster.awaitLevel(cluster, clients.topic(), "after load on " + cell.name());
     if (countsBytes) {
       bytes = bytes.plusGrowth(before, ByteCount.of(cluster, clients));

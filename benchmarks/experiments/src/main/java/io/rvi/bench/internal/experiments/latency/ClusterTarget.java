@@ -61,13 +61,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fresh JVMs with a cluster for each flush class and a topic for each cell. The cells differ in
- * nothing but those and their replica count. One JVM leads all topics, so that JVMs keep their
- * roles and one warm-up serves every topic.
+ * A set of fresh JVMs that runs one cluster for each flush class and one topic for each cell. The cells differ only in flush class and replica count. One JVM leads all topics, so that the JVMs keep their roles and one warm-up serves every topic.
  */
 final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
-  /** Long enough for a full pipeline to turn over several times. */
+  /**
+   * The length of a warm-up burst, which is enough to refill a full pipeline several times.
+   */
   private static final Duration PRIMING_BURST = Duration.ofMillis(100);
 
   private final TrialContext context;
@@ -88,7 +88,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
   private record Load(Cell cell, LoadLevel level) {}
 
-  /** {@code cells} start with the widest. */
+  /**
+   * Creates a target. The cell with the most replicas must come first in {@code cells}.
+   */
   ClusterTarget(TrialContext context, Plan plan, List<Cell> cells, int fork) {
     this.context = context;
     this.plan = plan;
@@ -98,13 +100,17 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     this.spec = spec(plan, cells.get(0), context.steadySpec(cells.get(0)));
   }
 
-  /** The widest cell's own cluster, as the plan's loads need it. */
+  /**
+   * Adapts the cluster spec of the cell with the most replicas to the topology and wiring that the plan's loads need.
+   */
   static ClusterSpec spec(Plan plan, Cell widest, ClusterSpec own) {
     return (Pairing.isInOneJvm(plan) ? own.embedded() : own)
         .withWiring(Loads.delay(plan.shape(), widest).isPresent() ? Wiring.PROXIED : own.wiring());
   }
 
-  /** The flush classes share their node JVMs, but each has its own services or embedded nodes. */
+  /**
+   * Returns the memory that the cells need. Their flush classes share the node JVMs, but each class has its own services or embedded nodes.
+   */
   static MemoryBudget.Need need(ClusterSpec spec, List<Cell> cells) {
     MemoryBudget.Need one = MemoryBudget.Need.of(spec, cells.get(0));
     List<List<Cell>> classes = Groups.by(cells, Cell::flush);
@@ -155,8 +161,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     List<LoadTrial> primed = new ArrayList<>();
     for (List<Cell> flushClass : Groups.by(cells, Cell::flush)) {
       List<CellTopic> own = startFlushClass(flushClass);
-      // With a common leader, the widest topic alone exercises every node in its role. In one
-      // JVM, narrower topics run the same code, and reach the count that medians need sooner.
+      // If all topics have the same leader, priming the topic with the most replicas exercises
+      // every node in its role. In one JVM, smaller topics run the same code, so priming them too
+      // reaches the operation count that medians need sooner.
       boolean primesWidest =
           !Pairing.hasOnlyMedians(plan)
               && clusters.get(0).backend().capabilities().contains(Capability.REASSIGNMENT);
@@ -183,9 +190,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * What priming keeps in the JVMs' profiles. Code that was compiled without bursts is discarded at
-   * the first one, and compiled again while the bursts fill the CPUs. Other products are spared,
-   * because some keep their log in the heap.
+   * Returns the loads that priming mixes in, so that the JIT's profiles cover them. Code that was compiled without bursts is discarded at the first burst, and recompiled while the bursts fill the CPUs. Third-party products normally get no bursts here, because some keep their log in the heap.
    */
   private WarmUpLoad shapes(List<LoadTrial> primed) {
     WarmUpLoad paced = WarmUpLoad.inTurn(LoadLevel.of(plan).stream().map(this::paced).toList());
@@ -252,17 +257,23 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     return cluster;
   }
 
-  /** Embedded nodes are all in one JVM, so their flush classes need no common size or leader. */
+  /**
+   * Whether the nodes are embedded. They then all run in one JVM, so the flush classes need not have the same size or leader.
+   */
   private boolean isEmbedded() {
     return spec.topology() == Topology.EMBEDDED;
   }
 
-  /** Its cell with the most replicas. */
+  /**
+   * Returns this target's cell with the most replicas.
+   */
   Cell widest() {
     return cells.get(0);
   }
 
-  /** A new client or topic would deoptimize the code, so a loaded cell keeps its own. */
+  /**
+   * Returns a warm topic for a cell. A cell that has already been under load reuses its topic and clients, because new ones would deoptimize the compiled code.
+   */
   @Override
   public FollowUp.WarmTopic topic(Cell cell)
       throws StartException, TrialException, InterruptedException {
@@ -313,7 +324,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     latencyCurves.put(level, store(curve, level.prefix() + "warm-up.json"));
   }
 
-  /** A curve that several cells share is stored once, with the widest; findings get its stages. */
+  /**
+   * Returns the warm-up curve to put in the findings. If several cells share the curve, it is stored once, with the cell that has the most replicas, and only its stages are returned.
+   */
   private WarmUpCurve store(WarmUpCurve curve, String file) throws IOException {
     if (topics.size() == 1) {
       return curve;
@@ -368,7 +381,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
 
   private void readBack(LoadLevel level) throws TrialException, IOException, InterruptedException {
     for (CellTopic topic : topics) {
-      // Recorded at once, in case a later load fails.
+      // Record lost records immediately, in case a later load fails.
       if (topic.trial(level).readLatencyBack().records().lost() > 0) {
         finish(topic, level);
       }
@@ -388,8 +401,7 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
   }
 
   /**
-   * Writes each window's data back, as measured bursts do. Otherwise the kernel writes half a
-   * minute of it at once, and that stall takes branches that deoptimize the nodes.
+   * Wraps a load so that each window's data is written back to disk, as in measured bursts. Otherwise the kernel writes half a minute of data at once, and during that stall the nodes take rare branches that deoptimize their code.
    */
   private WarmUpLoad writtenBack(WarmUpLoad load) {
     return new WarmUpLoad(
@@ -452,7 +464,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     held.close();
   }
 
-  /** The cells share their JVMs, so a failure fails them all. */
+  /**
+   * Records the finding of each cell. The cells share their JVMs, so a failure applies to all of them.
+   */
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
     for (Cell cell : cells) {
@@ -462,7 +476,9 @@ final class ClusterTarget implements LoadTarget, FollowUp.WarmJvms {
     }
   }
 
-  /** A later failure must not hide a violated guarantee. */
+  /**
+   * Returns a load's finding, or null if there is none to keep. After a failure, only a finding that shows lost records is kept, because the failure must not hide a violated guarantee.
+   */
   private @Nullable LoadFinding kept(Load which, @Nullable String failure) {
     LoadFinding load = loads.get(which);
     return failure == null || (load != null && AuditMarks.hasLoss(load)) ? load : null;

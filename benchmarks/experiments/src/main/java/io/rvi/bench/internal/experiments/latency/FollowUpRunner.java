@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs each follow-up of a repetition exactly once, in warm JVMs if any that suit it survive. */
+/**
+ * Runs each follow-up of a repetition exactly once. A follow-up reuses warm JVMs if suitable ones are still running.
+ */
 final class FollowUpRunner {
   private final TrialContext context;
   private final SharedClusters sharing;
@@ -22,7 +24,9 @@ final class FollowUpRunner {
     this.waiting = new ArrayList<>(all);
   }
 
-  /** Runs those that suit a target whose own loads are finished, until one fails in it. */
+  /**
+   * Runs the waiting follow-ups that can reuse the JVMs of a target whose own loads have finished. Stops at the first one that fails.
+   */
   void runAfter(LoadTarget target) throws InterruptedException {
     if (target instanceof ClusterTarget host) {
       for (FollowUp followUp : List.copyOf(waiting)) {
@@ -33,7 +37,9 @@ final class FollowUpRunner {
     }
   }
 
-  /** Runs the rest on their own, and returns the progress lines of all. */
+  /**
+   * Runs the remaining follow-ups in fresh JVMs, and returns the progress lines of all follow-ups.
+   */
   List<String> finish() throws InterruptedException {
     for (FollowUp followUp : List.copyOf(waiting)) {
       var unused = run(followUp, null);

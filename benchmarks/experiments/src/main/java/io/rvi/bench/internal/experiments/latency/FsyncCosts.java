@@ -21,8 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What fsync adds to the median, in milliseconds beside the factor. A factor alone makes the same
- * disk look dearer on a faster backend.
+ * Reports how much fsync adds to the median latency, both in milliseconds and as a factor. A factor alone would make the same disk look more costly on a faster backend.
  */
 final class FsyncCosts {
   private static final String MEANING =
@@ -64,7 +63,9 @@ final class FsyncCosts {
     this.run = run;
   }
 
-  /** Adds two cells that differ in nothing but fsync, if some repetition paired them. */
+  /**
+   * Adds the cost for two cells that differ only in fsync, if any repetition measured them as a pair.
+   */
   void add(LoadLevel level, DecisionTable.Row with, DecisionTable.Row without, List<Mark> marks) {
     List<Series> over = Pairing.medians(run.findings(), with.cell(), level);
     List<Series> under = Pairing.medians(run.findings(), without.cell(), level);
@@ -75,7 +76,9 @@ final class FsyncCosts {
     }
   }
 
-  /** The times added. The factors are among the figures of {@link LatencyRatios}. */
+  /**
+   * Returns the figures for the time that fsync adds. {@link LatencyRatios} provides the factors.
+   */
   List<DescribedFigure> figures() {
     return costs.stream()
         .map(
@@ -87,7 +90,9 @@ final class FsyncCosts {
         .toList();
   }
 
-  /** One section; none without a pair. */
+  /**
+   * Returns the report section, or an empty list if no cells were paired.
+   */
   List<Section> sections() {
     Columns<Cost> c = new Columns<>();
     c.show("cell", cost -> cost.with().cell());

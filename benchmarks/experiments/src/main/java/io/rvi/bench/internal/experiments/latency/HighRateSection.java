@@ -43,7 +43,9 @@ final class HighRateSection {
             .toList();
   }
 
-  /** {@link PercentileFigures} has the other percentiles. */
+  /**
+   * Returns the table's figures. {@link PercentileFigures} provides the other percentiles.
+   */
   List<DescribedFigure> figures() {
     return columns()
         .described(rows, row -> LatencyReporter.loads(row.cell(), row.loads().size(), LEVEL));
@@ -88,14 +90,17 @@ final class HighRateSection {
                     .map(ranNs -> ranNs / seen.measuredNs()));
   }
 
-  /** One section; none without a load at the high rate. */
+  /**
+   * Returns the report section, or an empty list if no load ran at the high rate.
+   */
   List<Section> sections() {
     if (rows.isEmpty()) {
       return List.of();
     }
     Columns<Row> c = columns();
     List<String> notes = new ArrayList<>();
-    // The tail comes from the raw files, which a caller with only the findings lacks.
+    // The tail percentile is computed from the raw files, which are unavailable if the caller has
+    // only the findings.
     if (run.directory() != null) {
       addTail(c).ifPresent(notes::add);
     }
@@ -103,7 +108,9 @@ final class HighRateSection {
     return List.of(c.section("Latency at " + rate, "Append latency and CPU use", rows, notes));
   }
 
-  /** Adds the column, and returns a note on its method if it is pooled. */
+  /**
+   * Adds the column of the tail percentile. Returns a note on the method if that percentile is pooled over the repetitions.
+   */
   private Optional<String> addTail(Columns<Row> c) {
     Map<String, PercentileFigures.Value> tails = new HashMap<>();
     try {

@@ -24,17 +24,25 @@ import io.rvi.bench.stats.Mark;
 import java.util.List;
 import java.util.Optional;
 
-/** Judges the loads of the grid. */
+/**
+ * Judges the latency loads of the cells in the grid.
+ */
 public final class LatencyAnalysis implements ExperimentAnalysis {
-  /** The name in key {@code experiment}. */
+  /**
+   * The experiment's name in the {@code experiment} setting.
+   */
   public static final String NAME = "latency";
 
-  /** The name of a level's files of operations, without their extensions. */
+  /**
+   * Returns the base name, without extension, of the files that hold a load level's operations.
+   */
   public static String file(LoadLevel level) {
     return level == LoadLevel.BASE ? NAME : NAME + "." + LatencyReporter.HIGH_RATE;
   }
 
-  /** The start of the names of a level's pause logs. */
+  /**
+   * Returns the file name prefix of a load level's pause logs.
+   */
   public static String pauseLogs(LoadLevel level) {
     return level == LoadLevel.BASE ? "" : file(level) + ".";
   }
@@ -65,7 +73,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
       CellVerdict own = verdict.cell(name(), cell.name(), cell.name());
       own.addAudits(loads, "repetitions");
       own.addIfApart(Pairing.wasApart(run.plan(), run.findings(), cell));
-      // A preview cannot be cited anyway.
+      // Running in one JVM degrades a bundle, except for a preview, which cannot be cited anyway.
       own.addIf(
           !loads.isEmpty()
               && Pairing.isInOneJvm(run.plan())
@@ -77,8 +85,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * The marks of the median degrade the bundle, as at the base rate. The exception is a design that
-   * is short of CPU time by itself: that is a result at this rate, and its figures keep the mark.
+   * Judges a cell's loads at the high rate. Warning marks on the median degrade the bundle, as at the base rate. The exception is a design that uses up the CPUs by itself: at this rate that is a valid result, so only its figures are marked.
    */
   private void judgeHighRate(RunData run, Cell cell, RunVerdict verdict) {
     List<LoadFinding> loads = LoadLevel.HIGH.loads(run.findings(), cell.name());
@@ -108,9 +115,7 @@ public final class LatencyAnalysis implements ExperimentAnalysis {
   }
 
   /**
-   * A hypervisor may emulate the disk on the guest's own cores, so thousands of fsyncs a second
-   * appear as steal time. Designs without fsync, which take turns with the others, then show
-   * whether another guest took the CPUs, and degrade the bundle if one did.
+   * Whether a design without fsync ran at the high rate. A hypervisor may emulate the disk on the guest's own cores, so thousands of fsyncs per second appear as steal time. Designs without fsync take turns with the others, so their steal time shows whether another guest took the CPUs, which degrades the bundle.
    */
   private static boolean hasHighRateWithoutFsync(RunData run) {
     return run.plan().cells().stream()

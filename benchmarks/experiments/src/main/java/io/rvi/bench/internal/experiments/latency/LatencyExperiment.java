@@ -233,7 +233,9 @@ public final class LatencyExperiment implements Experiment {
     return config.value(HIGH_RATE) > config.load().ratePerSecond();
   }
 
-  /** A delay close to the failure detection time would shrink the ISR and trigger elections. */
+  /**
+   * Rejects a link delay close to the failure detection time, because it would shrink the ISR and trigger elections.
+   */
   private static void checkDelay(RunConfig config, String name) {
     Duration most =
         config.settingsOf(name).get(CommonSettings.FAILURE_DETECTION).dividedBy(TRIPS_A_DETECTION);
@@ -275,7 +277,8 @@ public final class LatencyExperiment implements Experiment {
     draft.load(
         rounds(config),
         cells -> {
-          // A selection omits variants of min.insync.replicas: they wait for the same replicas.
+          // If only some replica counts are selected, omit the variants of min.insync.replicas,
+          // because their appends wait for the same replicas.
           List<String> names =
               cells.stream()
                   .filter(cell -> backends.contains(cell.backend()) && chosen.has(cell.replicas()))

@@ -6,27 +6,33 @@ import io.rvi.bench.internal.stored.plan.LoadLevel;
 import io.rvi.bench.result.FigureId;
 import java.util.StringJoiner;
 
-/** The ids of the latency experiment's figures at one rate, for those who write and read them. */
+/**
+ * Builds the ids of the latency experiment's figures at one rate. The code that writes the figures and the code that reads them both use it.
+ */
 public record LatencyIds(LoadLevel level) {
-  /** The metric of a percentile, such as {@code high-rate.append.response.p99.9}. */
+  /**
+   * Returns a percentile's metric name, such as {@code high-rate.append.response.p99.9}.
+   */
   public String metric(double quantile) {
     return level.prefix() + "append.response.p" + Figures.percent(quantile);
   }
 
-  /** A percentile of a cell's response times. */
+  /**
+   * Returns the id of a percentile of a cell's response times.
+   */
   public FigureId percentile(String cell, double quantile) {
     return new FigureId(LatencyReporter.NAME, cell, metric(quantile));
   }
 
-  /** The milliseconds that fsync adds to a cell's median. */
+  /**
+   * Returns the id of the time, in milliseconds, that fsync adds to a cell's median.
+   */
   public FigureId fsyncCost(String cell) {
     return new FigureId(LatencyReporter.NAME, cell, level.prefix() + "p50.added-by-fsync");
   }
 
   /**
-   * One cell's median over another's. Each pair has one direction: the stronger flush class over
-   * the weaker, and otherwise the backend that is later in the alphabet over the earlier. Of a
-   * backend's cells that differ only in min ISR, the first is the divisor for all other backends.
+   * Returns the id of the ratio of two cells' medians. Each pair is reported in one direction only: the stronger flush class divided by the weaker, or else the alphabetically later backend divided by the earlier. If several cells of a backend differ only in min ISR, the first of them is the divisor for all other backends.
    */
   public FigureId ratio(Row over, Row under) {
     StringJoiner name = new StringJoiner("-", level.prefix() + LatencyRatios.P50_AGAINST, "");

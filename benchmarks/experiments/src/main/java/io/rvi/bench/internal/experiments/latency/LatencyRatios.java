@@ -32,17 +32,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The ratios between the loads of a repetition: backends, acknowledgement rules, replica counts,
- * flush classes, and designs that differ in both backend and flush class.
+ * Computes ratios between the loads of a repetition. They compare backends, acknowledgement rules, replica counts, flush classes, and designs that differ in both backend and flush class.
  */
 final class LatencyRatios {
-  /** The first part of their ids. */
+  /**
+   * The first segment of each ratio's figure id.
+   */
   static final String RATIO = "ratio";
 
   static final String P50_AGAINST = "p50.against-";
   static final String AGAINST_MAJORITY = P50_AGAINST + "majority";
 
-  /** Other replica counts are compared with this one, or else with the smallest. */
+  /**
+   * The replica count with which the others are compared. If it was not run, the smallest is used.
+   */
   private static final int USUAL_REPLICAS = 3;
 
   private final RunData run;
@@ -91,7 +94,9 @@ final class LatencyRatios {
     return loads;
   }
 
-  /** Against the first cell of each backend that is earlier in the alphabet. */
+  /**
+   * Compares a load with the first matching cell of each alphabetically earlier backend.
+   */
   private void addBackends(Load load, List<Load> all) {
     Set<String> seen = new HashSet<>();
     for (Load other : all) {
@@ -121,7 +126,9 @@ final class LatencyRatios {
         forks -> how(load.cell(), other.cell(), forks).load(LatencyReporter::fullSpeed));
   }
 
-  /** Against the first cell of each other backend in each weaker flush class. */
+  /**
+   * Compares a load with the first matching cell of each other backend in each weaker flush class.
+   */
   private void addDesigns(Load load, List<Load> all) {
     Set<List<Object>> seen = new HashSet<>();
     for (Load other : all) {

@@ -32,18 +32,26 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Reports append latency and throughput, and what they cost. */
+/**
+ * Reports append latency, throughput and the resources that appends use.
+ */
 public final class LatencyReporter implements ExperimentReport {
   static final String NAME = "latency";
   static final String P50 = "append.response.p50";
   static final String P99 = "append.response.p99";
 
-  /** The part of the experiment that the figures and problems of the high rate belong to. */
+  /**
+   * The name of the experiment part under which figures and problems at the high rate are listed.
+   */
   static final String HIGH_RATE = "high-rate";
 
   private static final String NOISY = "noisy repetitions";
 
-  /** The figures of a row of the decision table; {@code isNoisy} takes a percentile such as p50. */
+  /**
+   * Returns the figures of a row of the decision table.
+   *
+   * @param isNoisy tests whether a percentile, named like {@code p50}, is noisy
+   */
   public static List<DescribedFigure> rowFigures(Row row, Predicate<String> isNoisy) {
     return rowFigures(row, isNoisy, 0);
   }
@@ -81,14 +89,18 @@ public final class LatencyReporter implements ExperimentReport {
                 "Median append latency as a multiple of the baseline's."));
   }
 
-  /** Loads whose figures carry their own marks. */
+  /**
+   * Describes how a cell's loads at the base rate were measured. Their figures carry their own warning marks.
+   */
   static Measurement loads(String cell, int repetitions) {
     return Measurement.ofLoads(NAME, cell, repetitions)
         .with(Basis.Trait.OWN_MARKS)
         .under(Measurement.Condition.GRID_LOAD);
   }
 
-  /** The same at any level. Problems of the high rate are scoped to its part. */
+  /**
+   * Describes how a cell's loads at the given level were measured. Problems at the high rate apply only to the {@link #HIGH_RATE} part.
+   */
   static Measurement loads(String cell, int repetitions, LoadLevel level) {
     Measurement base = loads(cell, repetitions);
     return level == LoadLevel.BASE
@@ -206,7 +218,9 @@ public final class LatencyReporter implements ExperimentReport {
     }
   }
 
-  /** A repetition that went missing at the high rate alone could be its worst one. */
+  /**
+   * Whether a finding's high-rate load matches the plan. This is checked because a repetition that is missing only at the high rate could have been the worst one.
+   */
   private static boolean hasPlannedHighRate(Plan plan, CellFinding finding) {
     boolean isPlanned = LoadLevel.of(plan).contains(LoadLevel.HIGH);
     LoadFinding load = finding.highRateLoad();

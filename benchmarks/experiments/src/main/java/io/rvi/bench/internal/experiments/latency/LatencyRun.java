@@ -37,15 +37,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One repetition: fresh clusters and baselines that are alive together, and take short slices in
- * random order. A high rate follows the base rate, and bursts come last, because the write-back of
- * a heavier load's data would disturb the latencies of a lighter one.
+ * Runs one repetition. Fresh clusters and baselines are up at the same time, and are measured in short slices in random order. The base rate comes first, then the high rate, and the bursts last, because writing back a heavier load's data would disturb the latencies of a lighter one.
  */
 record LatencyRun(Plan plan, Step.LoadStep step) {
-  /** Several heartbeats of every topic. */
+  /**
+   * The longest idle period that is measured. It covers several heartbeats of every topic.
+   */
   private static final Duration IDLE_MAX = Duration.ofSeconds(2);
 
-  /** Measures, adds the findings to the context's, and returns the follow-ups' progress lines. */
+  /**
+   * Runs the repetition, adds its findings to the context, and returns the follow-ups' progress lines.
+   */
   List<String> run(TrialContext context, MemoryBudget memory) throws InterruptedException {
     List<LoadTarget> all = new ArrayList<>();
     clusters().forEach(cells -> all.add(new ClusterTarget(context, plan, cells, step.fork())));
@@ -69,12 +71,16 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return followUps.finish();
   }
 
-  /** The work of other experiments that follows in this repetition's JVMs. */
+  /**
+   * Returns the work of other experiments that runs afterwards in this repetition's JVMs.
+   */
   List<FollowUp> followUps() {
     return Experiments.collect(experiment -> experiment.followUps(plan, step));
   }
 
-  /** The cells of each set of JVMs, the widest first. The sets take turns at being warmed first. */
+  /**
+   * Groups the cells by the JVMs that they share, each group starting with the cell that has the most replicas. The order rotates between repetitions, so that the same group is not always warmed up first.
+   */
   List<List<Cell>> clusters() {
     SharedClusters sharing = new SharedClusters(plan);
     List<List<Cell>> clusters = new ArrayList<>(Groups.by(step.cells(), sharing::clusterOf));
@@ -83,7 +89,9 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return clusters;
   }
 
-  /** None for several partitions or clients: the baseline replicates one log for one sender. */
+  /**
+   * Returns the baselines to measure. There are none if the load has several partitions or clients, because a baseline replicates one log for one sender.
+   */
   private List<SlicedBaseline> baselines(long seed) {
     List<SlicedBaseline> baselines =
         Pairing.applies(plan) && Layouts.isSingle(plan.shape())
@@ -95,12 +103,16 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return baselines;
   }
 
-  /** A preview reports only the medians of its baselines, which need far fewer appends. */
+  /**
+   * Returns the baselines' load shape. A preview reports only their medians, so it needs far fewer appends.
+   */
   private Shape baselineShape() {
     return Pairing.isShortened(plan) ? Slicing.forMedians(plan.shape()) : plan.shape();
   }
 
-  /** The memory of each set that {@link #run} would like to keep alive together. */
+  /**
+   * Returns the memory needs of each set of clusters and baselines that {@link #run} tries to keep running at the same time.
+   */
   List<List<MemoryBudget.Need>> needs(Function<Cell, ClusterSpec> specs) {
     List<List<MemoryBudget.Need>> sets = new ArrayList<>();
     for (List<List<Cell>> together :
@@ -113,7 +125,8 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         Cell widest = cells.get(0);
         set.add(ClusterTarget.need(ClusterTarget.spec(plan, widest, specs.apply(widest)), cells));
       }
-      // There are baselines only with one partition, and thus with one set for each record size.
+      // Baselines run only if there is one partition, and then each record size has exactly one
+      // set.
       baselines(plan.seed()).stream()
           .filter(one -> one.widest().recordBytes() == together.get(0).get(0).recordBytes())
           .forEach(one -> set.add(MemoryBudget.Need.ofBaseline(one.widest().replicas())));
@@ -123,8 +136,7 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   /**
-   * Record sizes follow each other, because each has its own clusters and no ratio compares them.
-   * Idle partitions take CPU time, so with several only backends are paired.
+   * Groups the targets that should run at the same time. Record sizes run one after another, because each has its own clusters and no ratio compares them. Idle partitions take CPU time, so with several partitions the targets of a group differ only in their backend.
    */
   private <T> List<List<T>> wanted(
       List<T> all, Function<T, ?> recordBytes, Function<T, ?> replicasAndFlush) {
@@ -181,12 +193,16 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return LoadLevel.of(plan).contains(LoadLevel.HIGH);
   }
 
-  /** Such as {@code 2000/s}. */
+  /**
+   * Formats a level's rate, such as {@code 2000/s}.
+   */
   String rate(LoadLevel level) {
     return Math.round(level.shape(plan).ratePerSecond()) + "/s";
   }
 
-  /** How long the nodes' idle CPU time is measured; not at all where they have no processes. */
+  /**
+   * Returns how long to measure the nodes' idle CPU time. It is zero if the nodes are embedded or the loads are not paired.
+   */
   private Duration idle() {
     return !Pairing.applies(plan) || isEmbedded()
         ? Duration.ZERO
@@ -197,12 +213,16 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return Pairing.isInOneJvm(plan) || step.cell().topology() == Topology.EMBEDDED;
   }
 
-  /** What each set of JVMs is sent at both rates; nothing without a high rate. */
+  /**
+   * Returns the load that each set of JVMs receives at both rates, or an empty list if no high rate is planned.
+   */
   List<PlannedLoad> loadsWithHighRate() {
     return hasHighRate() ? clusters().stream().map(this::atBothRates).toList() : List.of();
   }
 
-  /** The topics of shared JVMs take turns during the warm-ups. */
+  /**
+   * Returns the planned load of cells that share JVMs. Their topics take turns during the warm-ups, so each receives only a share of the warm-up load.
+   */
   private PlannedLoad atBothRates(List<Cell> cells) {
     Shape high = LoadLevel.HIGH.shape(plan);
     double measured = Estimates.seconds(high.warmUp().plus(high.measured()));
@@ -218,7 +238,9 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
         "highRatePerSecond, duration or warmup");
   }
 
-  /** What {@code rvi plan} says of it. */
+  /**
+   * Describes this repetition's rates and follow-ups for {@code rvi plan}.
+   */
   String size() {
     Stream<String> rates =
         hasHighRate()
@@ -256,7 +278,9 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
     return seconds;
   }
 
-  /** The part of {@link #seconds} that lower JIT thresholds shorten. */
+  /**
+   * Returns the part of {@link #seconds} that can be shortened by lowering the JIT thresholds.
+   */
   double scalableSeconds() {
     return step.fork() == 0 || isEmbedded()
         ? 0
@@ -266,7 +290,8 @@ record LatencyRun(Plan plan, Step.LoadStep step) {
   }
 
   private double warmUpSeconds(Cell cell) {
-    // For medians, the backends warm up together, and only until a count of operations.
+    // If only medians are measured, the backends warm up together, and only until they reach a
+    // fixed number of operations.
     return isEmbedded()
         ? Estimates.warmUpInOneJvm(plan.shape(), cell) / (Pairing.hasOnlyMedians(plan) ? 3 : 1)
         : Estimates.warmUp(plan.shape(), cell);

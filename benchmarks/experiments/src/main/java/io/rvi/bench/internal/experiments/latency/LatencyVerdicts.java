@@ -32,9 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Compares the latency of cells that differ only in their backend. Each cell is also compared with
- * itself, half of its repetitions against the other half; if those differ, it is not judged against
- * any other at that percentile.
+ * Compares the latency of cells that differ only in their backend. Each cell is also compared with itself, half of its repetitions against the other half. If the halves differ at a percentile, the cell gets no verdict against other cells at that percentile.
  */
 public final class LatencyVerdicts {
   private static final List<String> LEGEND =
@@ -56,7 +54,9 @@ public final class LatencyVerdicts {
   private final Findings findings;
   private final List<Ratio> ratios = new ArrayList<>();
 
-  /** A cell's percentile over that of another backend, or of its own other half. */
+  /**
+   * The ratio of a cell's percentile to the same percentile of another backend, or the ratio between the two halves of the cell's repetitions.
+   */
   private record Ratio(
       String cell,
       String percentile,
@@ -166,8 +166,7 @@ public final class LatencyVerdicts {
   }
 
   /**
-   * Whether the backends took turns. The host's drift between repetitions then cancels in {@link
-   * LatencyRatios}, and is no problem of the run.
+   * Whether the backends were measured in alternating slices. The host's drift between repetitions then cancels out in {@link LatencyRatios}, so it is not reported as a problem of the run.
    */
   private boolean isSuperseded() {
     return findings.cells().stream()
@@ -180,7 +179,7 @@ public final class LatencyVerdicts {
 
     return ratios.stream()
         .filter(ratio -> ratio.isNoise() && !isSuperseded())
-        // A noisy tail is left unjudged, but does not degrade the bundle.
+        // A noisy tail percentile gets no verdict, but does not degrade the bundle.
         .filter(ratio -> !plan.marksFigures() || ratio.percentile().equals("p50"))
         .map(
             ratio ->
@@ -201,12 +200,15 @@ public final class LatencyVerdicts {
             one -> one.isNoise() && one.cell().equals(cell) && one.percentile().equals(percentile));
   }
 
-  /** The ratios. Each inherits the marks that its two terms have in the table. */
+  /**
+   * Returns the ratios as figures. Each inherits the marks that its numerator and denominator have in the decision table.
+   */
   public List<DescribedFigure> figures(DecisionTable table) {
     List<DescribedFigure> figures =
         new ArrayList<>(columns(table).described(ratios, LatencyVerdicts::how));
     Set<String> ids = ratios.stream().map(Ratio::id).collect(Collectors.toSet());
-    // Programs expect the id of a p99 verdict beside each median's, with or without a value.
+    // Programs that read the figures expect a p99 verdict for each median verdict, so add its id
+    // even if it has no value.
     for (Ratio median : ratios) {
       String id = median.id("p99");
       if (ids.add(id)) {

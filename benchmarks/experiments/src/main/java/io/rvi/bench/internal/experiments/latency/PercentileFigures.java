@@ -38,7 +38,11 @@ final class PercentileFigures {
         + " of the time from an append's intended start to its acknowledgement.";
   }
 
-  /** A percentile, and the operations that it is pooled over; 0 if it is not pooled. */
+  /**
+   * A percentile's value.
+   *
+   * @param pooled the number of operations that it is pooled over, or 0 if it is not pooled
+   */
   record Value(Figure figure, long pooled) {}
 
   static List<DescribedFigure> of(RunData run, LoadLevel level) throws IOException {
@@ -60,7 +64,9 @@ final class PercentileFigures {
 
   private record Known(Map<Load, Map<Double, Value>> byLoad) {}
 
-  /** A cell's percentiles by quantile; none if it has no load at this level. */
+  /**
+   * Returns a cell's percentiles by quantile, or an empty map if it has no load at this level.
+   */
   static Map<Double, Value> values(RunData run, LoadLevel level, String cell) throws IOException {
     Known known = run.derived(Known.class, (plan, findings) -> new Known(new HashMap<>()));
     Map<Double, Value> values = known.byLoad().get(new Load(level, cell));
@@ -82,7 +88,8 @@ final class PercentileFigures {
       }
     }
     List<LoadFinding> loads = level.loads(run.findings(), cell);
-    // Released bundles pool the tail of the base rate only where they pool its p99.
+    // At the base rate, pool the tail percentiles only if the p99 can be pooled too, as in released
+    // bundles.
     List<SlowestTimes> times =
         level == LoadLevel.HIGH || loads.stream().allMatch(load -> load.slowest() != null)
             ? forks.stream().map(OperationTimes::slowest).toList()

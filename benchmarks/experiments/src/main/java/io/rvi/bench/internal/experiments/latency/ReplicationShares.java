@@ -21,7 +21,9 @@ final class ReplicationShares {
 
   private ReplicationShares() {}
 
-  /** One for each cell that ran beside the same design with a single replica. */
+  /**
+   * Returns a share for each cell that was measured alongside the same design with a single replica.
+   */
   static List<Share> of(RunData run) {
     List<Cell> cells = Share.cells(run).toList();
     return cells.stream()
@@ -57,7 +59,9 @@ final class ReplicationShares {
     return baselines.stream().flatMap(one -> Series.of(one.fork(), one.slices())).toList();
   }
 
-  /** Missing unless enough repetitions paired the two loads for an interval. */
+  /**
+   * Returns the percentage of the median that replication adds. It has no value unless enough repetitions paired the two loads to give an interval.
+   */
   static Figure added(List<Series> single, List<Series> replicated) {
     return PairedRatio.of(single, replicated)
         .flatMap(

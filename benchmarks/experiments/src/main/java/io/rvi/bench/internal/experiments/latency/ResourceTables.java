@@ -115,7 +115,8 @@ public final class ResourceTables {
       }
       double committed = load.counts().of(Outcome.COMMITTED);
       if (Rules.of(plan).correctsCpuForLeadIn() && conditions != null) {
-        // CPU time is sampled from within each round's lead-in, whose operations are not counted.
+        // CPU sampling starts during each round's lead-in, whose operations are not counted, so
+        // scale the count to the sampled time.
         committed *= (double) conditions.measuredNs() / plan.shape().measured().toNanos();
       }
       return new Load(load.targetPerSecond(), committed, ran, waited, client);

@@ -24,15 +24,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A percentage of a cell's appends or of their latency, beside that of its baseline.
+ * A percentage of a cell's appends or of their latency, with the same percentage for its baseline.
  *
- * @param baseline missing if the baseline did not run under the same conditions
+ * @param baseline has no value if the baseline did not run under the same conditions
  */
 record Share(Cell cell, Figure own, Figure baseline) {
   static final String UNIT = "%";
   static final Figure NONE = Figure.missing(UNIT, "not measured");
 
-  /** The name of a kind of share in ids, and its words. */
+  /**
+   * A kind of share: its metric name in figure ids, and its title and explanation in reports.
+   */
   record Kind(String metric, String title, String meaning) {
     private CitedFigure own(Share share) {
       return Figures.cite(LatencyReporter.NAME + "/" + share.cell.name() + "/" + metric, share.own);
@@ -57,7 +59,9 @@ record Share(Cell cell, Figure own, Figure baseline) {
       return figures;
     }
 
-    /** One section; none without a share. */
+    /**
+     * Returns the report section, or an empty list if there are no shares.
+     */
     List<Section> sections(List<Share> shares) {
       Columns<Share> c = new Columns<>();
       c.show("cell", share -> share.cell.name());
@@ -73,8 +77,7 @@ record Share(Cell cell, Figure own, Figure baseline) {
   }
 
   /**
-   * The cells that get shares. No dagger marks a percentage, so only runs whose times may be cited
-   * have any.
+   * Returns the cells for which shares are reported. The dagger that marks a figure as not citable is never put on a percentage, so shares are reported only for runs whose times may be cited.
    */
   static Stream<Cell> cells(RunData run) {
     Repetitions repetitions = Repetitions.of(run.plan());
@@ -96,7 +99,9 @@ record Share(Cell cell, Figure own, Figure baseline) {
         .marks();
   }
 
-  /** The repetitions of a cell's baseline; none if its links were other than the cell's. */
+  /**
+   * Returns the repetitions of a cell's baseline, or an empty list if the baseline's links differed from the cell's.
+   */
   static List<FloorFinding> baselines(RunData run, Cell cell) {
     return BaselineSpecs.sameLinks(cell, run.plan().shape(), run.findings())
         ? BaselineSpecs.measured(cell, run.plan().shape(), run.findings())

@@ -15,8 +15,7 @@ import org.apache.commons.math3.stat.StatUtils;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The appends that a simulated disk's stalls delayed. If those are near one in a hundred, chance
- * decides whether the p99 is a stall, but their share is stable.
+ * Computes the share of appends that were delayed by a simulated disk's stalls. If that share is near 1%, chance decides whether the p99 is a stalled append, whereas the share itself is stable.
  */
 final class StallShares {
   static final Share.Kind KIND =
@@ -27,7 +26,9 @@ final class StallShares {
 
   private StallShares() {}
 
-  /** One for each cell, if the run's disk had stalls. */
+  /**
+   * Returns a share for each cell, or an empty list if the run's disk had no stalls.
+   */
   static List<Share> of(RunData run) {
     String delay =
         run.read(Conditions.CONFIG_PATH, JsonNode.class)
@@ -58,8 +59,7 @@ final class StallShares {
   }
 
   /**
-   * The mean over repetitions, in which failed appends count as slow. It is a lower bound if a
-   * repetition had more slow appends than its finding stores.
+   * Returns the percentage of appends that were slower than the limit or failed, averaged over the repetitions. It is a lower bound if a repetition had more slow appends than its finding stores.
    */
   static Figure above(double limitNs, List<SlowestTimes> repetitions) {
     int count = repetitions.size();

@@ -90,7 +90,9 @@ final class WorkSection {
                     LEGEND));
   }
 
-  /** CPU time is counted by process, and one may run a node of each flush class. */
+  /**
+   * Describes how CPU time was measured. It is counted per process, and one process may run a node of each flush class.
+   */
   static Measurement ofProcesses(RunData run, String cell, int forks) {
     Measurement how = Measurement.ofLoads(LatencyReporter.NAME, cell, forks);
     return Pairing.applies(run.plan()) && new SharedClusters(run.plan()).mixFlushClasses()

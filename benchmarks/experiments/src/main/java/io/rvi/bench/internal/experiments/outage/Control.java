@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Decides whether an event stalled writes at all. A healthy cluster has gaps between
- * acknowledgements too, which the trials without a fault show. The margins are fixed, because a
- * test of significance would find no stall whenever trials are few or noisy.
+ * Decides whether an event stalled writes at all. Even a healthy cluster has gaps between acknowledgements, so the event's gaps are compared with those of the control trials, which have no fault. The margins are fixed, because a significance test would find no stall whenever trials are few or noisy.
  */
 record Control(List<OutageFinding> clusters) {
 
@@ -17,12 +15,16 @@ record Control(List<OutageFinding> clusters) {
   private static final int CONTROL_TRIALS_MIN = 2;
   private static final double MEDIAN_FACTOR = 1.25;
 
-  /** Keeps the median from hiding a minority of trials that did stall. */
+  /**
+   * How much the event's longest gap may exceed the longest control gap, as a factor. The median alone would hide a minority of trials that did stall.
+   */
   private static final double LONGEST_FACTOR = 2;
 
   private static final double NS_PER_MS = 1e6;
 
-  /** Whether a row's gaps equal those of its cell's trials without a fault. */
+  /**
+   * Whether a row's gaps are within the margins of the gaps in the same cell's control trials.
+   */
   boolean explains(OutageTable.Row row) {
     double[] controlMs =
         clusters.stream()
@@ -41,7 +43,8 @@ record Control(List<OutageFinding> clusters) {
         && controlMs.length >= CONTROL_TRIALS_MIN
         && medianMs != null
         && longestMs != null
-        // The lower middle value, because one disturbed trial of two would raise their average.
+        // Use the lower of the two middle values, because with two control trials a single
+        // disturbed one would raise their average.
         && medianMs <= MEDIAN_FACTOR * controlMs[(controlMs.length - 1) / 2]
         && longestMs <= LONGEST_FACTOR * controlMs[controlMs.length - 1];
   }

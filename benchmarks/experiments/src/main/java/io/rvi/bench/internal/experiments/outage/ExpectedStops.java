@@ -4,7 +4,9 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.OutageEvent;
 import io.rvi.bench.internal.stored.plan.Predictions;
 
-/** Which events stop writes until they are undone, by a cell's declared protocol. */
+/**
+ * Predicts from a cell's declared protocol which events stop writes until they are healed.
+ */
 final class ExpectedStops {
   private ExpectedStops() {}
 

@@ -35,7 +35,9 @@ public final class OutageAnalysis implements ExperimentAnalysis {
   /** The experiment's name in the {@code experiment} setting. */
   public static final String NAME = "outage";
 
-  /** The most trials of a fault that blocks writes until it heals, as each runs to its timeout. */
+  /**
+   * The maximum number of trials of a fault that blocks writes until it is healed. It is low because each such trial runs until its timeout.
+   */
   private static final int OF_WHAT_DOES_NOT_RESUME = 3;
 
   @Override
@@ -174,7 +176,9 @@ public final class OutageAnalysis implements ExperimentAnalysis {
     };
   }
 
-  /** Such trials would be long, and their results could not be compared with any other. */
+  /**
+   * Whether an event is skipped because the cell's failure detection time cannot be set. Such trials would be long, and their results could not be compared with those of other cells.
+   */
   private static boolean isUntimed(OutageEvent event, Cell cell) {
     return cell.has(Cell.Trait.FIXED_DETECTION) && BESIDES_KILLS.contains(event);
   }

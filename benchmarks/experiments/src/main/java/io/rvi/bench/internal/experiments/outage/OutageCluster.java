@@ -129,8 +129,8 @@ public final class OutageCluster implements AutoCloseable {
   static ClusterSpec spec(Cell cell, UnaryOperator<ClusterSpec> tuning) {
     ClusterSpec spec =
         tuning.apply(CellCluster.spec(cell)).startingOften().withWiring(Wiring.PROXIED);
-    // Losing one server must leave a quorum, so three are needed. An external ZooKeeper does not
-    // replace a backend's own controllers.
+    // Losing one server must leave a quorum, so three are needed. A backend with its own
+    // controllers needs three of them even if an external ZooKeeper is configured.
     return spec.services().external().isEmpty() || cell.has(Cell.Trait.CONTROLLERS)
         ? spec.withServices(spec.services().withServers(COORDINATORS))
         : spec;
@@ -207,7 +207,8 @@ public final class OutageCluster implements AutoCloseable {
 
   private Recovery awaitRecovery(OutageEvent event, NodeId leader, long effectiveNs)
       throws TrialException, InterruptedException {
-    // A stall may begin only when the failure is detected, well after the injection.
+    // If the event does not remove the leader, the stall may not begin until the failure is
+    // detected, well after the injection.
     long noticedNs =
         effectiveNs + (event.takesTheLeader() ? 0 : DETECTIONS_WATCHED * detection.toNanos());
     Recovery recovery =

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class OutageColumns {
   private OutageColumns() {}
 
-  /** One row per cell and event type, without comparing any with its control. */
+  /**
+   * Returns the columns of a table with one row per cell and event type, without comparing the events with the control trials.
+   */
   public static Columns<Row> events() {
     return events(new Control(List.of()));
   }
@@ -105,7 +107,9 @@ public final class OutageColumns {
     c.csv(name + "_high", row -> mean.apply(row).high());
   }
 
-  /** A phase of a failover, which only events that remove the leader have. */
+  /**
+   * Adds a column for one phase of a failover. Only events that remove the leader have such phases.
+   */
   private static void addPhase(Columns<Row> c, String name, Function<Row, Figure> time) {
     c.show("to " + name, time::apply)
         .csv("to_" + name + "_p50_ms")

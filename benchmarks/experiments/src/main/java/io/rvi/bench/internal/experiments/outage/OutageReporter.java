@@ -87,7 +87,9 @@ public final class OutageReporter implements ExperimentReport {
         .toList();
   }
 
-  /** The trials of an event that count. */
+  /**
+   * Describes how an event was measured, counting only the trials that recorded a gap.
+   */
   private static Measurement trials(RunData run, String cell, OutageEvent event) {
     LongSummaryStatistics clusters =
         run.findings().outages().stream()
@@ -171,7 +173,9 @@ public final class OutageReporter implements ExperimentReport {
     }
   }
 
-  /** One complaint for each trial whose outage does not follow from the acknowledgements. */
+  /**
+   * Returns a complaint for each trial whose stored outage does not match the acknowledgement times.
+   */
   public static List<String> checkGaps(long[] acksNs, List<OutageFinding.Trial> trials) {
     List<String> complaints = new ArrayList<>();
     for (OutageFinding.Trial trial : trials) {

@@ -17,10 +17,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Splits outages into the detection timer, which is a setting, and the overhead. Only means add up,
- * because a detector fires after a random time.
+ * Splits each mean outage into the failure detection timer, which is a setting, and the remaining overhead. A detector fires after a random time, so the two parts add up only for means.
  *
- * @param rows by cell, then by event
+ * @param rows ordered by cell, then by event
  */
 public record Overheads(List<Row> rows) {
 
@@ -29,7 +28,7 @@ public record Overheads(List<Row> rows) {
   /**
    * One event in one cell.
    *
-   * @param timerName several, if the timer depended on the victim's role
+   * @param timerName the timer's name, or several names if the timer depended on the victim's role
    * @param timer the mean of the timers that governed the trials
    * @param overhead the mean outage minus {@code timer}
    */
@@ -41,7 +40,9 @@ public record Overheads(List<Row> rows) {
       Figure timer,
       Figure overhead) {}
 
-  /** The rows of a run; none under earlier rules. */
+  /**
+   * Returns the overheads of a run. There are no rows if the run's rules version did not record timers.
+   */
   public static Overheads of(Plan plan, Findings findings) {
     List<Row> rows = new ArrayList<>();
     List<OutageFinding> all = Rules.of(plan).recordsTimers() ? findings.outages() : List.of();
@@ -57,7 +58,9 @@ public record Overheads(List<Row> rows) {
     return new Overheads(rows);
   }
 
-  /** The row of an event, from all trials of each cluster. */
+  /**
+   * Computes an event's row, given all trials of each cluster.
+   */
   public static Row row(String cell, OutageEvent event, List<List<Trial>> all, TrialMeans means) {
     List<List<Trial>> clusters =
         all.stream()
@@ -85,7 +88,9 @@ public record Overheads(List<Row> rows) {
             : mean(clusters, trial -> outageMs(trial) - timerMs(trial), means));
   }
 
-  /** A lower bound if any outage outlasted its trial. */
+  /**
+   * Returns the mean over the trials, in milliseconds. It is a lower bound if any outage outlasted its trial.
+   */
   private static Figure mean(
       List<List<Trial>> clusters, ToDoubleFunction<Trial> ms, TrialMeans means) {
     double[][] values =

@@ -15,21 +15,21 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits until nothing is left of earlier faults.
+ * Waits until earlier faults have no remaining effect on the cluster.
  *
- * <p>Replicas that have caught up do not show that: replication continues while a node is out of
- * touch with ZooKeeper, and the session expires during the next trial. No poll reveals a running
- * timer, so the state has to stay the same for as long as one can run.
+ * <p>It is not enough that the replicas have caught up. Replication continues while a node is disconnected from ZooKeeper, and the node's session could then expire during the next trial. Polling cannot reveal a running timer, so the state must stay unchanged for as long as any timer can run.
  *
- * @param client the load's own, whose connections to restarted nodes may still be backing off
+ * @param client the client that sends the load, whose connections to restarted nodes may still be backing off
  * @param quiet how long the state must not change
  */
 record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
-  /** Long timers get this many attempts even after the usual time limit. */
+  /**
+   * The minimum number of attempts. With long timers, they may take longer than the usual time limit.
+   */
   private static final int ATTEMPTS_MIN = 3;
 
   /**
-   * What an earlier fault can still change.
+   * The parts of the cluster's state that an earlier fault can still change.
    *
    * @param sessions see {@link ZooKeeperEnsemble#sessions}
    */
@@ -40,10 +40,16 @@ record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
     }
   }
 
-  /** A state that lasted, and how often the wait had to start again. */
+  /**
+   * The state that stayed unchanged, and the number of times that the wait had to start over.
+   */
   record Settled(State state, int restarts) {}
 
-  /** Waits; {@code when} completes the error message if the cluster does not settle. */
+  /**
+   * Waits until the cluster has settled.
+   *
+   * @param when a phrase that completes the error message if the cluster does not settle
+   */
   Settled await(String when) throws TrialException, StartException, InterruptedException {
     long endNs = System.nanoTime() + LoadedCluster.LEVEL_MAX.toNanos();
     String complaint = "";
@@ -53,7 +59,7 @@ record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
       long sinceNs = loaded.loop().elapsedNs();
       LoadedCluster.awaitAck(loaded.loop(), sinceNs, "no append was acknowledged " + when);
       try {
-        // The backlog of the last outage takes a moment to leave the window that is judged.
+        // Wait until the last outage's backlog has left the time window that keepsUp examines.
         var unused = BoundedWait.until(loaded::keepsUp, quiet);
         State before = state();
         TimeUnit.NANOSECONDS.sleep(quiet.toNanos());
@@ -76,7 +82,9 @@ record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
         null);
   }
 
-  /** Throws a {@link TrialException} that names what is missing. */
+  /**
+   * Returns the current state, or throws a {@link TrialException} that says why the cluster is not healthy.
+   */
   private State state() throws TrialException, StartException, InterruptedException {
     TopicDescription.Partition partition =
         BoundedWait.result(
@@ -91,7 +99,7 @@ record QuiescenceWait(LoadedCluster loaded, LogClient client, Duration quiet) {
         "the client does not reach every replica");
     Optional<ZooKeeperEnsemble> ensemble = loaded.cluster().zooKeeper();
     Map<String, Long> sessions = ensemble.isPresent() ? ensemble.get().sessions() : Map.of();
-    // A backend from elsewhere may keep its znodes under other paths.
+    // Accept an empty map, because a third-party backend may keep its znodes under other paths.
     require(
         sessions.isEmpty() || sessions.size() == loaded.cluster().nodes().size() + 1,
         "ZooKeeper has sessions only for " + sessions.keySet());

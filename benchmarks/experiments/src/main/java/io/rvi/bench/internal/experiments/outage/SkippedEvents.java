@@ -53,7 +53,9 @@ final class SkippedEvents {
     }
   }
 
-  /** The events that leave an external ZooKeeper alone, whose servers rvi cannot stop. */
+  /**
+   * Returns the wanted events. With an external ZooKeeper, it omits those that stop ZooKeeper servers, because rvi cannot stop them.
+   */
   static List<OutageEvent> withoutExternal(PlanDraft draft, List<OutageEvent> wanted) {
     String skipped = labels(wanted, OF_SERVERS);
     if (draft.config().ownsZooKeeper() || skipped.isEmpty()) {

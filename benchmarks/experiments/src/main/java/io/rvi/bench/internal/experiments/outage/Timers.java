@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param leader detects a silent leader
  * @param killed detects a killed leader
  * @param follower ends the wait for a dead follower
- * @param cycle a whole number of the detectors' periods, so that a wait drawn uniformly from it
- *     meets every phase equally often
- * @param quiet by when a detector that was already running has fired
+ * @param cycle a whole number of the detectors' periods, so that a wait drawn uniformly from it meets every phase equally often
+ * @param quiet the time after which any detector that was already running has fired
  */
 public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle, Duration quiet) {
   private static final Timer NONE = new Timer("none", 0.0);
@@ -31,10 +30,16 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
 
   private static final int SIMULATED_CRASHES = 10_000;
 
-  /** A detector, and the mean time from a crash until it fires; null if that is unknown. */
+  /**
+   * A failure detector.
+   *
+   * @param meanMs the mean time from a crash until the detector fires, or null if it is unknown
+   */
   public record Timer(String name, @Nullable Double meanMs) {}
 
-  /** Loads the cell's backend, so trials store what they need of the result. */
+  /**
+   * Derives a cell's timers. This loads the cell's backend, so trials store the values that they need for later analysis.
+   */
   public static Timers of(Cell cell) {
     ClusterSpec spec = CellCluster.spec(cell);
     LogBackend backend = Lab.backend(cell.backend());
@@ -66,7 +71,8 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
         Math.round(
             sessionMs.orElse(
                 meanMs == null ? (double) CellSettings.failureDetection(cell).toMillis() : meanMs));
-    // Expiry is rounded up to a tick, and followers relay pings to their leader within another.
+    // Allow two ticks: ZooKeeper rounds session expiry up to a tick, and its followers take up to
+    // one more to relay pings to their leader.
     long ticksMs = sessionMs.isPresent() ? 2L * spec.services().tickMs() : 0;
     return new Timers(
         leader,
@@ -87,7 +93,9 @@ public record Timers(Timer leader, Timer killed, Timer follower, Duration cycle,
     };
   }
 
-  /** Kafka's leader checks twice per lag limit, so it evicts after 5/4 of the limit on average. */
+  /**
+   * Returns the timer that fires first, ISR eviction or session expiry. Kafka's leader checks for lagging replicas twice per lag limit, so on average it evicts after 5/4 of the limit.
+   */
   private static Timer evictionOrExpiry(Optional<Double> lagMs, Timer session) {
     Double expiryMs = session.meanMs();
     return lagMs

@@ -21,7 +21,9 @@ import java.util.function.Predicate;
 
 /** Orders the rate sweeps, and judges their loads. */
 public final class RateAnalysis implements ExperimentAnalysis {
-  /** The name in key {@code experiment}. */
+  /**
+   * The experiment's name in the {@code experiment} setting.
+   */
   public static final String NAME = "rate";
 
   @Override

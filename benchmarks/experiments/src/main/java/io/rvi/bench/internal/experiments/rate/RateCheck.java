@@ -32,7 +32,8 @@ record RateCheck(Plan run, RatePlan plan, RawCheck check) {
           received -> file -> complaints(file, rung.rate(), received));
       check.pauses(prefix, rung.load());
     }
-    // The order depends on the results, so it can be judged only if they are right.
+    // The order of the rates depends on their results, so check it only if those passed their
+    // checks.
     if (check.complaints().size() == before && !RateClimb.isClimb(finding, plan)) {
       check.complain(finding.raw(), "the rates of " + FINDINGS + " are not those of a climb");
     }

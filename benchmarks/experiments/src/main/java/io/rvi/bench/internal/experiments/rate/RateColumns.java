@@ -95,7 +95,9 @@ final class RateColumns {
     c.csv("at_least", row -> row.p50().atLeast() || row.p99().atLeast() || row.p999().atLeast());
   }
 
-  /** A count over a rate's trials; none if the rate was never offered. */
+  /**
+   * Returns a column function for a count over a rate's trials. It gives empty for a rate that was never offered.
+   */
   private static Function<Row, Optional<Figure>> count(ToDoubleFunction<Row> count, String unit) {
     return row ->
         Optional.of(Figure.of(count.applyAsDouble(row), unit, row.trials()))
@@ -160,7 +162,9 @@ final class RateColumns {
     return csv.text(TrialRow.of(clusters, RateFinding::rungs));
   }
 
-  /** The lowest percentile that falls among the failed appends; empty if none does. */
+  /**
+   * Names the lowest percentile that falls among the failed appends, or returns an empty string if none does.
+   */
   private static String atLeast(LoadFinding load) {
     return load.p50().atLeast()
         ? "p50"

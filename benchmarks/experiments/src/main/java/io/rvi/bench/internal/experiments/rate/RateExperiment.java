@@ -38,7 +38,9 @@ import java.util.Set;
 
 /** Raises the offered rate until the cluster no longer sustains it. */
 public final class RateExperiment implements Experiment {
-  /** Lower rates give too few samples for a percentile; higher ones exceed a single sender. */
+  /**
+   * The limits of an offered rate. Lower rates give too few samples for a percentile, and higher ones exceed what a single sender can offer.
+   */
   private static final int RATE_MIN = 10;
 
   private static final int RATE_MAX = 100_000;
@@ -156,7 +158,7 @@ public final class RateExperiment implements Experiment {
   }
 
   /**
-   * Each backend in the flush classes that key {@code deployments} gives it, or else in the first.
+   * Returns the cells to sweep. Each backend runs in the flush classes that the {@code deployments} setting gives it, or else in the first flush class.
    */
   private static List<Cell> cells(PlanDraft draft, List<Integer> counts) {
     RunConfig config = draft.config();
@@ -171,7 +173,9 @@ public final class RateExperiment implements Experiment {
     return cells;
   }
 
-  /** A sweep that holds every rate but the last, and then bisects just below that. */
+  /**
+   * Returns the heaviest load that each sweep can send. That is a sweep which sustains every rate but the last, and then bisects just below the last.
+   */
   @Override
   public List<PlannedLoad> loadsAtOwnRates(Plan plan) {
     RatePlan own = plan.rate();

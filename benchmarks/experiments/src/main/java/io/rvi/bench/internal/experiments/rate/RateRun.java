@@ -99,14 +99,17 @@ final class RateRun {
     }
   }
 
-  /** JVMs that have already run throughput bursts need a full warm-up only for the first rate. */
+  /**
+   * Offers the rates one after another. JVMs that have already run throughput bursts need a full warm-up only for the first rate.
+   */
   private void climb(FollowUp.WarmTopic topic, boolean isFresh)
       throws StartException, TrialException, IOException, InterruptedException {
     RateClimb climb = new RateClimb(plan.ladder(), plan.steps());
     for (OptionalInt next = climb.next(); next.isPresent(); next = climb.next()) {
       int rate = next.getAsInt();
       climb.took(rate, offer(topic, rate, climb.isStep(rate), isFresh || rungs.isEmpty()));
-      // Also after the last rate, which was not sustained if a replica never catches up.
+      // Wait after the last rate too, because a rate is not sustained if a replica never catches
+      // up.
       LoadedCluster.awaitLevel(topic.cluster(), topic.clients().topic(), "after " + rate + "/s");
     }
   }

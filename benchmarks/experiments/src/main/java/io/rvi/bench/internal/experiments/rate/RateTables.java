@@ -102,7 +102,9 @@ public final class RateTables {
           remark);
     }
 
-    /** A load that missed its rate is never steady, so it is not also marked as unsteady. */
+    /**
+     * Returns the warning marks of the loads. A load that missed its rate is never steady, so it is not also marked as unsteady.
+     */
     private List<String> marks(List<LoadFinding> loads, String what) {
       boolean areComparable =
           loads.stream().map(LoadFinding::targetPerSecond).distinct().count() == 1
@@ -185,8 +187,7 @@ public final class RateTables {
     }
 
     /**
-     * For each cluster, the load with the lowest rate that held and is at least {@code rate}. Older
-     * rules versions use only the loads at exactly that rate.
+     * Returns the loads that show that a rate was sustained: for each cluster, the load at the lowest sustained rate that is at least {@code rate}. Older rules versions use only the loads at exactly that rate.
      */
     private List<LoadFinding> showing(int rate) {
       if (!Rules.of(run).groupsHighRates()) {

@@ -25,16 +25,18 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The rate that a typical cluster sustains, and the marks of a sustained rate. */
+/**
+ * Computes the rate that a typical cluster sustains, and the warning marks of a sustained rate.
+ */
 public final class SustainedRate {
   private static final String UNIT = "records/s";
 
   private SustainedRate() {}
 
   /**
-   * One cluster's limit lies between the highest rate that it held and the next that it tried.
+   * The bounds of one cluster's capacity, which lies between the highest rate that it sustained and the next higher rate that it was offered.
    *
-   * @param next null if it held them all
+   * @param next null if the cluster sustained every rate
    */
   private record Limit(RateFinding.Rung held, @Nullable Integer next) {}
 
@@ -54,7 +56,9 @@ public final class SustainedRate {
     return medians;
   }
 
-  /** The interval spans the held rates' lower bound to the next rates' upper bound. */
+  /**
+   * Returns the median of the clusters' highest sustained rates. Its interval runs from the lower bound for those rates to the upper bound for the next higher rates that were offered.
+   */
   private static Figure median(Plan run, RatePlan plan, List<RateFinding> found) {
     List<Limit> limits = found.stream().flatMap(one -> limit(one, plan).stream()).toList();
     if (limits.size() < found.size()) {
@@ -82,7 +86,7 @@ public final class SustainedRate {
   }
 
   /**
-   * Adds the mark for short steps. The run went as planned, so its verdict never sees this mark.
+   * Marks a rate if the sweep's steps were too short. Such a run still went as planned, so this mark does not affect the run's verdict.
    */
   static Figure limited(Plan run, Figure rate) {
     return hasShortSteps(run) && rate.value() != null
@@ -90,7 +94,9 @@ public final class SustainedRate {
         : rate;
   }
 
-  /** The same for all sustained rates of a table, and the next higher ones. */
+  /**
+   * Marks each sustained rate in a table, and each next higher rate, if the sweep's steps were too short.
+   */
   static RateTable limited(Plan run, RateTable table) {
     return new RateTable(
         table.latencyMaxMs(),
@@ -106,7 +112,9 @@ public final class SustainedRate {
             .toList());
   }
 
-  /** Marks a rate by the loads that show that it held. */
+  /**
+   * Adds to a sustained rate the warning marks of the loads that show it was sustained.
+   */
   static Figure marked(Plan run, Figure rate, List<LoadFinding> held) {
     return new LoadFigures(run)
         .marked(rate, held, load -> marks(run, load))
@@ -123,8 +131,7 @@ public final class SustainedRate {
   }
 
   /**
-   * The marks of a rate that held. A disturbed tail can make a rate fail, but cannot make it hold.
-   * Nor can the sender's CPU time, which at a high rate is the client's work for each append.
+   * Returns the warning marks of a load that sustained its rate. Marks on the tail latency are omitted, because a disturbed tail can make a rate fail but cannot make it pass. The same is true of a busy sender, whose CPU time at a high rate is the client's work for each append.
    */
   private static List<Mark> marks(Plan run, LoadFinding load) {
     return atLimit(load, load.p50()).stream()
@@ -132,7 +139,9 @@ public final class SustainedRate {
         .toList();
   }
 
-  /** Full CPUs and a missed rate are what a search for the limit expects, so neither marks it. */
+  /**
+   * Returns a percentile's marks, except those for exhausted CPUs and a missed rate. Both are expected in a search for the highest rate.
+   */
   static List<Mark> atLimit(LoadFinding load, Percentile percentile) {
     return load.marks(percentile).stream()
         .filter(mark -> mark != Mark.CPU_STARVED && mark != Mark.SATURATED)

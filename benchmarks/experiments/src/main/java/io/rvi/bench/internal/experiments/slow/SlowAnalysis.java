@@ -20,7 +20,9 @@ import java.util.List;
 
 /** Orders the levels of slowness, and judges their trials. */
 public final class SlowAnalysis implements ExperimentAnalysis {
-  /** The name in key {@code experiment}. */
+  /**
+   * The experiment's name in the {@code experiment} setting.
+   */
   public static final String NAME = "slow";
 
   @Override
@@ -78,7 +80,8 @@ public final class SlowAnalysis implements ExperimentAnalysis {
           .cell(name(), cell.name(), "slow, " + cell.name())
           .addIfApart(SlowRatios.wasApart(run, cell));
     }
-    // These trials only explain the others, so a mark or a void level stays with their figures.
+    // The trials with matched windows only help to explain the main trials. Their warning marks and
+    // void levels therefore affect only their own figures.
     for (SlowFinding found : SlowReporter.matched(run)) {
       String where = "slow, " + found.cell() + ", matched windows, cluster " + (found.fork() + 1);
       verdict.cell(name(), found.cell(), where).addTrial(found.failure(), found.audit());

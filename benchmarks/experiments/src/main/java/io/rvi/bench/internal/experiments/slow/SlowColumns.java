@@ -31,7 +31,11 @@ final class SlowColumns {
     return "slow/" + row.cell() + "/" + row.level().label() + suffix + ".";
   }
 
-  /** One row per cell and level. In ids, the suffix follows the level. */
+  /**
+   * Returns the columns of a table with one row per cell and level.
+   *
+   * @param suffix is appended to the level's label in figure ids
+   */
   static Columns<Row> levels(String suffix) {
     Columns<Row> c = new Columns<>(row -> idPrefix(row, suffix));
     c.about(row -> words(row.level()));
@@ -81,7 +85,9 @@ final class SlowColumns {
     return c;
   }
 
-  /** What a level did to acknowledgements and roles. */
+  /**
+   * Adds the columns for a level's effect on acknowledgements, the in-sync set and the leader.
+   */
   private static void addEffects(Columns<Row> c) {
     c.show("kept", Row::kept)
         .csv("kept")

@@ -133,7 +133,7 @@ public final class SlowExperiment implements Experiment {
   public void check(RunConfig config) {
     ExperimentChoice.Slow slow = config.experiments().slow();
     int levels = slow.delays().size() * slow.followers().size() + (slow.pause().isZero() ? 0 : 1);
-    // Each level, the link cut included, follows an undisturbed half of slowTime.
+    // Each level, including the link cut, is preceded by half of slowTime without a disturbance.
     double seconds =
         (1.5 * levels + 0.5) * Estimates.seconds(slow.time()) + Estimates.seconds(slow.linkCut());
     if (config.experiments().has(ExperimentKind.SLOW)
@@ -189,7 +189,9 @@ public final class SlowExperiment implements Experiment {
         .toList();
   }
 
-  /** The plan's cells with matched windows, without the backends that state no window. */
+  /**
+   * Returns the plan's cells with their replication windows matched. Backends that do not declare a window are skipped.
+   */
   private static List<Cell> matchedCells(PlanDraft draft, SlowPlan plan) {
     long roundTripMs =
         plan.levels().stream().mapToLong(SlowLevels::addedRoundTripMs).max().orElse(0);
@@ -262,7 +264,9 @@ public final class SlowExperiment implements Experiment {
         cells.stream().map(cell -> MemoryBudget.Need.of(specs.apply(cell), cell)).toList());
   }
 
-  /** The first step of a repetition runs the others with it. */
+  /**
+   * Returns the task for a step. The first step of a repetition also runs the steps that are paired with it, so those have no task.
+   */
   @Override
   public Optional<Task> task(Plan plan, Step step) {
     if (!(step instanceof Step.SlowStep own)) {
@@ -321,7 +325,8 @@ public final class SlowExperiment implements Experiment {
             new Random(trial.seed()));
     trial.found().slow.addAll(found);
     for (List<Step.SlowStep> alike : Groups.by(steps, one -> BaselineSpecs.under(one.cell()))) {
-      // Cells with one rule share its baseline, which needs the levels of them all.
+      // These cells have the same acknowledgement rule and share one baseline, which must cover all
+      // of their levels.
       Step.SlowStep step =
           Collections.max(
               alike,

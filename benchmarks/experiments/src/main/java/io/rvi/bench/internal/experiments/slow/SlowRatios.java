@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The settled median of each level, one backend over the other, from clusters that took turns. */
+/**
+ * Computes the ratio between two backends' settled median latencies at each level, from clusters that were measured in turns.
+ */
 public final class SlowRatios {
   private SlowRatios() {}
 
@@ -28,7 +30,7 @@ public final class SlowRatios {
       return table;
     }
     for (Cell cell : plan.cells()) {
-      // Ids name the other backend only, so only its first design is compared.
+      // A ratio's id names only the other backend, so compare with only its first matching cell.
       Set<String> seen = new HashSet<>();
       for (Cell other : plan.cells()) {
         if (Pairing.areCounterparts(cell, other)
@@ -41,7 +43,9 @@ public final class SlowRatios {
     return table;
   }
 
-  /** Whether some repetition had a cell and another backend's counterpart in different sets. */
+  /**
+   * Whether, in any repetition, a cell and its counterpart with another backend did not run at the same time.
+   */
   public static boolean wasApart(RunData run, Cell cell) {
     SlowPlan plan = run.plan().slow();
     return plan != null

@@ -26,7 +26,9 @@ import java.util.TreeMap;
 public final class SlowReporter implements ExperimentReport {
   static final String SLOW = "slow";
 
-  /** Follows the level in the ids of figures that were measured with matched windows. */
+  /**
+   * The suffix of the level in the ids of figures that were measured with matched windows.
+   */
   static final String MATCHED = "-matched";
 
   private static final List<String> LEGEND =
@@ -43,7 +45,9 @@ public final class SlowReporter implements ExperimentReport {
     return run.derived(SlowTable.class, SlowTables::of).rows();
   }
 
-  /** The clusters with matched windows; none in a bundle from before rules version 5. */
+  /**
+   * Returns the findings of the clusters with matched windows. Bundles from before rules version 5 have none.
+   */
   public static List<SlowFinding> matched(RunData run) {
     return run.stored(SLOW, SlowFinding.class);
   }

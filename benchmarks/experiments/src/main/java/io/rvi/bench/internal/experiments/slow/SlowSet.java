@@ -1,11 +1,13 @@
 package io.rvi.bench.internal.experiments.slow;
 
 /**
- * The contents of {@link #FILE}, beside a cluster's other raw files.
+ * The contents of {@link #FILE}, which is stored with a cluster's other raw files.
  *
- * @param set clusters of one repetition with the same number were alive together
+ * @param set the same number for all clusters of a repetition that were running at the same time
  */
 public record SlowSet(int set) {
-  /** Its name. */
+  /**
+   * The name of the file.
+   */
   public static final String FILE = "slow-set.json";
 }

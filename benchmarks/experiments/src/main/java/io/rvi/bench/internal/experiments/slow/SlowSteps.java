@@ -15,13 +15,17 @@ import java.util.List;
 public final class SlowSteps {
   private SlowSteps() {}
 
-  /** A step with the given levels that apply to the cell, in their order. */
+  /**
+   * Returns a step with those of the given levels that apply to the cell, in the given order.
+   */
   public static Step.SlowStep step(Cell cell, int fork, List<SlowLevel> levels) {
     return new Step.SlowStep(
         cell, fork, levels.stream().filter(one -> SlowLevels.appliesTo(one, cell)).toList());
   }
 
-  /** The cells of a repetition have their levels in the same order. */
+  /**
+   * Returns the steps of all repetitions. Within a repetition, all cells run their levels in the same shuffled order.
+   */
   static List<Step> paired(SlowPlan slow, StepOrder order) {
     List<Step> steps = new ArrayList<>();
     for (int fork = 0; fork < slow.clusters(); fork++) {
@@ -36,7 +40,9 @@ public final class SlowSteps {
     return steps;
   }
 
-  /** The steps whose clusters take turns with that of {@code own}, itself included. */
+  /**
+   * Returns {@code own} and the other steps whose clusters are measured in turns with its cluster.
+   */
   public static List<Step.SlowStep> together(Plan plan, Step.SlowStep own) {
     return !Rules.of(plan).pairsLoads() || !plan.steps().contains(own)
         ? List.of(own)

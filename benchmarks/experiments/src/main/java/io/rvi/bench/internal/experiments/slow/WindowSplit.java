@@ -14,11 +14,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Splits what a delayed follower adds to the median into three parts that sum to it: the protocol's
- * round trip, what matching the windows removes, and the rest. Each side is taken against its own
- * undisturbed median, because the two run on different clusters.
+ * Splits the median latency that a delayed follower adds into three parts: the protocol's round trip, the part that disappears when the windows are matched, and the remainder. The trials with configured and with matched windows run on different clusters, so each is compared with its own undisturbed median.
  *
- * @param cell with the matched windows among its settings
+ * @param cell the cell, with the matched windows among its settings
  */
 record WindowSplit(Cell cell, Row configured, Row matched) {
   static final String PROTOCOL = "added.protocol.theory";
@@ -35,7 +33,9 @@ record WindowSplit(Cell cell, Row configured, Row matched) {
               + " includes waiting for the still finite windows. Noise can make the last two"
               + " negative.");
 
-  /** One for each level that counts on both sides. */
+  /**
+   * Returns a split for each level that has valid trials with both configured and matched windows.
+   */
   static List<WindowSplit> of(Plan plan, List<Row> configured, List<Row> matched) {
     List<WindowSplit> splits = new ArrayList<>();
     for (Row row : matched) {

@@ -34,7 +34,9 @@ final class CellTrial {
     this.steps = steps;
   }
 
-  /** Disk losses start from the smallest acknowledging set, which only the protocol tells. */
+  /**
+   * Whether a cell gets a disk-loss trial. The trial starts from the smallest set of replicas that can acknowledge a record, which is known only if the backend declares its protocol.
+   */
   static boolean triesLosses(Shape shape, Cell cell) {
     return Loads.lossRecords(shape) > 0
         && cell.declaresProtocol()

@@ -18,11 +18,15 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The figures and table of the cells that need ZooKeeper, when it shares their machines. */
+/**
+ * The figures and the table for cells whose ZooKeeper servers run on the replicas' machines.
+ */
 final class ColocatedColumns {
   private ColocatedColumns() {}
 
-  /** One cell. */
+  /**
+   * The results of one cell.
+   */
   record Row(Cell cell, Tolerance tolerance, List<CrashFinding> crashes) {
     @Nullable Long total(ToLongFunction<AckAudit> count) {
       return crashes.isEmpty()

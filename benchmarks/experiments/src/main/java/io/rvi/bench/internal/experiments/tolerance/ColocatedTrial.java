@@ -6,7 +6,9 @@ import io.rvi.bench.experiment.Shape;
 import io.rvi.bench.internal.trial.StepWork;
 import io.rvi.bench.internal.trial.TrialContext;
 
-/** A crash trial on a fresh cluster in which each kill takes a ZooKeeper server too. */
+/**
+ * A crash trial on a fresh cluster, in which killing a replica also kills a ZooKeeper server.
+ */
 final class ColocatedTrial {
   private final TrialContext context;
   private final Shape shape;
@@ -18,7 +20,9 @@ final class ColocatedTrial {
     this.trial = trial;
   }
 
-  /** Runs it and stores the finding, which holds any failure. */
+  /**
+   * Runs the trial and stores its finding, which includes any failure.
+   */
   Colocation.Finding run() throws InterruptedException {
     Cell cell = trial.cell();
     int servers = Colocation.servers(cell.replicas());

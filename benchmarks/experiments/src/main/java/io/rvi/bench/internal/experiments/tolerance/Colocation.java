@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The deployment in which the replicas' machines also run ZooKeeper, and fail with it. */
+/**
+ * The deployment in which ZooKeeper runs on the replicas' machines, so that a machine failure takes down both.
+ */
 public final class Colocation {
   private Colocation() {}
 
   /**
-   * What a trial stores.
+   * The stored result of one trial.
    *
    * @param crash null if the trial failed
    */
@@ -28,14 +30,15 @@ public final class Colocation {
       @Nullable CrashFinding crash,
       @Nullable String failure) {}
 
-  /** The largest odd ensemble that fits: an even one tolerates no more failures. */
+  /**
+   * Returns the size of the largest odd ensemble that fits on the machines. An even size would tolerate no more failures.
+   */
   public static int servers(int machines) {
     return Layouts.zooKeeperServers(machines);
   }
 
   /**
-   * The machine failures tolerated when ZooKeeper's machines fail first. Each takes a replica, and
-   * replacing or evicting that replica needs ZooKeeper's majority.
+   * Returns how many machine failures a cell tolerates in theory, if the machines with ZooKeeper servers fail first. Each failure also removes a replica, and replacing or evicting that replica needs a ZooKeeper majority.
    */
   public static int theory(Cell cell) {
     return Replication.of(cell) == Replication.IN_SYNC_SET
@@ -43,7 +46,9 @@ public final class Colocation {
         : Tolerance.NO_THEORY;
   }
 
-  /** Such as {@code 4 machines, 3 with ZooKeeper}. */
+  /**
+   * Describes a cell's machines, such as {@code 4 machines, 3 with ZooKeeper}.
+   */
   public static String machines(Cell cell) {
     int count = cell.replicas();
     return count + (count == 1 ? " machine, " : " machines, ") + servers(count) + " with ZooKeeper";
@@ -54,7 +59,9 @@ public final class Colocation {
     return run.stored("tolerance", Finding.class);
   }
 
-  /** The trials of a cell that did not fail. */
+  /**
+   * Returns the crash findings of a cell, omitting trials that failed.
+   */
   public static List<CrashFinding> crashes(RunData run, Cell cell) {
     return findings(run).stream()
         .filter(found -> found.cell().equals(cell.name()))
@@ -63,7 +70,9 @@ public final class Colocation {
         .toList();
   }
 
-  /** The fewest machine failures that a trial of the cell tolerated, beside theory. */
+  /**
+   * Returns the fewest machine failures that any trial of the cell tolerated, with the number that theory predicts.
+   */
   public static Tolerance tolerance(RunData run, Cell cell) {
     return CrashCounts.of(crashes(run, cell), theory(cell), "not measured; see colocatedReplicas");
   }

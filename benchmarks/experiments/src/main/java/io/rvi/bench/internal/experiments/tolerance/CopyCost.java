@@ -13,12 +13,16 @@ import io.rvi.bench.model.Tolerance;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The copies that each protocol stores and sends to survive crashes. All of it is theory. */
+/**
+ * The number of copies that each protocol stores and sends in order to survive crashes. All values are theoretical, not measured.
+ */
 final class CopyCost {
   /** The highest number of crashes in the table of costs. */
   private static final int CRASHES_MAX = 3;
 
-  /** The metric, under {@code cost}, of the copies that a healthy cluster waits for. */
+  /**
+   * The metric name, under {@code cost}, of the number of copies that a healthy cluster waits for before it acknowledges a record.
+   */
   static final String AT_ACK = "copies.acknowledged";
 
   private static final String STORED = "Copies of each record that are stored, in theory.";

@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A kill, and what followed; {@code recovery} is null if nobody waited for one. */
+/**
+ * A kill and its outcome. {@code recovery} is null if the trial did not wait for writes to resume.
+ */
 record Crash(List<NodeId> nodes, int down, long atNs, @Nullable Recovery recovery, String proof) {
   boolean resumed() {
     return recovery == Recovery.RESUMED;
   }
 
-  /** The finding of a single kill, whose outage is watched until {@code untilNs}. */
+  /**
+   * Converts the kill of a single node to a finding. Its outage is measured up to {@code untilNs}.
+   */
   CrashFinding.Kill asKill(boolean ofLeader, OperationLog operations, long untilNs) {
     boolean isKnown = resumed() || recovery == Recovery.STOPPED;
     return new CrashFinding.Kill(
@@ -32,7 +36,8 @@ record Crash(List<NodeId> nodes, int down, long atNs, @Nullable Recovery recover
   @Nullable Long outageNs(OperationLog operations, long untilNs) {
     return Outage.after(operations, atNs, untilNs)
         .filter(unused -> resumed())
-        // Without a stall, the open gap after the last acknowledgement can be the longest.
+        // If writes never stalled, the longest gap may be the unfinished one after the last
+        // acknowledgement. In that case, use the longest gap before it.
         .flatMap(
             gap -> gap.ended() ? Optional.of(gap) : Outage.after(operations, atNs, gap.fromNs()))
         .filter(Outage::ended)

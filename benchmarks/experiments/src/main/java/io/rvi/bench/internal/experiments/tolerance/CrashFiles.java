@@ -6,7 +6,9 @@ import io.rvi.bench.experiment.CrashFinding;
 public final class CrashFiles {
   private CrashFiles() {}
 
-  /** The base name of the raw files of a finding's trial, by its index in {@code allTrials}. */
+  /**
+   * Returns the base name of a trial's raw files, given the trial's index in the finding's {@code allTrials}.
+   */
   public static String baseName(boolean isColocated, CrashFinding finding, int trial) {
     boolean isLast = trial == finding.allTrials().size() - 1;
     return isLast ? baseName(isColocated) : trialName(isColocated, trial + 1);

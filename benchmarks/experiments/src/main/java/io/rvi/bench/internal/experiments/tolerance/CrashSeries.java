@@ -56,7 +56,9 @@ public final class CrashSeries {
     this.trials = new RepeatedCrashes(Machines.theory(cell, isColocated));
   }
 
-  /** Runs trials until the count is settled or undecided. */
+  /**
+   * Runs trials until they establish the number of tolerated crashes, or the repetition is declared undecided.
+   */
   void run(UnaryOperator<ClusterSpec> tuning, FollowUp followUp)
       throws StartException, TrialException, IOException, InterruptedException {
     try {
@@ -87,7 +89,9 @@ public final class CrashSeries {
     }
   }
 
-  /** Readers of a bundle expect the finding's own files under these names. */
+  /**
+   * Renames the last trial's files to the base name, where readers of a bundle expect the files of the finding itself.
+   */
   private void giveLastTrialTheBaseName() throws IOException {
     String prefix = CrashFiles.trialName(isColocated, trials.size()) + ".";
     try (Stream<Path> files =
@@ -102,7 +106,9 @@ public final class CrashSeries {
     }
   }
 
-  /** What the finished trials show; null if there is none. */
+  /**
+   * Returns the combined finding of the finished trials, or null if no trial has finished.
+   */
   @Nullable CrashFinding finding() {
     return trials.size() == 0 ? null : trials.finding();
   }

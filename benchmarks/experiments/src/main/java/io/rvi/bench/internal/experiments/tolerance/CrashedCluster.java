@@ -23,18 +23,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster whose nodes are killed while its topic is under load. It knows which nodes are down,
- * and whether the trial can still decide anything.
+ * A cluster whose nodes are killed while its topic is under load. It tracks which nodes are down, and whether the trial can still produce a result.
  */
 final class CrashedCluster {
   static final String TOPIC = "crash";
 
-  /** How long a cluster may take to keep up. Cold JVMs on an idle machine need a few seconds. */
+  /**
+   * How long to wait for a cluster to keep up with its load. Cold JVMs on an idle machine need a few seconds.
+   */
   private static final Duration KEEP_UP_MAX = Duration.ofSeconds(30);
 
   private static final Duration BETWEEN_DESCRIPTIONS = Duration.ofMillis(100);
 
-  /** Healthy load after a recovery, so that the next kill does not cut its outage short. */
+  /**
+   * How long the load runs undisturbed after a recovery, so that the next kill does not cut short the measurement of the previous outage.
+   */
   private static final Duration SETTLE = Duration.ofMillis(300);
 
   final Machines machines;
@@ -68,7 +71,9 @@ final class CrashedCluster {
     return cluster().nodes().stream().filter(node -> !down.contains(node)).sorted().toList();
   }
 
-  /** Why the trial cannot give a count; null while it can. */
+  /**
+   * Returns why the trial cannot determine the number of tolerated crashes, or null if it still can.
+   */
   @Nullable String undecided() {
     return undecided;
   }
@@ -100,14 +105,17 @@ final class CrashedCluster {
         .describe(TOPIC)
         .map(described -> described.partitions().get(LoadedCluster.PARTITION))
         .filter(partition -> partition.inSync().containsAll(alive))
-        // A majority protocol lists a voter that has not yet opened its replica.
+        // The in-sync set is not enough: a majority protocol lists a voter there even before the
+        // voter has opened its replica.
         .filter(partition -> partition.replicaStates().size() == alive.size())
         .flatMap(TopicDescription.Partition::leader)
         .filter(alive::contains)
         .filter(unused -> loaded.keepsUp());
   }
 
-  /** Kills nodes at once. If the kill is watched, waits for evidence on whether writes resume. */
+  /**
+   * Kills the nodes simultaneously. If {@code isWatched}, waits for evidence of whether writes resume.
+   */
   Crash kill(List<NodeId> nodes, boolean isWatched) throws TrialException, InterruptedException {
     long atNs = nowNs();
     loaded.faultBegins();
@@ -117,7 +125,8 @@ final class CrashedCluster {
   }
 
   private Recovery awaitRecovery() throws TrialException, InterruptedException {
-    // A replica that was killed may have acknowledged an append sent before this.
+    // Count only appends sent from now on, because a killed replica may have acknowledged earlier
+    // ones.
     long downNs = nowNs();
     int theory = machines.theory(cell);
     StopTheory stop = StopTheory.predicted(theory != Tolerance.NO_THEORY && down.size() > theory);
@@ -137,7 +146,9 @@ final class CrashedCluster {
     down.clear();
   }
 
-  /** Restarts every node that is down. Unless all replicas catch up, the trial is undecided. */
+  /**
+   * Restarts every node that is down, and returns whether the trial can continue. The trial becomes undecided unless all replicas catch up.
+   */
   boolean heal() throws StartException, InterruptedException {
     restart();
     new Health(cluster(), TOPIC)

@@ -13,14 +13,20 @@ import io.rvi.bench.internal.figures.description.Measurement;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Whether service returns after as many disk losses as the records survive. */
+/**
+ * The scenarios that test whether service returns after the maximum number of disk losses that the records survive.
+ */
 public enum DiskRecovery {
-  /** After L_full losses. */
+  /**
+   * All replicas but one lose their disks while they are in sync (L_full losses).
+   */
   IN_SYNC(
       "permanent-loss-full",
       "all replicas but one lost their disks while in sync, and restarted empty",
       "acknowledged appends and served every record again"),
-  /** After L losses. */
+  /**
+   * As many replicas lose their disks as the worst case tolerates (L losses).
+   */
   WORST_CASE(
       "permanent-loss",
       "all replicas crashed, as many as the worst case tolerates lost their disks, and only the others restarted",
@@ -44,17 +50,23 @@ public enum DiskRecovery {
     return revival.served() ? "serves again" : "stays offline";
   }
 
-  /** The metric of the trials in which service returned. */
+  /**
+   * The metric name of the number of trials in which service returned.
+   */
   String served() {
     return metric + ".served";
   }
 
-  /** The metric of the trials that tried it. */
+  /**
+   * The metric name of the number of trials that ran this scenario.
+   */
   String tried() {
     return metric + ".restarts";
   }
 
-  /** The metric of the records that the restarted cluster lacked. */
+  /**
+   * The metric name of the number of records that the restarted cluster lacked.
+   */
   String lost() {
     return metric + ".lost";
   }
@@ -69,7 +81,9 @@ public enum DiskRecovery {
     return Stream.ofNullable(this == IN_SYNC ? loss.replaced() : loss.revived());
   }
 
-  /** None if no trial tried it. */
+  /**
+   * Returns a cell's figures for this scenario, or an empty list if no trial ran it.
+   */
   List<DescribedFigure> figures(RunData run, Cell cell) {
     List<Revival> trials = trials(run, cell);
     if (trials.isEmpty()) {

@@ -16,19 +16,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 
 /**
- * One repetition's crash trials in the client's JVM. They mostly wait, so they run side by side.
+ * Runs one repetition's crash trials with the nodes embedded in the client's JVM. The trials spend most of their time waiting, so they run concurrently.
  */
 record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
   /**
-   * With the first kill of the count, the median has three stalls, of which one may be an outlier.
+   * How many times the leader is killed and restarted before the kills that are counted. With the first counted kill, this gives three stalls, so that their median tolerates one outlier.
    */
   private static final int RESTORED_LEADERS = 2;
 
   private static final double SECONDS = 21;
 
   /**
-   * The healthy cluster is watched for two detection times, each of five kills is detected, and a
-   * stop is watched for five.
+   * The estimated number of failure detection times in a trial: two to watch the healthy cluster, one for each of five kills, and five to confirm that writes have stopped.
    */
   private static final int DETECTIONS = 12;
 
@@ -39,7 +38,7 @@ record HaltedCrashes(Shape shape, List<Cell> cells, int fork) {
   }
 
   private String run(TrialContext context) throws InterruptedException {
-    // A small heap holds only some of the clusters at a time.
+    // Limit the number of running nodes, because a small heap cannot hold all clusters at once.
     int nodesMax =
         (int) Math.max(1, Runtime.getRuntime().maxMemory() / MemoryBudget.EMBEDDED_NODE_BYTES);
     Semaphore room = new Semaphore(nodesMax, true);

@@ -6,9 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the load before the first kill. A healthy cluster has gaps between acknowledgements too,
- * and a reader needs them to tell whether a short stall is one at all. The longest gap grows with
- * the time watched, so that time is the same as after a follower's crash.
+ * Measures the longest gap between acknowledgements before the first kill. A healthy cluster has such gaps too, and a reader needs them to tell a short stall from normal behaviour. The longest gap grows with the observation time, so this class observes for as long as a trial does after a follower's crash.
  */
 final class HealthyGap {
   private final CrashedCluster scene;
@@ -19,7 +17,9 @@ final class HealthyGap {
     this.scene = scene;
   }
 
-  /** Returns false if the cluster did not keep up with its load, which leaves it undecided. */
+  /**
+   * Watches the healthy cluster. Returns false if the cluster did not keep up with its load, which leaves the trial undecided.
+   */
   boolean run() throws InterruptedException {
     if (scene.awaitReady().isEmpty()) {
       return false;
@@ -30,7 +30,9 @@ final class HealthyGap {
     return true;
   }
 
-  /** The longest gap; null if nothing was watched. */
+  /**
+   * Returns the longest gap in nanoseconds, or null if the cluster was not watched.
+   */
   @Nullable Long lengthNs(OperationLog operations) {
     return untilNs == 0
         ? null

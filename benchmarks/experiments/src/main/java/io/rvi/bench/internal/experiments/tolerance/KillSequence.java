@@ -36,7 +36,9 @@ final class KillSequence {
 
   private static final int REFUSAL_ATTEMPTS = 5;
 
-  /** What a client reports when it has not reached the leader in time. */
+  /**
+   * The errors that a client reports when it has not reached the leader in time.
+   */
   private static final Set<ErrorCode> TIMEOUTS =
       Set.of(ErrorCode.DEADLINE_EXCEEDED, ErrorCode.NO_LEADER);
 
@@ -56,14 +58,15 @@ final class KillSequence {
     boolean isWriting = true;
     while (scene.undecided() == null && !scene.alive().isEmpty()) {
       boolean isWatched = isWriting && scene.alive().size() > 1;
-      // A single replica needs acknowledged records at risk too.
+      // Always wait before the first kill, so that even a single replica has acknowledged records
+      // that it could lose.
       NodeId leader = isWatched || kills.isEmpty() ? scene.awaitReady().orElse(null) : null;
       if (scene.undecided() != null) {
         return;
       }
       NodeId victim = victim(leader);
       Crash crash = scene.kill(List.of(victim), isWatched);
-      // The last replica of a topic that still writes is its leader.
+      // If writes still work with only one replica left, that replica must be the leader.
       kills.add(new PendingKill(crash, isWatched ? victim.equals(leader) : isWriting));
       if (crash.recovery() == Recovery.STOPPED && !leaderFirst) {
         refusal = askWhatIsRefused(crash.down());
@@ -72,7 +75,11 @@ final class KillSequence {
     }
   }
 
-  /** The leader is null if writes have stopped or only one replica is left. */
+  /**
+   * Chooses the next replica to kill.
+   *
+   * @param leader null if writes have stopped or only one replica is left
+   */
   private NodeId victim(@Nullable NodeId leader) {
     if (leader != null && leaderFirst && kills.isEmpty()) {
       return leader;
@@ -109,7 +116,9 @@ final class KillSequence {
     }
   }
 
-  /** The code is empty if there was no error. */
+  /**
+   * The result of a probe. The code is empty if there was no error.
+   */
   private record Answer(String code, boolean isTimeout) {}
 
   private static Answer answer(CompletableFuture<?> future) throws InterruptedException {

@@ -8,14 +8,13 @@ import io.rvi.bench.internal.stored.plan.Predictions;
 import io.rvi.bench.internal.stored.plan.Rules;
 
 /**
- * What the disk-loss trial of one repetition does besides counting.
+ * The steps that one repetition's disk-loss trial performs besides counting the losses.
  *
- * @param observesRecovery whether it must find out if service returns
+ * @param observesRecovery whether the trial must find out if service returns
  */
 record LossSteps(LossVariant variant, boolean observesRecovery) {
   /**
-   * The first repetition observes recovery, because every flush class has one. A preview saves that
-   * time. So does JMH, which has no such result; its plans are those without rounds.
+   * Returns the steps of a repetition. Recovery is observed in the first repetition, because it is the only one that every flush class has. A preview skips that to save time. So do JMH benchmarks, which report no such result and are recognized by a plan without rounds.
    */
   static LossSteps of(Plan plan, int fork) {
     return new LossSteps(
@@ -26,13 +25,17 @@ record LossSteps(LossVariant variant, boolean observesRecovery) {
             && plan.shape().rounds() != null);
   }
 
-  /** Whether the survivors of the worst case restart. After no loss, that is a crash trial. */
+  /**
+   * Whether the replicas that survive the worst case are restarted. Observing recovery does not require this if no disk loss is tolerated, because it would only repeat a crash trial.
+   */
   boolean revives(Cell cell) {
     return Variants.revives(variant)
         || (observesRecovery && Predictions.tolerance(cell).permanentLoss() > 0);
   }
 
-  /** Whether a second cluster loses all its disks but one while it is in sync. */
+  /**
+   * Whether the trial also starts a second cluster, and wipes all disks but one while its replicas are in sync.
+   */
   boolean replacesDisks(Cell cell) {
     return observesRecovery && cell.replicas() > 1;
   }

@@ -56,7 +56,9 @@ public final class LossTrial {
   private static final String LEAST = "loss-least";
   private static final String REPLACED = "loss-replaced";
 
-  /** Shows whether writes work, without adding records to the topic that is checked. */
+  /**
+   * A separate topic for testing whether writes work, so that the checked topic gets no extra records.
+   */
   private static final String PROBE = "loss-probe";
 
   /** When replicas are killed one at a time, the others get this many detection times to react. */
@@ -157,7 +159,8 @@ public final class LossTrial {
     LossFinding.Revival replaced;
     try (LogClient client = patientClient("replaced")) {
       ReplicatedLog probe = client.open(PROBE, 0);
-      // Only a majority of the old members can admit new ones, and one replica is no majority.
+      // A majority protocol may stay unavailable: admitting new members needs a majority of the old
+      // ones, and only one is left.
       boolean mayStop = Replication.of(cell) == Replication.MAJORITY;
       Recovery recovery = await(PROBE, () -> probe.append(new byte[1]), mayStop);
       Verdict verdict =
@@ -292,7 +295,9 @@ public final class LossTrial {
         started, losses, served, verdict.lost(), served ? "" : firstRemark(verdict));
   }
 
-  /** Nothing here is timed, so a busy machine must not fail a request by its deadline. */
+  /**
+   * Connects a client with a long deadline. Nothing here is timed, so a request must not time out just because the machine is busy.
+   */
   private LogClient patientClient(String name) throws StartException {
     return cluster.connect(
         name, Map.of(CommonSettings.REQUEST_DEADLINE.key(), LossHistory.ACK_MAX.toMillis() + "ms"));

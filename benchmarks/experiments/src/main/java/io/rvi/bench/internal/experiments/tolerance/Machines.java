@@ -15,18 +15,18 @@ import java.util.Optional;
 /**
  * Fails and restarts the machines of a cluster, one for each replica.
  *
- * <p>All servers share one host, so any ZooKeeper server can stand for the one on a given machine.
- * A failing machine therefore always takes one, the ensemble's leader first, while any is left.
- * That is the worst placement, whichever replicas a trial kills.
+ * <p>All servers really share one host, so any ZooKeeper server can represent the one on a given machine. Each machine failure therefore also kills a ZooKeeper server while any is left, starting with the ensemble's leader. That is the worst placement, whichever replicas a trial kills.
  *
- * @param hostZooKeeper whether they run ZooKeeper too; otherwise it never fails
+ * @param hostZooKeeper whether the machines also run ZooKeeper; if not, ZooKeeper never fails
  */
 public record Machines(Cluster cluster, boolean hostZooKeeper) {
   private Optional<ZooKeeperEnsemble> ensemble() {
     return cluster.zooKeeper().filter(unused -> hostZooKeeper);
   }
 
-  /** The failures that theory says a cell tolerates on them. */
+  /**
+   * Returns how many failures of these machines a cell tolerates in theory.
+   */
   int theory(Cell cell) {
     return theory(cell, hostZooKeeper);
   }
@@ -35,7 +35,9 @@ public record Machines(Cluster cluster, boolean hostZooKeeper) {
     return hostZooKeeper ? Colocation.theory(cell) : Predictions.tolerance(cell).writesResume();
   }
 
-  /** Kills what runs on the machines of these replicas, and returns the evidence. */
+  /**
+   * Kills the servers on the machines of these replicas, and returns evidence that they died.
+   */
   String kill(List<NodeId> nodes) throws TrialException {
     String servers = ensemble().map(ensemble -> kill(ensemble, nodes.size())).orElse("");
     return Clusters.evidence(Harm.kill(cluster, nodes)) + servers;
@@ -47,7 +49,9 @@ public record Machines(Cluster cluster, boolean hostZooKeeper) {
     return "; ZooKeeper servers killed: " + victims;
   }
 
-  /** Restarts all that are down. ZooKeeper comes first, because a replica needs it to start. */
+  /**
+   * Restarts all servers that are down. ZooKeeper comes first, because a replica needs it to start.
+   */
   void restart(List<NodeId> down) throws StartException, InterruptedException {
     Optional<ZooKeeperEnsemble> ensemble = ensemble();
     if (ensemble.isPresent()) {

@@ -8,16 +8,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from the crash trials of one repetition whether it needs another on a fresh cluster, and
- * what it shows. Pure.
+ * Decides whether a repetition needs another crash trial on a fresh cluster, and combines its trials into one finding. This class has no side effects.
  *
- * <p>One trial confirms theory, but it takes two to contradict it. A trial that contradicts theory
- * is never outvoted: unless another confirms it, the repetition is undecided.
+ * <p>One trial is enough to confirm theory, but two are needed to contradict it. A trial that contradicts theory is never overruled: unless another trial confirms it, the repetition is undecided.
  */
 final class RepeatedCrashes {
   private static final int UNDECIDED_MAX = 2;
 
-  /** A count does not depend on the load, so a cluster that could not decide gets a lighter one. */
+  /**
+   * The reduced rate after an undecided trial. The number of tolerated crashes does not depend on the load.
+   */
   private static final double LIGHT_RATE_PER_SECOND = 20;
 
   private final int theory;
@@ -40,7 +40,9 @@ final class RepeatedCrashes {
     return decided().size() < trials.size() ? Math.min(planned, LIGHT_RATE_PER_SECOND) : planned;
   }
 
-  /** Whether no further trial is needed. There are three at most. */
+  /**
+   * Whether no further trial is needed. A repetition has at most three trials.
+   */
   boolean isOver() {
     List<CrashFinding> decided = decided();
     return decided.size() >= 2
@@ -48,13 +50,17 @@ final class RepeatedCrashes {
         || trials.size() - decided.size() >= UNDECIDED_MAX;
   }
 
-  /** Whether the latest trial has anything to explain. */
+  /**
+   * Whether the latest trial had an unexpected result that needs an explanation.
+   */
   boolean isLatestUnexpected() {
     CrashFinding latest = trials.get(trials.size() - 1);
     return latest.undecided() != null || side(latest) != 0 || !latest.audit().clean();
   }
 
-  /** The latest trial, with the earlier ones and the verdict on all. */
+  /**
+   * Returns the latest trial's finding, extended with the earlier trials and the overall verdict.
+   */
   CrashFinding finding() {
     CrashFinding last = trials.get(trials.size() - 1);
     return new CrashFinding(
@@ -93,7 +99,9 @@ final class RepeatedCrashes {
     return trials.stream().filter(trial -> trial.undecided() == null).toList();
   }
 
-  /** Negative below theory, positive above it, and 0 at theory or without one. */
+  /**
+   * Compares a trial's count with theory. Returns -1 if it is lower, 1 if it is higher, and 0 if it is equal or there is no prediction.
+   */
   private int side(CrashFinding trial) {
     return theory == Tolerance.NO_THEORY ? 0 : Integer.signum(trial.writesResume() - theory);
   }

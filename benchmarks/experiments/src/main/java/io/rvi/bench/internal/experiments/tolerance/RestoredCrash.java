@@ -17,8 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills one replica and restores it, before the kills that give the count. Every stall then comes
- * from the same cluster with all of its replicas.
+ * Kills one replica and restarts it, before the kills that are counted. Every stall is then measured on the same cluster, starting with all replicas up.
  */
 final class RestoredCrash {
   private final CrashedCluster scene;
@@ -31,21 +30,24 @@ final class RestoredCrash {
     this.ofLeader = ofLeader;
   }
 
-  /** There is no stall to time where writes stop. */
+  /**
+   * Whether a trial begins with a kill and restart. It does not if one crash is expected to stop writes, because there would be no stall to measure.
+   */
   static boolean precedes(CrashVariant variant, Cell cell) {
     int theory = Predictions.tolerance(cell).writesResume();
     return variant == CrashVariant.IN_TURN_LEADER_FIRST
         && (theory == Tolerance.NO_THEORY ? cell.replicas() >= 3 : theory > 0);
   }
 
-  /** How long a follower's crash is watched. Its stall may only begin when it is detected. */
+  /**
+   * Returns how long to observe after a follower's crash. The stall may not begin until the crash is detected.
+   */
   static Duration watched(Cell cell) {
     return CellSettings.failureDetection(cell).multipliedBy(2);
   }
 
   /**
-   * Returns whether the cluster is whole again. If writes stopped, it has shown that it tolerates
-   * no crash, and needs no further kills.
+   * Kills and restarts the replica, and returns whether the cluster has fully recovered. If writes stopped, the cluster has shown that it tolerates no crash, and no further kills are needed.
    */
   boolean run() throws TrialException, StartException, InterruptedException {
     Optional<NodeId> leader = scene.awaitReady();
@@ -60,13 +62,16 @@ final class RestoredCrash {
     if (!ofLeader) {
       TimeUnit.NANOSECONDS.sleep(crash.atNs() + watched(scene.cell).toNanos() - scene.nowNs());
     }
-    // A new leader has ended the stall with its first acknowledgement.
+    // After a leader kill there is no need to wait, because the new leader's first acknowledgement
+    // has ended the stall.
     boolean isReady = ofLeader || scene.awaitReady().isPresent();
     untilNs = scene.nowNs();
     return isReady && scene.heal();
   }
 
-  /** Empty if no replica was killed. */
+  /**
+   * Returns the finding of the kill, or empty if no replica was killed.
+   */
   Optional<CrashFinding.Kill> finding(OperationLog operations) {
     return Optional.ofNullable(crash).map(one -> one.asKill(ofLeader, operations, untilNs));
   }

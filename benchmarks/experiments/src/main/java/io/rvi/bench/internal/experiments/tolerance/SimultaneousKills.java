@@ -37,7 +37,7 @@ final class SimultaneousKills {
       }
     }
     if (scene.undecided() == null) {
-      // Every record that is read back must have survived a restart.
+      // Kill the remaining replicas, so that every record that is read back has survived a restart.
       var unused = scene.kill(scene.alive(), false);
     }
   }

@@ -26,7 +26,9 @@ import java.util.stream.Stream;
 
 /** Predicts the crashes and disk losses that each cell tolerates, and judges the counts. */
 public final class ToleranceAnalysis implements ExperimentAnalysis {
-  /** The name in key {@code experiment}. */
+  /**
+   * The experiment's name in the {@code experiment} setting.
+   */
   public static final String NAME = "tolerance";
 
   @Override
@@ -58,7 +60,7 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
 
   @Override
   public boolean isEarly(Plan plan, Step step) {
-    // Without shared clusters, the step has a load too.
+    // Without shared clusters, the step also measures a load, so it cannot run early.
     return step instanceof Step.CellStep
         && Repetitions.of(plan).sharesClusters()
         && !Pairing.haltsNodes(plan);
@@ -84,7 +86,8 @@ public final class ToleranceAnalysis implements ExperimentAnalysis {
       }
     }
     for (Cell planned : run.plan().cells()) {
-      // A majority that has lost its disks promises nothing, but one in-sync replica must suffice.
+      // A majority protocol guarantees nothing once a majority has lost its disks. An in-sync set
+      // protocol, however, must lose no record while one in-sync replica survives.
       verdict
           .cell(name(), planned.name(), planned.name() + ": replaced disks")
           .addIf(

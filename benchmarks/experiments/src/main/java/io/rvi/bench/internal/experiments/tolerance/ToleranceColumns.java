@@ -13,7 +13,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of the tolerance CSV files. Theory is empty for a backend without a protocol. */
+/**
+ * The columns of the tolerance CSV files. The theory columns are empty for a backend that declares no protocol.
+ */
 final class ToleranceColumns {
   private ToleranceColumns() {}
 

@@ -34,7 +34,9 @@ import java.util.Set;
 
 /** Counts the crashes and disk losses that each cell of the grid tolerates. */
 public final class ToleranceExperiment implements Experiment {
-  /** The value of {@code minInSync} that leaves it to the backend's own key. */
+  /**
+   * The value of {@code minInSync} that keeps the backend's own {@code min.insync.replicas} setting.
+   */
   public static final String AS_SET = "as-set";
 
   public static final Setting<Boolean> CRASHES =
@@ -78,13 +80,19 @@ public final class ToleranceExperiment implements Experiment {
 
   private static final double PREVIEW_RATE_PER_SECOND_MAX = 50;
 
-  /** A kill after which writes resume, with the load around it. */
+  /**
+   * The estimated time for one kill after which writes resume, including the load before and after it.
+   */
   private static final double KILL_S = 1.2;
 
-  /** Appends of a loss trial, its kills, and the disks read after each. */
+  /**
+   * The estimated time for a disk-loss trial to append, kill the replicas and read the disks.
+   */
   private static final double LOSS_S = 2.5;
 
-  /** Two kills are detected, and a stop is watched for five detection times. */
+  /**
+   * The estimated number of failure detection times in a trial: one for each of two kills, and five to confirm that writes have stopped.
+   */
   private static final int DETECTIONS_PER_TRIAL = 7;
 
   @Override
@@ -174,8 +182,7 @@ public final class ToleranceExperiment implements Experiment {
   }
 
   /**
-   * A crash leaves the page cache intact, so fsync changes no count. The default preview saves
-   * those trials, unless the user has asked for the flush class.
+   * Whether a grid point's counts are only predicted, not measured. A crash leaves the page cache intact, so fsync changes no count. The default preview therefore skips the trials of additional flush classes, unless the user has asked for them.
    */
   private static boolean isLeftToTheory(RunConfig config, Grid.Point point) {
     return point.flush() != config.grid().mainFlush()
@@ -183,7 +190,9 @@ public final class ToleranceExperiment implements Experiment {
         && !config.origin(CommonSettings.FLUSH).isUsers();
   }
 
-  /** Its only trials without a step are the co-located ones. */
+  /**
+   * Returns the number of coordinators that a trial starts. In this experiment, only the trials with co-located ZooKeeper have no step.
+   */
   @Override
   public int coordinators(Trial trial) {
     return trial.step() == null ? Colocation.servers(trial.cells().get(0).replicas()) : 1;
@@ -264,12 +273,16 @@ public final class ToleranceExperiment implements Experiment {
         + (CellTrial.triesLosses(shape, cell) ? loss(shape, cell, steps) : 0);
   }
 
-  /** Each is watched equally long, and the kill is followed by a restart. */
+  /**
+   * Estimates the seconds needed to watch the healthy cluster, watch a follower's crash for equally long, and restart the follower.
+   */
   private static double healthyGapAndFollowerCrash(Cell cell) {
     return 2 * Estimates.seconds(RestoredCrash.watched(cell)) + KILL_S + Estimates.restart(cell);
   }
 
-  /** A rate that suits warm nodes in one JVM would overload cold processes, or many clusters. */
+  /**
+   * Returns the append rate of crash trials. A rate that was chosen for warm nodes in one JVM is capped, because it would overload cold processes or many concurrent clusters.
+   */
   private static double crashRate(double ratePerSecond, boolean isForOneJvm) {
     return isForOneJvm ? Math.min(ratePerSecond, PREVIEW_RATE_PER_SECOND_MAX) : ratePerSecond;
   }
@@ -287,7 +300,7 @@ public final class ToleranceExperiment implements Experiment {
 
   private static double loss(Shape shape, Cell cell, LossSteps steps) {
     boolean starts = steps.revives(cell) || Variants.triesLeftBehind(steps.variant());
-    // Restarted replicas wait for those that acknowledged and are still down.
+    // Restarted replicas wait if a replica that acknowledged the records is still down.
     boolean waits =
         steps.revives(cell)
             ? Predictions.tolerance(cell).permanentLoss() > 0
@@ -300,7 +313,9 @@ public final class ToleranceExperiment implements Experiment {
         + (steps.replacesDisks(cell) ? replacement(shape, cell) : 0);
   }
 
-  /** A majority stops, which takes a window of evidence. */
+  /**
+   * Estimates the seconds for the trial that replaces disks. A majority protocol stops in that trial, and confirming the stop takes a full observation window.
+   */
   private static double replacement(Shape shape, Cell cell) {
     return Estimates.start(cell, 1)
         + Estimates.restart(cell)

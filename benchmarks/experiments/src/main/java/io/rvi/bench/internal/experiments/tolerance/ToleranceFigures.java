@@ -27,7 +27,9 @@ public final class ToleranceFigures {
   /** The part of the experiment that kills replicas. */
   public static final String CRASHES = "crashes";
 
-  /** The part that kills replicas together with their ZooKeeper servers. */
+  /**
+   * The part of the experiment that kills replicas together with their ZooKeeper servers.
+   */
   public static final String MACHINES = "machines";
 
   static final String NAME = "tolerance";
@@ -88,7 +90,9 @@ public final class ToleranceFigures {
     return figures;
   }
 
-  /** A cell's crash trials. */
+  /**
+   * Describes how a cell's crash trials were measured.
+   */
   static Measurement crashes(String cell, int trials) {
     return Measurement.ofTrials(NAME, cell, trials)
         .part(CRASHES)
@@ -96,7 +100,9 @@ public final class ToleranceFigures {
         .under(Measurement.Condition.GRID_CRASH, Measurement.Condition.FAILURE_DETECTION);
   }
 
-  /** A crash trial that was repeated may have run at less than the planned rate. */
+  /**
+   * Formats the append rates of a cell's crash trials. A repeated trial may have run at less than the planned rate.
+   */
   private static String rate(RunData run, String cell) {
     return run.findings().cells().stream()
         .filter(found -> found.cell().equals(cell))
@@ -165,7 +171,9 @@ public final class ToleranceFigures {
     return "writes did not resume by themselves";
   }
 
-  /** The median gaps of a cell's crash trials without a fault and after a follower's kill. */
+  /**
+   * Returns the median gaps between acknowledgements in a cell's crash trials, both without a fault and after a follower is killed.
+   */
   static List<DescribedFigure> gaps(RunData run, Cell cell) {
     List<CrashFinding> trials = CellFilter.found(run.findings(), cell, CellFinding::crash);
     return Stream.of(

@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the crashes and disk losses that each cell tolerated, and what that costs. */
+/**
+ * Reports the crashes and disk losses that each cell tolerated, and the cost of that tolerance.
+ */
 public final class ToleranceReporter implements ExperimentReport {
   @Override
   public List<DescribedFigure> headlineFigures(RunData run) {
@@ -133,7 +135,9 @@ public final class ToleranceReporter implements ExperimentReport {
     return file -> RawCheck.lost(Checker.check(file).lost(), stored);
   }
 
-  /** Its history has only the reads, so it cannot show that writes stopped. */
+  /**
+   * Checks the disk-replacement trial against its history. The history contains only the reads, so it cannot confirm that writes stopped.
+   */
   private static void checkReplacement(
       RawCheck check, String path, LossFinding.@Nullable Revival replaced) {
     if (replaced != null) {

@@ -21,7 +21,9 @@ final class TrialLines {
     return join(found.crash(), found.loss(), found.failure());
   }
 
-  /** Of several cells it gives only the sum, because a table of their counts follows. */
+  /**
+   * Returns the progress line for several cells. It gives only the total of lost records, because a table with each cell's counts follows.
+   */
   static String of(List<CellFinding> found) {
     List<CrashFinding> trials =
         CrashCounts.allTrials(

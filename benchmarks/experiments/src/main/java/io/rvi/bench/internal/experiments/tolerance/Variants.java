@@ -6,7 +6,9 @@ import io.rvi.bench.experiment.LossVariant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which variant each repetition runs, and what it does. */
+/**
+ * Chooses the crash and disk-loss variant of each repetition, and defines what each variant does.
+ */
 public final class Variants {
 
   private Variants() {}
@@ -18,8 +20,7 @@ public final class Variants {
   }
 
   /**
-   * A group that shrinks between kills keeps working until two members are left, so the count would
-   * depend on the pace of the kills. Up to three replicas, that is the majority anyway.
+   * Whether a cell's replicas may be killed one at a time. A group without fixed membership shrinks between kills and keeps working until two members are left, so its count would depend on the pace of the kills. With up to three replicas, the count is the same as for a fixed majority.
    */
   static boolean killsInTurn(Cell cell) {
     return !cell.has(Cell.Trait.NO_FIXED_MEMBERSHIP) || cell.replicas() <= 3;
@@ -43,12 +44,16 @@ public final class Variants {
     return loss == LossVariant.AT_ONCE_LEADER_FIRST || loss == LossVariant.IN_TURN_LEADER_FIRST;
   }
 
-  /** Whether the replicas that were cut off are started without the others before any loss. */
+  /**
+   * Whether this variant restarts only the replicas that were cut off, before any disk is lost.
+   */
   public static boolean triesLeftBehind(LossVariant loss) {
     return loss == LossVariant.IN_TURN_LEADER_LAST;
   }
 
-  /** Whether the replicas that are left at the predicted limit are started. */
+  /**
+   * Whether this variant restarts the replicas that remain after the predicted number of losses.
+   */
   public static boolean revives(LossVariant loss) {
     return loss == LossVariant.IN_TURN_LEADER_FIRST || loss == LossVariant.AT_ONCE_LEADER_LAST;
   }

@@ -35,7 +35,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** From JMH's JSON to figures, tables, the scores file and the verdict. */
+/**
+ * Tests how JMH's JSON is turned into figures, tables, the scores file and the verdict.
+ */
 final class JmhResultsTest {
 
   private static final Cell ISR = cell("isr");
@@ -62,7 +64,7 @@ final class JmhResultsTest {
             "mark.raft.n3.p50.not-steady", List.of(1.0),
             "raft.n3.p50.against-isr", List.of(2.0, 2.0, 2.0));
 
-    // Student's 4.303 for two degrees of freedom, times 0.1 / sqrt(3), is 0.248.
+    // The margin is Student's t for two degrees of freedom (4.303) times 0.1 / sqrt(3) = 0.248.
     assertThat(results(PAIRED, three).scores().get(0).cited().shortInterval())
         .isEqualTo("0.752 to 1.25");
     assertThat(results(PAIRED, Map.of("isr.n3.p50", List.of(0.9, 1.1))).scores())
@@ -448,7 +450,9 @@ final class JmhResultsTest {
         List.of(combination), Json.object().arrayNode().add(entry(combination, secondary)));
   }
 
-  /** Each secondary result has a value for each fork that reported it. */
+  /**
+   * Builds a JMH result entry. Each secondary result has one value per fork that reported it.
+   */
   private static ObjectNode entry(Combination combination, Map<String, List<Double>> secondary) {
     ObjectNode entry = Json.object().put("benchmark", combination.benchmark()).put("mode", "ss");
     combination.params().forEach(entry.putObject("params").put("dataDir", "/home/ann")::put);

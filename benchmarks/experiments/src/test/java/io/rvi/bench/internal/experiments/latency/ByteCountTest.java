@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stored bytes end where the written data does. */
+/**
+ * Checks that the count of stored bytes includes only written data, not preallocated space.
+ */
 final class ByteCountTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 4095, 4096, 4097, 100_000})

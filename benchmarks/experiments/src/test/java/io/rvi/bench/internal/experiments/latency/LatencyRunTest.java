@@ -58,7 +58,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clusters and baselines that are alive together, and replica counts that share a cluster. */
+/**
+ * Tests clusters and baselines that run at the same time, and replica counts that share a cluster.
+ */
 @SuppressWarnings("deprecation") // Also covers the released facade.
 @Tag("slow")
 final class LatencyRunTest {

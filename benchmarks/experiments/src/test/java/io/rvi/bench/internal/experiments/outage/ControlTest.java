@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which made-up stalls equal the gaps without a fault. A gap with a plus did not end. */
+/**
+ * Tests which made-up stalls count as no longer than the gaps without a fault. In the test data, a plus sign marks a gap that did not end.
+ */
 final class ControlTest {
 
   private static final String QUIET = "15 16 16 17 18";

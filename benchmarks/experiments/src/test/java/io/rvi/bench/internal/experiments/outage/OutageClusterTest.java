@@ -11,7 +11,9 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The cluster that outage trials ask for; none is started. */
+/**
+ * Tests the cluster spec that outage trials request, without starting a cluster.
+ */
 final class OutageClusterTest {
   @ParameterizedTest
   @CsvSource({"kafka, true, 3", "kafka, false, 3", "isr, true, 1", "isr, false, 3"})

@@ -82,7 +82,7 @@ final class OverheadsTest {
     Shape shape =
         new Shape(200, Duration.ZERO, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(5), 0);
     Plan plan = Plan.of("test", 1, 1, shape, List.of(), new OutagePlan(scopes, 100));
-    // Equal means, but the median of raft is lower.
+    // Both backends have the same mean, but raft has the lower median.
     List<OutageFinding> clusters =
         List.of(
             cluster("isr", 700, 700, 700, 700, 700, 700, 700, 700, 700, 700),

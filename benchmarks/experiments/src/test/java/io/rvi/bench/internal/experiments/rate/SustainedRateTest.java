@@ -42,7 +42,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The sustained rate over several clusters: its interval, and what marks it. */
+/**
+ * Tests the interval and the warning marks of the sustained rate over several clusters.
+ */
 final class SustainedRateTest {
   private static final Cell CELL =
       new Cell("isr", 3, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
@@ -128,7 +130,7 @@ final class SustainedRateTest {
             Duration.ofSeconds(2),
             1_000,
             Duration.ofSeconds(10));
-    // Each operation takes 1 ms more than the gap between two, so the queue grows.
+    // Each operation takes 1 ms longer than the interval between operations, so the queue grows.
     LoadResult load = new OpenLoop(plan, ScriptedLog.queue(clock, 11_000_000), clock).run();
 
     List<Slices.Slice> parts = SliceMarks.parts(load, 4);
@@ -184,7 +186,9 @@ final class SustainedRateTest {
     return verdict;
   }
 
-  /** A load that held, and whose median changed by this factor from each part to the next. */
+  /**
+   * Returns a load that sustained its rate, with a median that changes by this factor from each slice to the next.
+   */
   private static LoadFinding drifting(double factor) {
     List<Slices.Slice> parts =
         IntStream.range(0, 5)

@@ -29,7 +29,9 @@ import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The reported effects of slow followers and a cut link follow from the findings. */
+/**
+ * Checks that the reported effects of slow followers and a cut link are derived from the findings.
+ */
 @SuppressWarnings("deprecation") // Also covers the released facade.
 class SlowTest {
   private static final long ONE_MS_NS = 1_000_000;

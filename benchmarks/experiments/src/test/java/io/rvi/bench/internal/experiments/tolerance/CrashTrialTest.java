@@ -84,7 +84,8 @@ class CrashTrialTest {
   void shouldWatchTheHealthyClusterForTwiceTheDetectionTime() throws Exception {
     CrashFinding finding = crash(2, "in-sync", CrashVariant.IN_TURN_LEADER_FIRST, "1200ms");
 
-    // The follower's crash is the first, and a slow machine can only delay it.
+    // The follower is killed first, right after the healthy period. A slow machine can only make
+    // that later, so the lower bound is safe.
     assertThat(Objects.requireNonNull(finding.follower()).atMs()).isGreaterThanOrEqualTo(2_400);
     assertThat(finding.healthyGapNs()).isPositive();
   }
@@ -93,7 +94,7 @@ class CrashTrialTest {
   void shouldNotCountTheBacklogOfAnOutageAsAtRisk() throws Exception {
     CrashFinding finding = crash(3, "majority", CrashVariant.IN_TURN_LEADER_FIRST);
 
-    // Hundreds of appends fall due while the trial waits in vain for writes to resume.
+    // Hundreds of appends are scheduled while the trial waits for writes that do not resume.
     assertThat(finding.audit().atRisk()).isBetween(1L, finding.audit().acked() - 100);
   }
 

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Trials are written as their counts, with {@code ?} for an undecided one. */
+/**
+ * Tests when crash trials are repeated. The test data gives each trial as the number of crashes that it tolerated, or as {@code ?} if it was undecided.
+ */
 class RepeatedCrashesTest {
   private static CrashFinding trial(String text) {
     boolean isUndecided = text.equals("?");

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which crashes the repetitions of a cell get. */
+/**
+ * Tests which crash variant each repetition of a cell runs.
+ */
 final class VariantsTest {
   @Test
   void shouldKillAtOnceWhereAGroupCouldShrinkPastItsMajority() {

@@ -75,7 +75,8 @@ final class AgentScript {
   static String settings(HostSpec host) {
     // The script replaces a leading dot with the home directory.
     String java = host.java().matches("\\w[^/]*") ? host.java() : anchored(host.java());
-    // A pod's replacement has the same name and volume, but another address.
+    // Identify a pod by its name, because its replacement has the same name and volume but another
+    // address.
     String owner = host.pod() == null ? "" : host.destination();
     return String.join(
         "\n", java, anchored(host.work()), host.address(), Boolean.toString(host.sudo()), owner);

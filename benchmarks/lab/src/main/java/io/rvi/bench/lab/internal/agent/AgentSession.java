@@ -80,7 +80,8 @@ public final class AgentSession implements AutoCloseable {
           Path cache = Path.of(expect("cache "));
           for (Upload upload : uploads) {
             long size = Files.size(upload.file());
-            // There is no lease yet, so the host needs its own timeout.
+            // Send a timeout for the copy, because no lease protects the host before the agent
+            // starts.
             say(upload.name() + " " + size + " " + copyMaxSeconds(size));
             expect("send", "have");
             if (word.equals("send")) {

@@ -82,7 +82,8 @@ record SshCommand(HostSpec host) implements Transport {
     boolean isOfSsh = ending.isExit(SSH_FAILED) || ending.isExit(NO_COMMAND);
     for (Complaint complaint : Complaint.values()) {
       List<String> said = complaint.in(errors);
-      // A missing key file is only a warning, which a failed connection may follow.
+      // If the host is unreachable, report that instead. ssh only warns about a missing key file,
+      // and may then fail to connect for another reason.
       boolean isMoot =
           complaint == Complaint.REFUSED && !Complaint.UNREACHABLE.in(errors).isEmpty();
       if (isOfSsh && !said.isEmpty() && !isMoot) {

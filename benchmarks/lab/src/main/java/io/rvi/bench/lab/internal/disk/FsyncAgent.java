@@ -49,7 +49,9 @@ public final class FsyncAgent {
     }
   }
 
-  /** Runs before the real fsync, so that a power loss during the delay still loses the data. */
+  /**
+   * Waits for a randomly drawn delay. This runs before the real fsync, so that a power loss during the delay still loses the data.
+   */
   public static void pause() {
     long delayNs = delaysNs.get(ThreadLocalRandom.current().nextInt(delaysNs.limit()));
     lastDelayNs = delayNs;

@@ -35,14 +35,16 @@ public final class CpuModel {
   }
 
   static String of(List<String> cpuInfo) {
-    // The keys of x86, POWER and RISC-V.
+    // These are the keys that x86, POWER and RISC-V use for the model.
     return Stream.of("model name", "cpu", "uarch")
         .flatMap(key -> values(cpuInfo, key).stream())
         .findFirst()
         .orElseGet(() -> ofArm(cpuInfo));
   }
 
-  /** arm64 gives only numbers, and a machine may have several kinds of core. */
+  /**
+   * Describes an arm64 CPU. The kernel gives only numeric ids, and a machine may have several kinds of core.
+   */
   private static String ofArm(List<String> cpuInfo) {
     List<String> makers = values(cpuInfo, "CPU implementer");
     List<String> parts = values(cpuInfo, "CPU part");

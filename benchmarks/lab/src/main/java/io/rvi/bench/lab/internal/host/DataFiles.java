@@ -22,7 +22,9 @@ public final class DataFiles {
   private static final int SCAN_BYTES = 64 << 10;
   private static final byte[] ZEROS = new byte[SCAN_BYTES];
 
-  /** Excludes lock files: closing one in an embedded node's JVM would release its lock. */
+  /**
+   * The smallest file that is written back. The limit excludes lock files, because closing one in an embedded node's JVM would release its lock.
+   */
   private static final long FILE_BYTES_MIN = 1 << 20;
 
   private DataFiles() {}

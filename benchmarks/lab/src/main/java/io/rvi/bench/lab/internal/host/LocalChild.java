@@ -71,7 +71,7 @@ final class LocalChild implements Child {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         last = line.startsWith("\t") ? last : line;
         if (line.startsWith(prefix)) {
-          break; // Earlier lines may be JVM notices, such as picked-up options.
+          break; // Lines before this one may be JVM notices, such as picked-up options.
         }
       }
       return last;

@@ -65,7 +65,7 @@ public final class NativeLibraries {
     } finally {
       System.setProperty(JNA_DIRECTORY, directory.toString());
       try (Stream<Path> files = Files.list(own)) {
-        // On NFS, a library that is in use keeps a file until the process ends.
+        // Ignore failed deletions: on NFS, a loaded library leaves a file until the process ends.
         files.forEach(file -> file.toFile().delete());
       }
       var unused = own.toFile().delete();
@@ -77,7 +77,9 @@ public final class NativeLibraries {
     return Linux.isAvailable() && Epoll.isAvailable() && canLoadFrom(work);
   }
 
-  /** False for a directory that is read-only or mounted {@code noexec}. */
+  /**
+   * Whether a native library can be loaded from a directory. It cannot if the directory is read-only or mounted {@code noexec}.
+   */
   private static boolean canLoadFrom(Path directory) {
     try {
       Path probe = Files.createTempFile(directory, "rvi-probe", null);

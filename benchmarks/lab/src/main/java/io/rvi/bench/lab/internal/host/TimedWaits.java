@@ -9,7 +9,9 @@ import java.util.concurrent.locks.LockSupport;
  * outside Linux they approach their deadline in steps. Deadlines are in {@link System#nanoTime}.
  */
 public final class TimedWaits {
-  /** Another wake-up would cost more than a wait of this length can overrun. */
+  /**
+   * A wait of up to this length is done in one step, because another wake-up would cost more time than such a wait can overrun.
+   */
   private static final long LAST_STEP_NS = 100_000;
 
   private TimedWaits() {}

@@ -48,7 +48,8 @@ public record Kubectl(String context, String namespace) {
   /** Builds a command line. Values are joined to their options, so none is parsed as an option. */
   public List<String> command(String... arguments) {
     List<String> line = new ArrayList<>(List.of("kubectl"));
-    // Without a configuration, kubectl uses the service account. --request-timeout would stop that.
+    // With an empty kubeconfig, kubectl falls back to the pod's service account. Passing
+    // --request-timeout would disable that fallback.
     line.add(context.isEmpty() ? "--kubeconfig=/dev/null" : "--context=" + context);
     line.add("--namespace=" + namespace);
     line.addAll(List.of(arguments));

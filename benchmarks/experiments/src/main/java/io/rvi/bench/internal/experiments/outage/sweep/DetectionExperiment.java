@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** Sweeps {@code failureDetection}: a shorter time shortens outages, but mistakes more pauses. */
+/**
+ * Sweeps {@code failureDetection}. A shorter time shortens outages, but causes more pauses to be mistaken for failures.
+ */
 public final class DetectionExperiment implements Experiment {
 
   static final Setting<List<Duration>> TIMES =
@@ -66,10 +68,14 @@ public final class DetectionExperiment implements Experiment {
           "How often the detection experiment kills each cluster's leader. It kills a follower"
               + " equally often.");
 
-  /** A backend that rounds its timeouts may miss a detection time by this share. */
+  /**
+   * The fraction by which the actual detection time may differ from the requested one, because a backend may round its timeouts.
+   */
   private static final double ROUNDING = 0.05;
 
-  /** Polls and catching up around one pause. */
+  /**
+   * The estimated time to poll and to catch up around one pause.
+   */
   private static final double PAUSE_S = 0.2;
 
   private static String validateTimes(List<Duration> times) {
@@ -147,7 +153,9 @@ public final class DetectionExperiment implements Experiment {
     }
   }
 
-  /** The cell at one detection time. Refuses a time that would not take effect. */
+  /**
+   * Returns a copy of the cell with the given detection time. Rejects a time that would not take effect.
+   */
   private static Cell level(PlanDraft draft, Cell base, Duration time, SweepRun.Spec spec) {
     RunConfig config = draft.config();
     String text = time.toMillis() + "ms";
@@ -176,7 +184,7 @@ public final class DetectionExperiment implements Experiment {
           where + " needs a session shorter than zookeeper.tick; raise it or lower the tick");
     }
     double seconds = seconds(cell, spec);
-    // Half, because the estimate is for an idle machine.
+    // Allow only half of the load's time limit, because the estimate assumes an idle machine.
     if (2 * seconds > OutageCluster.LOAD_MAX.toSeconds()) {
       throw config.refusal(
           PAUSES,
@@ -202,7 +210,7 @@ public final class DetectionExperiment implements Experiment {
   private static String run(
       TrialContext trial, Plan.Extra extra, List<Cell> cells, SweepRun.Spec spec)
       throws InterruptedException {
-    // A seeded order keeps a drift of the machine from looking like a trend.
+    // Use a seeded random order, so that drift in the machine's speed does not look like a trend.
     Random random = new Random(trial.seed());
     List<Cell> order = new ArrayList<>(cells);
     Collections.shuffle(order, random);

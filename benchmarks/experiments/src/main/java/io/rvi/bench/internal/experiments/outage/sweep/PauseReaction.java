@@ -3,7 +3,9 @@ package io.rvi.bench.internal.experiments.outage.sweep;
 import io.rvi.api.NodeId;
 import io.rvi.api.TopicDescription;
 
-/** What polls show of a cluster's reaction to one paused node. Thread-safe. */
+/**
+ * Tracks, from polls, whether pausing one node caused a failover or an eviction. Thread-safe.
+ */
 final class PauseReaction {
   private final NodeId victim;
   private final long epochBefore;
@@ -15,13 +17,17 @@ final class PauseReaction {
     this.epochBefore = epochBefore;
   }
 
-  /** Takes a poll, in any order. Without a leader, its in-sync set may be stale or empty. */
+  /**
+   * Records a poll. Polls may arrive in any order. The in-sync set of a poll without a leader is ignored, because it may be stale or empty.
+   */
   synchronized void see(TopicDescription.Partition partition) {
     failover |= partition.epoch() > epochBefore;
     eviction |= partition.leader().isPresent() && !partition.inSync().contains(victim);
   }
 
-  /** An election counts even if the old leader wins it, because writes stop for it as well. */
+  /**
+   * Whether a new epoch began. An election counts even if the old leader wins it, because writes stop during any election.
+   */
   synchronized boolean failover() {
     return failover;
   }

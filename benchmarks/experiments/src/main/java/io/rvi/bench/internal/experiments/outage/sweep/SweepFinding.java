@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One repetition of a cell's sweep, as stored in the bundle. */
 public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<Level> levels) {
-  /** Whom a pause or a kill hits. */
+  /**
+   * The role of the node that is paused or killed.
+   */
   public enum Role {
     LEADER(OutageEvent.LEADER_KILL),
     FOLLOWER(OutageEvent.FOLLOWER_KILL);
@@ -26,10 +28,10 @@ public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<
   }
 
   /**
-   * One detection time, on a cluster of its own.
+   * The results at one detection time, which is measured on its own cluster.
    *
-   * @param audit null if the load did not end
-   * @param failure why pauses or kills are missing; null if all were done
+   * @param audit the check of the history, or null if the load did not end
+   * @param failure why some pauses or kills are missing, or null if all were done
    */
   public record Level(
       long detectionMs,
@@ -45,7 +47,7 @@ public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<
    * @param watchedNs when the observation ended
    * @param stallNs the longest gap between acknowledgements until then
    * @param failover whether a new epoch began
-   * @param eviction whether the paused node left the in-sync set while another led
+   * @param eviction whether the paused node left the in-sync set while another node was the leader
    */
   public record Pause(
       Role role,
@@ -62,7 +64,9 @@ public record SweepFinding(String cell, int fork, long seed, long pauseMs, List<
     }
   }
 
-  /** What the names of a level's raw files start with. */
+  /**
+   * Returns the name prefix of the raw files for one detection time.
+   */
   public static String files(long detectionMs) {
     return DetectionAnalysis.NAME + "." + detectionMs + "ms";
   }

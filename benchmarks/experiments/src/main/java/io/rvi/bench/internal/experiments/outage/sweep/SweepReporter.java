@@ -33,7 +33,9 @@ public final class SweepReporter implements ExperimentReport {
   public static final String LEVELS = "detection.csv";
   public static final String PAUSES = "detection-trials.csv";
 
-  /** The metric of the shortest detection time from which on no pause raised an alarm. */
+  /**
+   * The metric name of the shortest detection time at and above which no pause caused a false alarm.
+   */
   public static final String SHORTEST = "shortest-without-alarm";
 
   private static final String LEGEND =
@@ -42,7 +44,9 @@ public final class SweepReporter implements ExperimentReport {
           + " pauses as independent. stall: the mean of the longest gap in writes around a pause."
           + " outage: the same after a kill, of which the timer is a setting.";
 
-  /** A key for {@link RunData#derived}. */
+  /**
+   * Wraps the rows, so that {@link RunData#derived} can cache them under this type.
+   */
   private record Rows(List<SweepRow> all) {}
 
   private record PauseRow(SweepFinding found, Level level, Pause pause) {}
@@ -57,7 +61,9 @@ public final class SweepReporter implements ExperimentReport {
         .all();
   }
 
-  /** What the metrics of a role at a detection time start with. */
+  /**
+   * Returns the prefix of the metric names for one role at one detection time.
+   */
   static String metric(long detectionMs, SweepFinding.Role role) {
     return detectionMs + "ms." + role.label() + ".";
   }
@@ -139,7 +145,7 @@ public final class SweepReporter implements ExperimentReport {
                         how(row, row.pauses().size()).under("pauses of " + row.pauseMs() + "ms")));
     for (String cell : rows.stream().map(SweepRow::cell).distinct().toList()) {
       List<SweepRow> own = rows.stream().filter(row -> row.cell().equals(cell)).toList();
-      // Each detection time has clusters of its own, which serve both roles.
+      // Both roles are measured on the same clusters, so count the clusters of only one role.
       int clusters =
           own.stream()
               .filter(row -> row.role() == own.get(0).role())
@@ -169,7 +175,9 @@ public final class SweepReporter implements ExperimentReport {
         .orElse("");
   }
 
-  /** A time without an alarm does not count if a longer one had an alarm, or no pause. */
+  /**
+   * Returns the shortest detection time without a false alarm. A time qualifies only if every longer time was also tested with pauses and had no false alarm.
+   */
   private static Figure shortest(List<SweepRow> rows) {
     long alarmedMs =
         rows.stream()

@@ -34,7 +34,9 @@ public record SweepRow(
     Overheads.Row crashes) {
   private static final double PERCENT = 100;
 
-  /** By cell, role and detection time. */
+  /**
+   * Returns one row for each cell, role and detection time.
+   */
   public static List<SweepRow> of(List<SweepFinding> findings, TrialMeans means) {
     Map<String, Map<Long, List<Level>>> cells = new TreeMap<>();
     for (SweepFinding found : findings) {
@@ -84,7 +86,7 @@ public record SweepRow(
               .map(own -> own.stream().mapToDouble(pause -> pause.stallNs() / 1e6).toArray())
               .toArray(double[][]::new));
     }
-    // Earlier rules stored no interval, and averaged before converting the unit.
+    // Earlier rules versions stored no interval, and averaged before converting to milliseconds.
     LongSummaryStatistics stallsNs =
         clusters.stream().flatMap(List::stream).mapToLong(Pause::stallNs).summaryStatistics();
     return Figure.of(stallsNs.getAverage() / 1e6, "ms", (int) stallsNs.getCount());
@@ -98,7 +100,9 @@ public record SweepRow(
     return Figure.of(count(which), "pauses", clusters).withRemark("of " + sample());
   }
 
-  /** The share of pauses with an outcome, and its Wilson interval. */
+  /**
+   * Returns the share of pauses that match the predicate, with its Wilson interval.
+   */
   public Figure share(Predicate<Pause> which) {
     if (pauses.isEmpty()) {
       return Figure.missing("%", "no pause was done");

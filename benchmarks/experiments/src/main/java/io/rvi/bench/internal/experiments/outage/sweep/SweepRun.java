@@ -36,7 +36,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One detection time on a fresh cluster: pauses, then kills, which leave cold JVMs behind. */
+/**
+ * Measures one detection time on a fresh cluster. The pauses come before the kills, because restarted nodes have cold JVMs.
+ */
 final class SweepRun {
   private static final long BETWEEN_POLLS_MS = 10;
 
@@ -59,7 +61,9 @@ final class SweepRun {
   private final List<OutageFinding.Trial> kills = new ArrayList<>();
   private @Nullable AckAudit audit;
 
-  /** The cell's settings hold the detection time. */
+  /**
+   * Prepares a run at the detection time that the cell's settings specify.
+   */
   SweepRun(Cell cell, Spec spec, long seed) {
     this.cell = cell;
     this.spec = spec;
@@ -69,7 +73,9 @@ final class SweepRun {
     this.quiet = Timers.of(cell).quiet();
   }
 
-  /** A failure is recorded beside what was measured before it. */
+  /**
+   * Runs the pauses and kills. A failure is returned in the finding, with the results measured before it.
+   */
   SweepFinding.Level run(TrialContext context, Plan.Extra extra) throws InterruptedException {
     String failure = StepWork.failure(() -> measure(context, extra));
     return new SweepFinding.Level(detectionMs, pauses, kills, audit, failure);
@@ -116,7 +122,9 @@ final class SweepRun {
     return roles;
   }
 
-  /** Starts from a whole cluster, so that every pause has the same chance to raise an alarm. */
+  /**
+   * Pauses one node and observes the reaction. It first waits until all replicas are in sync, so that every pause has the same chance of causing a false alarm.
+   */
   private SweepFinding.Pause pause(OutageCluster session, Role role)
       throws TrialException, StartException, InterruptedException {
     Cluster cluster = session.loaded().cluster();
@@ -136,13 +144,15 @@ final class SweepRun {
       long untilNs = loop.elapsedNs() + spec.pause().toNanos();
       Clusters.evidence(paused);
       TimeUnit.NANOSECONDS.sleep(untilNs - loop.elapsedNs());
-      // Not awaited, since it needs the victim's answer. An evicted node can rejoin within a poll.
+      // Ask before the node resumes, because an evicted node can rejoin between two polls. Do not
+      // wait for the response yet, because it needs the paused node's answer.
       atEnd = cluster.observer().describe(TOPIC);
     } finally {
       paused.heal();
     }
     long resumedNs = loop.elapsedNs();
-    // A session can still expire after the pause, while its owner reconnects.
+    // Keep polling, because the node's session can still expire while it reconnects after the
+    // pause.
     PartitionPoller polls =
         PartitionPoller.start(
             cluster,
@@ -160,7 +170,8 @@ final class SweepRun {
     alarms.see(partition(atEnd));
     alarms.see(partition(cluster.observer().describe(TOPIC)));
     long watchedNs = loop.elapsedNs();
-    // The load must have recorded every acknowledgement up to then, or verify would disagree.
+    // Wait until the load has recorded every acknowledgement up to watchedNs. Otherwise verify
+    // would compute a different stall.
     LoadedCluster.awaitAck(loop, watchedNs, "no append was acknowledged after a pause");
     long stallNs = Outage.after(loop.operations(), pausedNs, watchedNs).orElseThrow().lengthNs();
     return new SweepFinding.Pause(

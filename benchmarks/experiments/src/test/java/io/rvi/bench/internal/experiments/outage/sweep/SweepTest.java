@@ -31,12 +31,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What follows from made-up pauses and kills. */
+/**
+ * Tests the figures that are derived from made-up pauses and kills.
+ */
 final class SweepTest {
   private static final Cell CELL =
       new Cell("isr", 3, Flush.NONE, 128, Topology.PROCESSES, Map.of(), false);
 
-  /** Ten pauses and three kills per role; the first pauses raise the role's alarm. */
+  /**
+   * Builds a level with ten pauses and three kills per role. The first {@code alarms} pauses cause a failover for the leader, or an eviction for a follower.
+   */
   private static Level level(long detectionMs, double timerMs, long outageMs, int alarms) {
     List<Pause> pauses = new ArrayList<>();
     List<OutageFinding.Trial> kills = new ArrayList<>();
@@ -93,7 +97,7 @@ final class SweepTest {
   void shouldGiveMeansStudentsIntervalForTheMeasuredClusters() {
     List<SweepFinding> found = twice(level(200, 200, 300, 4));
 
-    // 299, 300 and 301 twice: 2.571 * sqrt(0.8 / 6) to either side.
+    // The outages are 299, 300 and 301 ms, twice each, so the margin is 2.571 * sqrt(0.8 / 6).
     assertThat(figure(found, "200ms.leader.outage").high()).isCloseTo(300.939, within(0.001));
     assertThat(List.of("outage", "stall", "false-alarms"))
         .allSatisfy(
