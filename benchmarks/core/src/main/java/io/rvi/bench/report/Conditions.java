@@ -72,8 +72,7 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
     }
 
     /**
-     * The validity and its reasons. A reason that several cells share appears once. Marks on cells
-     * under load limit only the times measured there, so they are explained with those cells.
+     * Summarizes the validity and its reasons. A reason that several cells share appears once. A mark on a cell under load limits only the times measured under that load, so its explanation appears with the cell.
      */
     public String summary() {
       return LegacyProblems.summary(validity, reasons);
@@ -145,7 +144,8 @@ public record Conditions(Standing standing, List<Fact> facts, String command, in
             entry -> {
               String value = entry.getValue().path("value").asString("");
               String origin = entry.getValue().path("origin").asString("");
-              // Next to a Ratis or Kafka key, a bare "default" would suggest the product's own.
+              // Next to a Ratis or Kafka key, a bare "default" would be read as that product's
+              // default.
               String source = origin.equals("default") ? "rvi default" : origin;
               boolean fromPreset = origin.startsWith("preset");
               boolean fromUser = !origin.equals("default") && !fromPreset;

@@ -42,7 +42,8 @@ public final class Renewal {
     RunReport run = RunReport.of(bundle);
     Derived derived = run.derive();
     Conditions.Standing standing = StoredReport.standing(bundle);
-    // A bundle without basis.json keeps inferred bases, which allow for its version's defects.
+    // A bundle without basis.json keeps its inferred bases, because they account for the known
+    // defects of the version that wrote it.
     boolean hasBases = bundle.has(MeaningFiles.BASIS);
     Meanings meanings =
         hasBases
@@ -58,7 +59,8 @@ public final class Renewal {
     if (bundle.has(MeaningFiles.QUALIFIERS)) {
       MeaningFiles.writeQualifiers(writer, run.qualifiers(figure -> true));
     }
-    // Some tables are read from derived/, so the report that is kept must be rendered after it.
+    // The report reads some tables from derived/, so the final report must be rendered after those
+    // files are written.
     for (Map.Entry<String, String> file : run.render(derived, standing, meanings).entrySet()) {
       writer.add(Section.REPORT, file.getKey(), file.getValue());
     }

@@ -77,7 +77,9 @@ public record SideTable(
     return new Table.Row("", cells);
   }
 
-  /** The tables of these sections. */
+  /**
+   * Returns the tables that these sections contain.
+   */
   static List<SideTable> of(List<Section> sections) {
     return sections.stream()
         .flatMap(section -> blocks(section, Table.class).map(table -> of(section, table)))

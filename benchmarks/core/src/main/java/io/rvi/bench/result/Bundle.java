@@ -94,7 +94,7 @@ public final class Bundle {
     } catch (IOException e) {
       throw new BundleException("bundle " + directory + ": cannot read " + path, e);
     }
-    // The full check lists the whole bundle, so it only serves to explain a difference.
+    // The full check lists every file in the bundle, so run it only to explain a mismatch.
     if (!actual.equals(sha256(path))) {
       Integrity.check(this, path::equals);
     }
@@ -116,7 +116,9 @@ public final class Bundle {
     return manifest != null;
   }
 
-  /** Why it is incomplete, in a sentence; empty for a complete one. */
+  /**
+   * Returns a sentence that says why the bundle is incomplete, or an empty string if it is complete.
+   */
   public String incompleteness() throws BundleException {
     if (isComplete()) {
       return "";
@@ -157,9 +159,7 @@ public final class Bundle {
   }
 
   /**
-   * Whether its nodes ran without the C2 compiler, which no warm-up makes up for, or JMH warmed
-   * them too briefly. Reports use the same rule. False if the settings are missing or damaged,
-   * which {@link #verify} reports.
+   * Whether the run's JVMs were cold: either the nodes ran without the C2 compiler, which no warm-up can compensate for, or JMH warmed them too briefly. Reports use the same rule. Returns false if the settings are missing or damaged, which {@link #verify} reports.
    */
   public boolean hasColdJvms() throws BundleException {
     try {
@@ -211,8 +211,7 @@ public final class Bundle {
   }
 
   /**
-   * A JSON file as an immutable value. It is checked as by {@link #read(String)} and converted only
-   * once for each type.
+   * Reads a JSON file as an immutable value. The file is checked as by {@link #read(String)} and converted only once for each type.
    *
    * @throws BundleException also when the converter throws an {@link IllegalArgumentException}
    */

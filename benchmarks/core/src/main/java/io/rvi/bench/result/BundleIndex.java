@@ -116,10 +116,9 @@ public final class BundleIndex {
   }
 
   /**
-   * Marks bundles as superseded, replacing any earlier mark, and writes both lists.
+   * Marks bundles as superseded, replacing any earlier marker, and writes both lists.
    *
-   * @throws IllegalArgumentException when a bundle is not in this index, the successor is INVALID,
-   *     or a bundle would supersede itself; nothing is written then
+   * @throws IllegalArgumentException when a bundle is not in this index, the successor is INVALID, or a bundle would supersede itself; nothing is written then
    */
   public void supersede(List<Bundle> older, Bundle successor) throws BundleException {
     String successorKey = key(successor);
@@ -146,7 +145,7 @@ public final class BundleIndex {
   }
 
   /**
-   * Removes the marks of superseded bundles, and writes both lists.
+   * Removes the superseded markers of these bundles, and writes both lists.
    *
    * @throws IllegalArgumentException when a bundle is not in this index
    */
@@ -173,7 +172,7 @@ public final class BundleIndex {
   private void write(List<Entry> entries) throws BundleException {
     Places.requireOutsideClosedBundles(root);
     for (Entry entry : entries) {
-      // Otherwise the index would give an edited manifest a new seal.
+      // Check first, or the index would record an edited manifest's seal as if it were genuine.
       Integrity.checkSummary(entry.bundle());
     }
     byte[] json = json(entries);
@@ -237,7 +236,9 @@ public final class BundleIndex {
     return List.copyOf(findings);
   }
 
-  /** Indexes of release 0.1.0 have no notes and say "1 reasons". They must still pass. */
+  /**
+   * Whether the index is exactly as release 0.1.0 would write it, without notes and with the wording "1 reasons". Such an index must still pass verification.
+   */
   private static boolean isAsReleased(List<Entry> entries, String stored, String readme) {
     List<Entry> plain =
         entries.stream().map(one -> new Entry(one.bundle(), one.manifest(), false, null)).toList();

@@ -20,7 +20,9 @@ final class BundleLayout {
   /** The format that is written. Version 2 adds marks on figures, warm-ups and a rules version. */
   static final int SCHEMA_VERSION = 2;
 
-  /** Adds the validity PREVIEW. Other manifests keep version 2, which older releases can read. */
+  /**
+   * The manifest version that adds the validity PREVIEW. Manifests with another validity keep version 2, which older releases can read.
+   */
   static final int PREVIEW_MANIFEST_VERSION = 3;
 
   private static final Pattern BUNDLE_NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{8}(-\\d+)?");

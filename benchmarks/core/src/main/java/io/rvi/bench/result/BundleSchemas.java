@@ -21,7 +21,9 @@ import tools.jackson.databind.JsonNode;
  * are resources of this package, {@code schema/<name>-<version>.schema.json}; nothing is fetched.
  */
 final class BundleSchemas {
-  /** The schema of each path. A name without a version has one for each bundle format. */
+  /**
+   * The schema name for each path. A name without a version suffix has a separate schema for each version of the bundle format.
+   */
   private static final Map<String, String> NAMES =
       Map.ofEntries(
           Map.entry(BundleLayout.MANIFEST, "manifest"),

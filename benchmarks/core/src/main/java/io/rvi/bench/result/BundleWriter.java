@@ -41,7 +41,9 @@ public final class BundleWriter {
   private final Path directory;
   private final Instant started;
 
-  /** Null until sealed; then never changes. */
+  /**
+   * The bundle digest. It is null until the bundle is sealed, and never changes afterwards.
+   */
   private @Nullable String digest;
 
   private List<String> conditions = List.of();
@@ -51,7 +53,9 @@ public final class BundleWriter {
 
   private boolean closed;
 
-  /** Never reset. An abandoned bundle keeps its marker file. */
+  /**
+   * Whether the bundle was abandoned, in which case it keeps its marker file. Never reset.
+   */
   private boolean abandoned;
 
   private BundleWriter(Path directory, Instant started) {
@@ -184,7 +188,9 @@ public final class BundleWriter {
     throw new IOException("more than " + TWINS_MAX + " bundles named " + id);
   }
 
-  /** Creates the directory. False if another run of the same plan took the name in that second. */
+  /**
+   * Creates the directory. Returns false if another run of the same plan took the name in the same second.
+   */
   private static boolean isClaimed(Path directory) throws IOException {
     try {
       Files.createDirectory(directory);

@@ -11,7 +11,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param bundle a complete bundle
  */
 public record Citation(Bundle bundle) {
-  /** The title and author that citations name. Users measure their own clusters themselves. */
+  /**
+   * The title and author in a citation. A measurement of existing clusters is credited to the user and not to the project.
+   */
   private record Credit(String title, String author) {
     static Credit of(boolean isAttached) {
       return isAttached
@@ -97,7 +99,8 @@ public record Citation(Bundle bundle) {
   }
 
   private String bibtex(String id, String finding) {
-    // Keys cannot contain # or =. Their replacements occur in no figure id, so keys stay unique.
+    // Citation keys cannot contain # or =. Their replacements occur in no figure id, so keys stay
+    // unique.
     String key = id.replace(':', '-').replace('#', ':').replace('=', '+');
     return String.join(
         "\n",

@@ -16,7 +16,9 @@ final class CitationText {
 
   private CitationText() {}
 
-  /** The bundle's validity, each kind of reason once, and its conditions. */
+  /**
+   * Returns the text for a whole bundle: its validity, each distinct kind of reason, and its conditions.
+   */
   static String of(Bundle bundle, int lengthMax) throws BundleException {
     List<String> caveats =
         phrases(
@@ -33,7 +35,9 @@ final class CitationText {
         lengthMax);
   }
 
-  /** Only conditions and caveats are ever left out. */
+  /**
+   * Returns the text for one figure. If it is too long, only conditions and caveats are left out.
+   */
   static String of(
       Bundle bundle, FigureBasis basis, CitedFigure figure, String meaning, int lengthMax)
       throws BundleException {
@@ -59,7 +63,7 @@ final class CitationText {
                 figure.likeControl() ? "the same gap occurs without a fault" : "",
                 sentences.length > 1 ? sentences[1] : "",
                 figure.note()));
-    // The sample is never shortened, unlike a phrase.
+    // Add the sample separately, because other phrases may be shortened and the sample must not be.
     if (hasSample) {
       details.add(0, shown.labelledInterval() + ", " + sample);
     }
@@ -89,7 +93,9 @@ final class CitationText {
         + (bundle.validity() == Validity.INVALID ? " (do not cite)" : "");
   }
 
-  /** The reason for a preview begins with that word, which the validity has just said. */
+  /**
+   * Formats the caveats that follow the validity. A preview's reason starts with the word PREVIEW, which is removed because it would repeat the validity.
+   */
   private static String reasons(String validity, String separator, List<String> caveats) {
     return list(": ", separator, caveats).replace(" " + validity + ", ", " ");
   }
@@ -98,7 +104,9 @@ final class CitationText {
     return bundle.supersededBy().map(key -> "; superseded by " + key).orElse("");
   }
 
-  /** Removes phrases from the ends of the lists, in their order, until the text fits. */
+  /**
+   * Removes phrases from the end of the first list, then from the end of the next, until the text fits.
+   */
   private static String fit(Supplier<String> text, List<List<String>> optional, int lengthMax) {
     String suffix = "";
     for (List<String> phrases : optional) {

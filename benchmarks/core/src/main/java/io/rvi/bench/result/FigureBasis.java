@@ -44,7 +44,9 @@ public final class FigureBasis {
     parity = bundle.has(PARITY) ? Json.parse(bundle.read(PARITY)) : Json.object();
   }
 
-  /** Its citation as text. Unlike {@link Citation}, this does not read the bases again. */
+  /**
+   * Returns a figure's citation as text. Unlike {@link Citation}, this method does not read the bases from the bundle again.
+   */
   public String citation(CitedFigure figure) throws BundleException {
     return new Citation(bundle).of(Citation.Style.TEXT, figure, this);
   }
@@ -62,13 +64,17 @@ public final class FigureBasis {
             "^(1 (crash|(disk )?loss|record|trial|replica|change|kill))e?s\\b(?!/)", "$1");
   }
 
-  /** The unit in words. The stored unit of disk losses is {@code crashes}. */
+  /**
+   * Returns the unit for display. Counts of disk losses are stored with the unit {@code crashes}, but are shown as disk losses.
+   */
   public String unit(CitedFigure figure) {
     return Objects.requireNonNullElseGet(
         meanings.basis(figure).unit(), () -> LegacyBases.unit(figure));
   }
 
-  /** Such as {@code 30 trials on 5 clusters}. Trials on one cluster are not independent. */
+  /**
+   * Describes the figure's sample, for example {@code 30 trials on 5 clusters}. The clusters are stated because trials on one cluster are not independent.
+   */
   public String sample(CitedFigure figure) {
     Sample sample = meanings.basis(figure).sample();
     return figure.value() == null ? "no value" : sample == null ? "not measured" : sample.words();
@@ -85,7 +91,8 @@ public final class FigureBasis {
     if (backend.equals("kafka")
         && !name.isEmpty()
         && basis.subject().traits().contains(Basis.Trait.SPEED)) {
-      // A broker serves a connection's requests in turn, so the producer can decide the latency.
+      // A broker serves a connection's requests one at a time, so the producer's settings can
+      // determine the latency.
       name +=
           "; producer linger "
               + stated(ParityItem.LINGER, backend)
@@ -108,7 +115,7 @@ public final class FigureBasis {
   }
 
   /**
-   * What limits this figure besides its own marks, such as the reasons for the bundle's validity.
+   * Returns the figure's limitations other than its own marks, such as the reasons why the bundle is not VALID.
    */
   public List<String> caveats(CitedFigure figure) throws BundleException {
     List<String> caveats = new ArrayList<>();

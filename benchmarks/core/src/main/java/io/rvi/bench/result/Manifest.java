@@ -41,7 +41,9 @@ record Manifest(
     return Json.bytes(unsealed);
   }
 
-  /** The digest of the manifest without this field. */
+  /**
+   * Computes the seal, which is the digest of the manifest without its seal field.
+   */
   String seal() {
     return Sha256.of(Json.bytes(unsealed()));
   }

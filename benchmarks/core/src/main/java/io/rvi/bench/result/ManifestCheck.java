@@ -22,8 +22,7 @@ final class ManifestCheck {
   private ManifestCheck() {}
 
   /**
-   * What differs in the manifest and the wanted files. Converted line endings affect most text
-   * files, so they make one finding.
+   * Returns the problems in the manifest and in the files that match {@code wanted}. A conversion of line endings affects most text files, so it is reported as a single finding.
    */
   static List<String> findings(Path directory, Manifest sealed, Predicate<String> wanted)
       throws IOException {
@@ -69,7 +68,9 @@ final class ManifestCheck {
     return byPath;
   }
 
-  /** Tries both directions, because CSV files are written with CRLF and the others with LF. */
+  /**
+   * Whether a file differs only in its line endings. Both conversions are tried, because CSV files are written with CRLF and the others with LF.
+   */
   private static boolean isConverted(Path directory, BundleFile expected) throws IOException {
     Path file = directory.resolve(expected.path());
     if (Files.size(file) > EXPLAINED_BYTES_MAX) {

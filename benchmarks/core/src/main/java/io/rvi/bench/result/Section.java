@@ -23,7 +23,9 @@ public enum Section {
     this.input = input;
   }
 
-  /** Whether the bundle digest covers it. */
+  /**
+   * Whether the bundle digest covers this section.
+   */
   boolean isInput() {
     return input;
   }

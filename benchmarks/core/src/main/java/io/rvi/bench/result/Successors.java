@@ -24,9 +24,9 @@ final class Successors {
   private final Map<String, String> byKey = new TreeMap<>();
 
   /**
-   * Reads the marks from a directory's index, which may be absent.
+   * Reads the superseded markers from a directory's index, which may be absent.
    *
-   * @throws BundleException when the index has marks but is damaged
+   * @throws BundleException when the index has markers but is damaged
    */
   static Successors read(Path root) throws BundleException {
     Path file = root.resolve(BundleIndex.JSON_NAME);
@@ -36,7 +36,7 @@ final class Successors {
           Files.isRegularFile(file)
               ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
               : "";
-      // An index without marks holds nothing to lose, so it may be in any state.
+      // An index without superseded markers can be fully regenerated, so it is not validated.
       if (text.contains(FIELD)) {
         JsonNode index = Json.parse(text.replaceFirst("^\uFEFF", ""));
         BundleSchemas.check(BundleIndex.JSON_NAME, index, BundleLayout.SCHEMA_VERSION);
@@ -57,7 +57,9 @@ final class Successors {
     }
   }
 
-  /** Looks in the index beside a bundle, then in the one beside the target of a link to it. */
+  /**
+   * Finds a bundle's successor. It searches the index next to the bundle and then, if the bundle's directory is a link, the index next to the link's target.
+   */
   static Optional<String> find(Path directory, String key) throws BundleException {
     Path target;
     try {
@@ -98,7 +100,9 @@ final class Successors {
     return seen.contains(key);
   }
 
-  /** What is wrong with the marks of the bundles that are present, each with its remedy. */
+  /**
+   * Returns the problems with the superseded markers of the bundles that are present, each with its remedy.
+   */
   List<String> problems(List<String> present) {
     List<String> problems = new ArrayList<>();
     for (String key : present) {

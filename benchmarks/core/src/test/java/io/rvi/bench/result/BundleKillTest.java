@@ -41,7 +41,8 @@ final class BundleKillTest {
         incomplete += bundle.isComplete() ? 0 : 1;
       }
     }
-    // Otherwise every kill fell between two bundles, and the test has shown nothing.
+    // If no bundle is incomplete, every kill fell between two bundles and the test has shown
+    // nothing.
     assertThat(incomplete).as("seed %d", seed).isPositive();
   }
 

@@ -28,9 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates a run's rate, times and repetitions for JMH. A benchmark whose iterations are whole
- * trials takes its times as parameters, and one that JMH times takes them as iteration lengths. The
- * command line wins over the configuration.
+ * Translates a run's rate, durations and repetitions into JMH options. If a benchmark's iterations are whole trials, the durations become parameters. If JMH times the benchmark, they become iteration lengths. The command line overrides the configuration.
  */
 final class JmhLoad {
   private static final String SECONDS = "seconds";
@@ -45,7 +43,9 @@ final class JmhLoad {
   private final List<Deviation> deviations = new ArrayList<>();
   private final JmhIterations iterations;
 
-  /** {@code explicit} gives the values of a parameter on the command line. */
+  /**
+   * Translates the configuration. {@code explicit} returns the values that the command line gives for a parameter.
+   */
   JmhLoad(ConfigLayers layers, JmhRequest request, Function<String, Collection<String>> explicit) {
     this.layers = layers;
     this.request = request;
@@ -59,7 +59,9 @@ final class JmhLoad {
     iterations = new JmhIterations(forks(), warmUp(), measurement());
   }
 
-  /** The values by parameter. */
+  /**
+   * Returns the configured values of each JMH parameter.
+   */
   Map<String, List<String>> values() {
     return values;
   }
@@ -68,7 +70,9 @@ final class JmhLoad {
     return iterations;
   }
 
-  /** The keys that either take effect or are among {@link #deviations}. */
+  /**
+   * Returns the keys that this class handles. Each one either takes effect or is reported in {@link #deviations}.
+   */
   Set<String> keys() {
     return keys;
   }
@@ -77,7 +81,9 @@ final class JmhLoad {
     return deviations;
   }
 
-  /** JMH has one value for all benchmarks, so an experiment's own key needs all to be its own. */
+  /**
+   * Whether all selected benchmarks belong to one experiment. Only then can that experiment's own key apply, because JMH passes the same value to every benchmark.
+   */
   private boolean selectsOnly(Experiment experiment) {
     return !request.benchmarks().isEmpty()
         && request.benchmarks().stream()
@@ -114,7 +120,9 @@ final class JmhLoad {
         : divide(key, layers.value(key), Benchmark::iterations);
   }
 
-  /** As in a run, the warm-up has a fixed length unless the user gives a limit above zero. */
+  /**
+   * Translates the warm-up settings. As in {@code rvi run}, the warm-up has a fixed length unless the user sets a limit above zero.
+   */
   private @Nullable Phase warmUp() {
     boolean hasLength = takes(RunKeys.WARMUP);
     boolean hasLimit = takes(RunKeys.WARMUP_MAX);
@@ -137,7 +145,9 @@ final class JmhLoad {
         : null;
   }
 
-  /** {@code key} is the one that asked for it. */
+  /**
+   * Configures a warm-up of fixed length. {@code key} is the setting that requested it.
+   */
   private @Nullable Phase fixedWarmUp(Setting<Duration> key) {
     Duration length = layers.value(RunKeys.WARMUP);
     noteUnused(key, one -> one.isTimed() || one.parameters().contains(WARM_UP));
@@ -164,7 +174,8 @@ final class JmhLoad {
     if (timed.stream().allMatch(one -> count.applyAsInt(one) == most)) {
       return new Phase(null, each);
     }
-    // One count for all benchmarks would also multiply the trials of the others.
+    // JMH's iteration count applies to all benchmarks, so setting it would also multiply the trials
+    // of the benchmarks that JMH does not time.
     if (timed.size() < request.benchmarks().size()) {
       String reason = "not used by " + names(timed) + "; run them in a command of their own";
       note(key, Kind.UNSUPPORTED, reason);
@@ -192,7 +203,9 @@ final class JmhLoad {
     }
   }
 
-  /** Returns whether the value was set. */
+  /**
+   * Sets a parameter, unless no benchmark declares it or the command line already determines its value. Returns whether it was set.
+   */
   private boolean set(String parameter, Setting<?> key, Object value) {
     List<String> texts = List.of(value.toString());
     boolean isDeclared =
@@ -207,7 +220,9 @@ final class JmhLoad {
     return true;
   }
 
-  /** Whether the user set a key, whose fate this class must then report. */
+  /**
+   * Marks a key as handled, and returns whether the user set it. If so, this class must apply the key or report a deviation.
+   */
   private boolean takes(Setting<?> key) {
     keys.add(key.key());
     return layers.isUsers(key);

@@ -46,7 +46,9 @@ public final class JmhParameters {
           "seconds", RunKeys.DURATION,
           "warmUpSeconds", RunKeys.WARMUP);
 
-  /** What takes the place of a key that JMH does not read. */
+  /**
+   * For each key that JMH does not read, a hint on what to use instead or when the key applies.
+   */
   private static final Map<String, String> EQUIVALENTS =
       Map.of(
           OutageExperiment.EVENTS.key(), "Failover takes its events from -p event",
@@ -76,7 +78,9 @@ public final class JmhParameters {
     this(backends, sources, explicit, JmhRequest.UNKNOWN);
   }
 
-  /** The same for known benchmarks, which also get the {@link #iterations}. */
+  /**
+   * Reads and checks a configuration for a known set of benchmarks, and also computes their {@link #iterations}.
+   */
   public JmhParameters(
       Collection<LogBackend> backends,
       ConfigSources sources,
@@ -139,17 +143,23 @@ public final class JmhParameters {
     }
   }
 
-  /** The configured values by parameter; explicit settings go after the configured ones. */
+  /**
+   * Returns the configured values of each JMH parameter. Settings given on the command line go after the configured settings.
+   */
   public Map<String, List<String>> values() {
     return Map.copyOf(values);
   }
 
-  /** The forks and iterations that the configuration asks for and the command line leaves open. */
+  /**
+   * The forks and iterations that the configuration asks for and the command line does not set.
+   */
   public JmhIterations iterations() {
     return iterations;
   }
 
-  /** What was asked for and does not take effect as written. */
+  /**
+   * Returns the requested settings that do not take effect as written.
+   */
   public List<Deviation> deviations() {
     return Stream.of(layers.deviations(), unhonoured, unused()).flatMap(List::stream).toList();
   }
@@ -168,13 +178,17 @@ public final class JmhParameters {
         .toList();
   }
 
-  /** The directory for result bundles. A caller that asks for it gets no warning about the key. */
+  /**
+   * Returns the directory for result bundles. Calling this method marks the key as used, so that it causes no warning.
+   */
   public Path output() {
     used.add(RunKeys.OUTPUT.key());
     return Path.of(layers.expand(layers.value(RunKeys.OUTPUT)));
   }
 
-  /** The value of {@code fsyncDelay}. A caller that asks for it gets no warning about the key. */
+  /**
+   * Returns the value of {@code fsyncDelay}. Calling this method marks the key as used, so that it causes no warning.
+   */
   public String fsyncDelay() {
     used.add(FsyncDelay.KEY.key());
     return layers.value(FsyncDelay.KEY);
@@ -234,8 +248,7 @@ public final class JmhParameters {
   }
 
   /**
-   * JMH crosses all parameters, so each value carries the settings of every backend. A sweep of min
-   * ISR gives several values, in which a backend with fewer steps repeats its last.
+   * Builds the values of the {@code settings} parameter. JMH runs every combination of parameters, so each value carries the settings of all backends. A sweep of min ISR gives one value per step, and a backend with fewer steps repeats its last step.
    */
   private void mapSettings() {
     ConfigLayers.COMMON.forEach(setting -> used.add(setting.key()));

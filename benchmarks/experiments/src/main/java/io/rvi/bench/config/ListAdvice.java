@@ -21,7 +21,9 @@ final class ListAdvice {
           WorkloadKeys.CONSUMERS,
           LatencyExperiment.ARRIVALS);
 
-  /** The other keys of a run that can change the latency ratio, which sensitivity measures. */
+  /**
+   * The other keys of a run that can change the latency ratio. {@code rvi sensitivity} measures their effect.
+   */
   private static final List<Setting<?>> OF_LATENCY =
       List.of(
           FsyncDelay.KEY,

@@ -49,7 +49,9 @@ final class ReleasedFields {
         .withSeed(layers.value(RunKeys.SEED));
   }
 
-  /** Moves a preset's further experiments to the user's designs. They need three replicas. */
+  /**
+   * Narrows a preset's slow-follower, rate and durability experiments to the replica counts and flush classes that the user chose. These experiments need at least three replicas.
+   */
   static void followGrid(ConfigLayers layers, List<Integer> replicas) {
     List<Integer> counts = replicas.stream().filter(count -> count >= 3).toList();
     Stream.of(SlowExperiment.REPLICAS, RateExperiment.REPLICAS, DurabilityExperiment.REPLICAS)
@@ -98,7 +100,9 @@ final class ReleasedFields {
         latency(layers, replicas));
   }
 
-  /** Keeps a preset's counts that are among {@code replicas}; an empty list means every count. */
+  /**
+   * Returns the latency experiment's choice, keeping only the replica counts that are among {@code replicas}. An empty list of counts means every count.
+   */
   private static ExperimentChoice.Latency latency(ConfigLayers layers, List<Integer> replicas) {
     List<String> counts = layers.value(LatencyExperiment.REPLICAS);
     List<Integer> asked =

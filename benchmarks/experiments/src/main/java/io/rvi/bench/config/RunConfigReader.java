@@ -50,19 +50,18 @@ public final class RunConfigReader {
   }
 
   /**
-   * Reads and checks a configuration. Its {@code backendPath} applies to this process until the
-   * next configuration is read.
+   * Reads and checks a configuration. Its {@code backendPath} applies to this process until the next configuration is read.
    *
-   * @throws ConfigException naming key, origin and what to do
+   * @throws ConfigException naming the key, its origin and the remedy
    */
   public RunConfig read(ConfigSources sources) {
     return read(sources, sources.readFile(), note -> {});
   }
 
   /**
-   * The same for a caller that has read the sources' file already.
+   * Reads and checks a configuration whose file the caller has already read.
    *
-   * @param notes told of the keys, variables and workload fields that are not honoured
+   * @param notes receives a note on the keys, variables and workload fields that are not honoured
    */
   public RunConfig read(ConfigSources sources, @Nullable ConfigFile file, Consumer<String> notes) {
     Problems problems = new Problems();
@@ -114,8 +113,7 @@ public final class RunConfigReader {
   }
 
   /**
-   * The keys that the user set, for a command that starts no cluster. Each value is valid by
-   * itself, but their combinations are not checked.
+   * Returns the keys that the user set, for a command that starts no cluster. Each value is valid by itself, but their combinations are not checked.
    *
    * @param weakest keys that all the sources override
    */
@@ -133,7 +131,9 @@ public final class RunConfigReader {
         .toList();
   }
 
-  /** How many replicas can have a machine to run on. */
+  /**
+   * Returns the largest replica count that the configured hosts allow, which is unlimited for a local topology.
+   */
   private static int hosts(ConfigLayers layers, List<Deviation> deviations) {
     Topology topology = layers.value(RunKeys.TOPOLOGY);
     for (Setting<?> key : HostKeys.ALL) {
@@ -170,8 +170,7 @@ public final class RunConfigReader {
   }
 
   /**
-   * Setting {@code flush} alone runs every class at every count. A preset's {@code flushReplicas}
-   * apply only if they are among {@code replicas}.
+   * Builds the grid of cells. If the user sets {@code flush} but not {@code flushReplicas}, every flush class runs at every replica count. A preset's {@code flushReplicas} apply only if they are among {@code replicas}.
    */
   private Grid grid(ConfigLayers layers, int hosts, List<Deviation> deviations) {
     List<Integer> replicas = layers.value(RunKeys.REPLICAS).stream().sorted().toList();
@@ -287,8 +286,7 @@ public final class RunConfigReader {
   }
 
   /**
-   * A default has no line to show, so a complaint about one starts at the user's key without which
-   * that default is accepted.
+   * Returns the start of the error message for a refused default value. A default has no source line, so the message points to the user's key that conflicts with it: the key whose removal makes the default acceptable.
    */
   private static String cause(
       ConfigLayers layers, RunConfig config, LogBackend backend, String refused) {

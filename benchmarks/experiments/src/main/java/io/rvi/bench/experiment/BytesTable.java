@@ -29,7 +29,7 @@ public record BytesTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
   public static BytesTable of(Plan plan, Findings findings) {
     return ResourceTables.bytes(plan, findings);
   }

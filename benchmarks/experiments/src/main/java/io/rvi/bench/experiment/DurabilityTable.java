@@ -26,19 +26,17 @@ public record DurabilityTable(List<Row> rows) {
    * @param lostMost the largest loss in one trial
    * @param losing trials that lost a record
    * @param countedLost lost records as counted by comparing payloads
-   * @param nodesCountLost a lower bound from the truncations that nodes reported; null without
-   *     reports
+   * @param nodesCountLost a lower bound from the truncations that nodes reported; null without reports
    * @param nodesCountCut the corresponding upper bound
    * @param disagreeing trials in which the counts differ
    * @param unavailable records that ended up neither readable nor known to be lost
-   * @param served trials in which the log was read to its end once all had come back
+   * @param served trials in which the log was read to its end after all replicas had restarted
    * @param resumed trials in which an append was acknowledged afterwards
    * @param servedWithoutRest trials in which writes resumed before the last replicas came back
-   * @param triedWithoutRest trials in which that was tried
+   * @param triedWithoutRest trials that tested for writes before the last replicas came back
    * @param outageMs the median time to the first acknowledgement; null when there was none
    * @param broken trials that violated the guarantee
-   * @param losingShareMax95 if nothing was lost, the upper 95% bound on the share of trials that
-   *     lose records
+   * @param losingShareMax95 if nothing was lost, the upper 95% bound on the share of trials that lose records
    */
   public record Row(
       String cell,
@@ -76,7 +74,7 @@ public record DurabilityTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
   public static DurabilityTable of(Plan plan, Findings findings) {
     return DurabilityTables.of(plan, findings);
   }

@@ -58,7 +58,7 @@ public record OutageTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
   public static OutageTable of(Plan plan, Findings findings) {
     return OutageTables.of(plan, findings);
   }

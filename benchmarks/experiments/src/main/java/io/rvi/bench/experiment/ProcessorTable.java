@@ -17,12 +17,10 @@ public record ProcessorTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param perSecond the load's rate; a lower rate spreads the nodes' idle CPU time over fewer
-   *     operations
+   * @param perSecond the load's rate; a lower rate spreads the nodes' idle CPU time over fewer operations
    * @param nodes the CPU time of all nodes per operation
-   * @param client the same for the sending process, including the client's threads
-   * @param waited how long threads of the nodes waited for a processor, as a multiple of the time
-   *     that they ran
+   * @param client the CPU time of the sending process per operation, including the client's threads
+   * @param waited how long threads of the nodes waited for a processor, as a multiple of the time that they ran
    */
   public record Row(String cell, double perSecond, Figure nodes, Figure client, Figure waited) {}
 
@@ -32,7 +30,7 @@ public record ProcessorTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
   public static ProcessorTable of(Plan plan, Findings findings) {
     return ResourceTables.cpu(plan, findings);
   }

@@ -17,24 +17,22 @@ public record ToleranceTable(List<Row> rows) {
   /**
    * One cell.
    *
-   * @param minInSync m; 1 where the backend has no such setting
+   * @param minInSync min.insync.replicas; 1 where the backend has no such setting
    * @param ackSet the fewest replicas that may acknowledge a record
    * @param writesResume the crashes survived (W)
    * @param permanentLoss the disk losses survived in the worst case (L)
    * @param permanentLossFull the disk losses survived with all replicas in sync (L_full)
-   * @param writesPlusLoss W + L as measured; null unless both are
-   * @param identity whether that is n - 1; null unless both are measured
+   * @param writesPlusLoss W + L as measured; null unless both are measured
+   * @param identity whether W + L equals the replica count minus one; null unless both are measured
    * @param crashTrials crash-and-restart trials, which must not lose records
    * @param lost acked records lost in crash-and-restart trials
    * @param brokenTrials trials of either kind that violated a guarantee
-   * @param brokenShareMax95 the upper 95% bound on their share if there were none; otherwise null
-   * @param servedAtLimit trials in which the survivors of the predicted L losses served the whole
-   *     log
-   * @param revivedAtLimit trials that tested this; the others only checked the disks
+   * @param brokenShareMax95 the upper 95% bound on the share of violating trials, if none was observed; otherwise null
+   * @param servedAtLimit trials in which the survivors of the predicted L losses served the whole log
+   * @param revivedAtLimit trials that tested whether those survivors serve; the other trials only checked the disks
    * @param lostAtLimit records missing from the log that those survivors served
-   * @param servedLeftBehind trials in which the replicas that had been cut off served without the
-   *     acknowledging set, which they must not
-   * @param triedLeftBehind trials in which that was tried
+   * @param servedLeftBehind trials in which the replicas that had been cut off served without the acknowledging set, which they must not
+   * @param triedLeftBehind trials that tested whether the cut-off replicas serve
    */
   public record Row(
       String cell,
@@ -64,7 +62,7 @@ public record ToleranceTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The callee is internal.
   public static ToleranceTable of(Plan plan, Findings findings) {
     return ToleranceTables.of(plan, findings);
   }

@@ -22,7 +22,9 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A missing feature excuses only the parity items that it explains. */
+/**
+ * A backend that lacks a feature may differ only in the parity items that depend on that feature.
+ */
 final class MissingFeatureParityTest {
   @ParameterizedTest
   @CsvSource({
@@ -50,7 +52,9 @@ final class MissingFeatureParityTest {
         .allMatch(words -> words.startsWith(item.key()));
   }
 
-  /** Another backend, except that it lacks one feature and has a fixed value for one item. */
+  /**
+   * A backend that behaves like {@code base}, except that it lacks one feature and has a fixed value for one parity item.
+   */
   private record Outside(LogBackend base, Feature missing, ParityItem fixed) implements LogBackend {
     @Override
     public String name() {

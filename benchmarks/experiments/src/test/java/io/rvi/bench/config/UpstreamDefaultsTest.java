@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The presets of upstream defaults put in effect what one named release ships with. */
+/**
+ * The presets for upstream defaults must apply the default settings of one named upstream release.
+ */
 final class UpstreamDefaultsTest {
   private static RunConfig preset(String name) {
     return new RunConfigReader(Lab.backends())

@@ -47,12 +47,16 @@ class ClaimsTest {
     return Plan.of("test", 1, 1, SHAPE, List.of(cells), new OutagePlan(scopes, 200));
   }
 
-  /** A disk-loss trial of three replicas, in which records are missing from the given losses on. */
+  /**
+   * Returns a disk-loss trial of three replicas. Each argument is the number of lost disks at which records start to go missing.
+   */
   private static LossFinding losses(int lostLeastFrom, int lostFullFrom) {
     return losses(lostLeastFrom, lostFullFrom, 2);
   }
 
-  /** A disk-loss trial like the one above that ends after {@code last} losses. */
+  /**
+   * Returns a disk-loss trial of three replicas that ends after {@code last} losses.
+   */
   private static LossFinding losses(int lostLeastFrom, int lostFullFrom, int last) {
     List<LossFinding.Stage> stages = new ArrayList<>();
     for (int losses = 0; losses <= last; losses++) {
@@ -289,7 +293,7 @@ class ClaimsTest {
 
   @Test
   void shouldJudgeOutagesByTheirTimesAndTheCheckersVerdict() {
-    // given failovers of the two within one and two detection times
+    // given failovers of both backends that take between one and two detection times
     Cell set = cell("in-sync");
     Cell majority = cell("majority");
     Plan plan = plan(set, majority);

@@ -52,7 +52,7 @@ class PlanTest {
     // when
     List<Step> steps = Plan.of("quick", 1, 2, SHAPE, cells(), null).steps();
 
-    // then each replica count's cells have every distinct baseline before and after them
+    // then every distinct baseline runs both before and after the cells of each replica count
     int next = 0;
     while (next < steps.size()) {
       int replicas = ((Step.FloorStep) steps.get(next)).spec().replicas();
@@ -72,7 +72,8 @@ class PlanTest {
 
   @Test
   void shouldLoadOnlyTheChosenCellsAndThoseAsOftenAsAskedFor() {
-    // given six clusters under load for one cell, and two crashes for each
+    // given two repetitions with crashes for every cell, and six repetitions under load for one
+    // cell
     LoadScope load = new LoadScope(List.of("isr-n3-none-1024"), 6);
 
     // when

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-@SuppressWarnings("deprecation") // Also covers the released facade.
+@SuppressWarnings("deprecation") // These tests also cover the deprecated facade.
 @Tag("slow")
 class RunnerTest {
   private static final Shape SHORT =

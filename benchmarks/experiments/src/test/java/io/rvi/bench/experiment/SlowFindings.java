@@ -32,7 +32,9 @@ public final class SlowFindings {
     return new Cell(backend, replicas, Flush.NONE, 64, Topology.PROCESSES, Map.of(), false);
   }
 
-  /** Three clusters of three and of five replicas of both backends, each with all levels. */
+  /**
+   * Returns a plan with both backends at three and five replicas. Each cell has three clusters, which run all levels.
+   */
   public static Plan plan(List<SlowLevel> levels) {
     Duration second = Duration.ofSeconds(1);
     Shape shape =
@@ -67,7 +69,9 @@ public final class SlowFindings {
     return new SlowFinding(cell.name(), 0, 7, 600, List.of(made), null, null, null);
   }
 
-  /** Three such clusters. */
+  /**
+   * Returns the findings of three clusters on which a level raised the median by {@code addedMs}.
+   */
   public static List<SlowFinding> three(
       Cell cell, SlowLevel level, long addedMs, Roles during, long lastedS) {
     return Collections.nCopies(3, one(cell, level, addedMs, during, lastedS));

@@ -56,7 +56,7 @@ public final class SlowedClusters {
   }
 
   /**
-   * Takes the arguments above.
+   * Runs the measurement with the arguments that the class comment describes.
    *
    * @throws Exception if a cluster fails
    */
@@ -80,7 +80,7 @@ public final class SlowedClusters {
    */
   record Result(Map<Verdict, Integer> equal, Map<Verdict, Integer> slowed) {
     /**
-     * Whether at most one of 20 equal pairs is different, and nine of ten slowed pairs are slower.
+     * Whether at most one in 20 equal pairs is judged different, and at least nine in ten slowed pairs are judged slower.
      */
     boolean holds() {
       int different = equal.getOrDefault(Verdict.FASTER, 0) + equal.getOrDefault(Verdict.SLOWER, 0);

@@ -27,13 +27,16 @@ public final class RunVerdict {
 
   private final Set<Problem> problems = new LinkedHashSet<>();
 
-  /** The problems that belong to no single experiment. */
+  /**
+   * Returns a verdict with the problems that belong to no single experiment.
+   */
   public static RunVerdict of(RunData run, String preset, boolean isFsyncFree) {
     RunVerdict verdict = new RunVerdict();
     DecisionTable table = run.table();
     verdict.addIf(!run.findings().complete(), Severity.INVALID, "not every step was run");
     if (DecisionTables.isPreview(run.plan()) || !run.plan().differences().isEmpty()) {
-      // Too few repetitions limit only the loads; unequal backends limit everything.
+      // Too few repetitions limit only the figures measured under load. Unequal backend settings
+      // limit every figure.
       boolean isEqual = run.plan().differences().isEmpty();
       String text = table.stamp() + ", preset " + preset;
       verdict.add(
@@ -85,7 +88,9 @@ public final class RunVerdict {
     }
   }
 
-  /** Degrades an experiment's loads if the plan repeats them too rarely for intervals. */
+  /**
+   * Marks an experiment's loads as degraded if the plan has too few repetitions for confidence intervals.
+   */
   public void addIfPreview(String experiment, Plan plan) {
     if (plan.repetitions() < LoadFigures.forksNeeded(plan)) {
       String text = DecisionTable.PREVIEW + ", too few repetitions for latency intervals";
@@ -95,7 +100,9 @@ public final class RunVerdict {
     }
   }
 
-  /** For the problems of a cell in an experiment; {@code where} starts their reasons. */
+  /**
+   * Returns a collector for the problems of one cell in an experiment. Each problem's reason starts with {@code where}.
+   */
   public CellVerdict cell(String experiment, String cell, String where) {
     return new CellVerdict(this, new Problem.Scope(experiment, cell, "", false), where);
   }
@@ -129,7 +136,9 @@ public final class RunVerdict {
     return Problem.reasons(problems());
   }
 
-  /** Such as {@code PREVIEW, preset quick}, or the validity and its reasons. */
+  /**
+   * Summarizes the verdict in one line: the validity and its reasons, or a text such as {@code PREVIEW, preset quick}.
+   */
   public String sentence() {
     if (Problem.onlyPreview(problems())) {
       return String.join("; ", reasons());
@@ -137,7 +146,9 @@ public final class RunVerdict {
     return validity() + (reasons().isEmpty() ? "" : ": " + String.join("; ", reasons()));
   }
 
-  /** For the terminal: the validity and every problem. */
+  /**
+   * Returns the validity and every problem as lines for the terminal.
+   */
   public List<String> lines() {
     List<String> all = Problem.lines(problems(), Mark::label);
     if (Problem.onlyPreview(problems()) || (all.size() <= 1 && all.equals(reasons()))) {
@@ -147,7 +158,9 @@ public final class RunVerdict {
         .toList();
   }
 
-  /** A mark that is only on a tail percentile stays with it and does not degrade the bundle. */
+  /**
+   * Whether a mark affects a row's median latency or throughput. A mark that affects only a tail percentile is shown on that percentile and does not degrade the bundle.
+   */
   private static boolean affectsHeadline(Mark mark, DecisionTable.Row row) {
     return mark == Mark.ONE_JVM
         || row.load().p50().marks().contains(mark)

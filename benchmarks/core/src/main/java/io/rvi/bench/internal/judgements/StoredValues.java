@@ -25,14 +25,16 @@ public final class StoredValues {
   public static final String VERDICT = "verdict";
 
   /**
-   * The apostrophe before a spreadsheet formula, which earlier versions wrote in some files only.
+   * Matches the apostrophe that escapes a spreadsheet formula. Earlier versions wrote it in some files only.
    */
   private static final Pattern FORMULA_GUARD = Pattern.compile("^(\"?)'(?=[=+\\-@\\t])");
 
   private static final Set<String> PROSE =
       Set.of("note", "notes", "remark", "remarks", "claim", "expected", "text");
 
-  /** Sentences that are shown as stored, so the numbers and marks that they quote must be right. */
+  /**
+   * The fields whose sentences are displayed as stored. The numbers and marks that these sentences quote are therefore compared as values.
+   */
   private static final Set<String> EVIDENCE = Set.of("marks", "seen", "stamp");
 
   private static final Pattern CSV_FIELD =
@@ -67,7 +69,8 @@ public final class StoredValues {
     }
     if (node.isString() && EVIDENCE.contains(field)) {
       List<String> found = LegacyQualifiers.evidence(node.asString());
-      // In a claim's evidence, only its position ties a number to a backend.
+      // Keep the order of a claim's evidence, because only a number's position tells which backend
+      // it belongs to.
       return field.equals("seen") ? found : found.stream().sorted().toList();
     }
     if (!node.isObject()) {
@@ -87,13 +90,17 @@ public final class StoredValues {
     return value instanceof NullNode || (value instanceof List<?> list && list.isEmpty());
   }
 
-  /** The note of a latency comparison is its verdict, such as {@code slower}. */
+  /**
+   * Whether a figure is a latency comparison, whose note holds its verdict, such as {@code slower}.
+   */
   private static boolean isVerdict(JsonNode figure) {
     return figure.path("id").asString("").startsWith(VERDICT + "/")
         || figure.path("experiment").asString("").equals(VERDICT);
   }
 
-  /** One object per row, then any malformed remainder, so that no byte escapes the comparison. */
+  /**
+   * Parses CSV into one JSON object per row. Any malformed remainder is appended, so that every byte is compared.
+   */
   private static JsonNode csv(String text) {
     ArrayNode rows = Json.object().arrayNode();
     List<String> header = new ArrayList<>();

@@ -27,7 +27,9 @@ import tools.jackson.databind.JsonNode;
 
 /** The user's bundles and the published ones, with the short names that commands accept. */
 public final class Catalog {
-  /** Names the user's newest bundle. It never stands for a published one. */
+  /**
+   * The name for the user's newest bundle. It never refers to a published bundle.
+   */
   public static final String LATEST = "latest";
 
   private static final String SETTINGS = "config/resolved.json";
@@ -36,7 +38,9 @@ public final class Catalog {
   private static final Comparator<Entry> NEWEST_FIRST =
       Comparator.comparing((Entry entry) -> entry.bundle().id()).reversed();
 
-  /** A user's preview must not hide the published run of the same name. */
+  /**
+   * Orders bundles by preference, so that a user's preview does not hide the published run of the same name.
+   */
   public static final Comparator<Entry> PREFERRED_FIRST =
       Comparator.comparing((Entry entry) -> !entry.isCurrent())
           .thenComparing(entry -> entry.bundle().validity() != Validity.VALID)
@@ -50,12 +54,11 @@ public final class Catalog {
   private @Nullable List<Entry> entries;
 
   /**
-   * A bundle, whose files have not been checked, and what it is about.
+   * A bundle and a summary of its run. The bundle's files have not been checked.
    *
-   * @param name its preset. If the run chose other experiments than the preset's, it is the name of
-   *     the file that did so, or else {@code custom}.
-   * @param experiments as a list for people to read
-   * @param isCurrent whether it is complete, and neither INVALID nor superseded
+   * @param name the run's preset. If the run overrode the preset's experiments, this is the name of the file that overrode them, or else {@code custom}.
+   * @param experiments the run's experiments, as a list for display
+   * @param isCurrent whether the bundle is complete, and neither INVALID nor superseded
    */
   public record Entry(
       Bundle bundle, String name, String experiments, boolean isPublished, boolean isCurrent) {}
@@ -63,10 +66,9 @@ public final class Catalog {
   /**
    * A catalog that reads its directories once, when it first needs them.
    *
-   * @param own the directory that the user's runs write to; in a checkout it also holds the
-   *     published bundles
+   * @param own the directory that the user's runs write to; in a checkout it also holds the published bundles
    * @param installed the directory of the bundles that came with rvi; null if it is unknown
-   * @param notes told of each bundle that is left out because it cannot be read
+   * @param notes receives a note for each bundle that is left out because it cannot be read
    */
   public Catalog(Path own, @Nullable Path installed, Consumer<String> notes) {
     this.own = own;
@@ -74,7 +76,9 @@ public final class Catalog {
     this.notes = notes;
   }
 
-  /** The user's directories, oldest first, and then those of published bundles not among them. */
+  /**
+   * Returns the directories of the user's bundles, oldest first, followed by those of any other published bundles.
+   */
   public List<Path> directories() throws BundleException {
     List<Path> all = new ArrayList<>(new BundleShelf(own).directories());
     if (installed != null) {
@@ -101,7 +105,9 @@ public final class Catalog {
         bundle.validity() != Validity.INVALID && bundle.supersededBy().isEmpty());
   }
 
-  /** The commands that select no experiments name their plans after themselves. */
+  /**
+   * Returns the name of a bundle's plan. A command that selects no experiments uses its own name as the plan's name.
+   */
   private static String planName(Bundle bundle) throws BundleException {
     return bundle.has(RunFiles.PLAN)
         ? Json.parse(bundle.checkingReads().read(RunFiles.PLAN)).path("name").asString("custom")
@@ -155,8 +161,7 @@ public final class Catalog {
   }
 
   /**
-   * Finds a bundle as {@link BundleShelf#find} does, also among the published ones, or by its name
-   * or as {@link #LATEST}. Of several bundles with one name, the preferred one is taken.
+   * Finds a bundle as {@link BundleShelf#find} does, but also searches the published bundles, and also accepts a short name or {@link #LATEST}. If several bundles have the same name, returns the preferred one.
    */
   public Bundle find(String name) throws BundleException, NoSuchBundleException {
     try {
@@ -201,7 +206,9 @@ public final class Catalog {
         .findFirst();
   }
 
-  /** Rules a bundle out by intact settings, which is much faster than to {@link #describe} it. */
+  /**
+   * Returns false if a bundle's settings are intact and show that it cannot have this name. This check is much faster than {@link #describe}.
+   */
   private static boolean mayBeNamed(Path directory, String name) {
     try {
       String manifest = Files.readString(directory.resolve("manifest.json"));
@@ -212,7 +219,7 @@ public final class Catalog {
           || name(settings).equals(name)
           || !manifest.contains(Sha256.of(directory.resolve(SETTINGS)));
     } catch (IOException | IllegalArgumentException e) {
-      return true; // Describing it reports what is wrong.
+      return true; // describe() reports the error.
     }
   }
 

@@ -26,21 +26,29 @@ public record Deviations(
   public enum Kind {
     /** A source with higher precedence, or a later option, set the same key. */
     OVERRIDDEN,
-    /** It was lowered to a limit. */
+    /**
+     * The value was lowered to a limit.
+     */
     REDUCED,
-    /** rvi cannot do what it asks for. */
+    /**
+     * rvi cannot do what the setting asks for.
+     */
     UNSUPPORTED,
-    /** Nothing in this run reads it. */
+    /**
+     * Nothing in this run reads the setting.
+     */
     UNUSED,
-    /** It is not one of rvi's, and is probably misspelt. */
+    /**
+     * rvi has no such setting, so the name is probably misspelt.
+     */
     UNKNOWN
   }
 
   /**
    * A key, variable or workload field that did not take effect as written.
    *
-   * @param origin as in {@code resolved.json}
-   * @param line in the file, from 1; 0 if there is none
+   * @param origin where it was set, in the form that {@code resolved.json} uses
+   * @param line its line number in the file, starting at 1; 0 if there is none
    */
   public record Unhonoured(String key, String origin, int line, Kind kind, String reason) {}
 
@@ -51,12 +59,16 @@ public record Deviations(
    */
   public record ChangedGuarantee(String cell, String key, String label) {}
 
-  /** In the current format. */
+  /**
+   * Creates deviations in the current format version.
+   */
   public Deviations(List<Unhonoured> settings, List<ChangedGuarantee> durability) {
     this(1, settings, durability);
   }
 
-  /** The distinct labels of the cells that are wanted. */
+  /**
+   * Returns the distinct labels of the changed guarantees in the cells that match {@code isWanted}.
+   */
   public List<String> labels(Predicate<String> isWanted) {
     return durability.stream()
         .filter(change -> isWanted.test(change.cell()))
@@ -72,7 +84,7 @@ public record Deviations(
             .map(change -> "durability changed by " + change.key() + ": " + change.label());
     Map<List<String>, List<String>> keys = new LinkedHashMap<>();
     for (Unhonoured one : settings) {
-      // A variable's origin only repeats its name.
+      // The origin of an environment variable only repeats the variable's name, so shorten it.
       String origin = one.origin().endsWith(" " + one.key()) ? "environment" : one.origin();
       keys.computeIfAbsent(List.of(origin, one.reason()), any -> new ArrayList<>()).add(one.key());
     }

@@ -9,10 +9,12 @@ public final class Implementations {
 
   private Implementations() {}
 
-  /** Such as {@code Ratis 3.3.0, modified by rvi}; empty if the backend states nothing. */
+  /**
+   * Returns the implementation's short name, such as {@code Ratis 3.3.0, modified by rvi}, or an empty string if the backend states none.
+   */
   public static String name(String backend, String statement) {
     String name = LegacyWording.implementation(statement.split(":", 2)[0]);
-    // Avoids "etcd is etcd, ...".
+    // Drop a leading backend name, so that reports do not say "etcd is etcd, ...".
     return name.equals(UNSTATED) ? "" : name.replaceFirst("^" + Pattern.quote(backend + ", "), "");
   }
 }

@@ -13,14 +13,15 @@ import java.util.stream.Stream;
  * it passes.
  */
 public final class Integrity {
-  /** With the manifest, these decide a bundle's line in a list. */
+  /**
+   * The files from which, together with the manifest, a bundle's entry in a list is built.
+   */
   private static final Set<String> SUMMARY = Set.of("config/resolved.json", MeaningFiles.PROBLEMS);
 
   private Integrity() {}
 
   /**
-   * Checks the listed files that describe a run and its figures, because readers would take a
-   * missing one for an optional one. The returned bundle checks any other file when it is read.
+   * Checks the files in the manifest that describe the run and its figures. They are checked up front because a reader would mistake a missing file for an optional one. The returned bundle checks any other file when it is read.
    */
   public static Bundle checked(Bundle bundle) throws BundleException {
     check(bundle, path -> describesRun(path) && bundle.sha256(path).isPresent());
@@ -34,12 +35,16 @@ public final class Integrity {
             .anyMatch(section -> path.startsWith(section.directory() + "/"));
   }
 
-  /** Checks what a list or an index says of the bundle. */
+  /**
+   * Checks the files from which the bundle's entry in a list or an index is built.
+   */
   public static void checkSummary(Bundle bundle) throws BundleException {
     check(bundle, SUMMARY::contains);
   }
 
-  /** Checks the manifest and the accepted paths, including those that it does not list. */
+  /**
+   * Checks the manifest and every file that matches {@code paths}, including files that the manifest does not list.
+   */
   public static void check(Bundle bundle, Predicate<String> paths) throws BundleException {
     List<String> findings = bundle.isComplete() ? bundle.verify(paths) : List.of();
     if (!findings.isEmpty()) {

@@ -5,17 +5,21 @@ import org.jspecify.annotations.Nullable;
 
 /** The contents of {@code env/interruptions.json}, which only a resumed run has. */
 public record Interruptions(int version, List<Interruption> interruptions) {
-  /** Its name in {@code env/}. */
+  /**
+   * The file's name in {@code env/}.
+   */
   public static final String NAME = "interruptions.json";
 
-  /** Its path in a bundle. */
+  /**
+   * The file's path in a bundle.
+   */
   public static final String PATH = "env/" + NAME;
 
   /**
    * One interruption. Times are ISO 8601, UTC.
    *
-   * @param lastProgress when the journal was last written before it
-   * @param cause what the bundle said of its state
+   * @param lastProgress when the journal was last written before the interruption
+   * @param cause the reason that the incomplete bundle gave for its state
    * @param trialsKept how many trials had finished
    * @param repeated the trial that was started again; null if all had finished
    */

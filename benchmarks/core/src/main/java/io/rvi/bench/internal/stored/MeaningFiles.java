@@ -25,8 +25,7 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Stores the bases of figures and the problems of a run, and reads them back. Bundles without these
- * files get inferred ones.
+ * Stores each figure's {@link Basis} and the run's problems, and reads them back. For bundles without these files, both are inferred.
  */
 public final class MeaningFiles {
   /** The path of the bases in a bundle. */
@@ -44,7 +43,9 @@ public final class MeaningFiles {
   /** The contents of {@link #BASIS}. */
   record StoredBases(int version, List<Group> groups) {}
 
-  /** Figures with equal bases; a timeline has hundreds. */
+  /**
+   * A group of figures that share one basis. Grouping saves space, because a timeline has hundreds of such figures.
+   */
   record Group(Basis basis, List<String> figures) {}
 
   /** The contents of {@link #PROBLEMS}. */
@@ -81,14 +82,18 @@ public final class MeaningFiles {
     writer.add(Section.DERIVED, "qualifiers.json", RunFiles.write(qualifiers));
   }
 
-  /** The qualifiers that a bundle stores; empty in an older one. */
+  /**
+   * Returns the qualifiers that a bundle stores, or empty for an older bundle that has none.
+   */
   public static Optional<Qualifiers> qualifiers(Bundle bundle) throws BundleException {
     return bundle.has(QUALIFIERS)
         ? Optional.of(RunFiles.read(bundle, QUALIFIERS, Qualifiers.class))
         : Optional.empty();
   }
 
-  /** The bases that a bundle stores; none in an older one. */
+  /**
+   * Returns the bases that a bundle stores, or an empty map for an older bundle that has none.
+   */
   public static Map<FigureId, Basis> bases(Bundle bundle) throws BundleException {
     Map<FigureId, Basis> bases = new HashMap<>();
     if (bundle.has(BASIS)) {
@@ -116,7 +121,9 @@ public final class MeaningFiles {
         : bundle.validity().toString();
   }
 
-  /** What a bundle says of its figures. */
+  /**
+   * Reads the meanings of a bundle's figures.
+   */
   public static Meanings of(Bundle bundle) throws BundleException {
     if (!bundle.has(BASIS)) {
       LegacyBases inferred = inferred(bundle);
@@ -133,8 +140,7 @@ public final class MeaningFiles {
   }
 
   /**
-   * The meanings of the figures that have these bases. A figure without one gets an inferred basis
-   * without conditions.
+   * Builds the meanings from the given bases and problems. A figure that is not in {@code bases} gets an inferred basis without conditions.
    */
   public static Meanings of(Map<FigureId, Basis> bases, List<Problem> problems) {
     LegacyBases foreign = new LegacyBases(path -> Json.object(), List.of());

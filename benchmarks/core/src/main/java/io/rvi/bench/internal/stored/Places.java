@@ -8,14 +8,20 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where a path leads, however it is spelled. */
+/**
+ * Resolves paths to their real locations, however they are written.
+ */
 public final class Places {
-  /** Linux's own limit. */
+  /**
+   * The most symbolic links to follow, which is also Linux's limit.
+   */
   private static final int LINKS_MAX = 40;
 
   private Places() {}
 
-  /** The absolute path without dots and links. Neither it nor a link's target has to exist. */
+  /**
+   * Returns the absolute path with dot segments and symbolic links resolved. Neither the path nor a link's target has to exist.
+   */
   public static Path real(Path path) throws IOException {
     return real(path.toAbsolutePath(), 0);
   }
@@ -35,8 +41,7 @@ public final class Places {
   }
 
   /**
-   * Throws if a file or directory that is to be written is, or lies in, a closed bundle, which
-   * would then fail its verification. The message starts with the path.
+   * Throws if an output path is a closed bundle or lies inside one, because writing there would make the bundle fail verification. The message starts with the path.
    */
   public static void requireOutsideClosedBundles(Path output) throws BundleException {
     Path place;
@@ -61,7 +66,8 @@ public final class Places {
     try {
       return Bundle.open(directory).isComplete();
     } catch (BundleException e) {
-      // An unreadable manifest may be a newer rvi's, but other tools use that file name too.
+      // An unreadable manifest may come from a newer rvi. Other tools use the same file name, so
+      // also require the directory of derived files.
       return e.isDamaged() && Files.isDirectory(directory.resolve(Section.DERIVED.directory()));
     }
   }

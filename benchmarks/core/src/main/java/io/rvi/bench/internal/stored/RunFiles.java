@@ -16,19 +16,27 @@ public final class RunFiles {
   /** The path of the plan in a bundle. */
   public static final String PLAN = "plan.json";
 
-  /** What a JMH command was asked to run. Only its bundle has this file. */
+  /**
+   * The path of the file that records what a JMH command was asked to run. Only JMH bundles have it.
+   */
   public static final String JMH_PLAN = "config/jmh.json";
 
   /** The path of the findings in a bundle. */
   public static final String FINDINGS = "raw/findings.json";
 
-  /** Only a bundle of existing clusters has this file. */
+  /**
+   * The path of a file that is present only if the bundle measured existing clusters.
+   */
   public static final String ATTACH = "config/attach.json";
 
-  /** The trials of a fault schedule, with their verdicts. */
+  /**
+   * The path of the file with the trials of a fault schedule and their verdicts.
+   */
   public static final String FAULT_TRIALS = "derived/faults.json";
 
-  /** The table of all cells. */
+  /**
+   * The path of the decision table, which lists all cells.
+   */
   public static final String TABLE = "derived/decision-table.json";
 
   /** The file in {@code config/} with the command that repeats a run other than {@code rvi run}. */
@@ -46,15 +54,19 @@ public final class RunFiles {
 
   private RunFiles() {}
 
-  /** Plain data as JSON. */
+  /**
+   * Serializes a record to JSON.
+   */
   public static String write(Record data) {
     JsonNode tree = MAPPER.valueToTree(data);
     return Json.text(tree);
   }
 
-  /** One list entry per line, because full indentation would be much of the largest files. */
+  /**
+   * Serializes a record with one list entry per line, because full indentation would take up much of the largest files.
+   */
   public static String writeCompact(Record data) {
-    // The detour through text refuses numbers that JSON does not have.
+    // Writing and re-parsing the text rejects numbers that JSON cannot represent.
     JsonNode checked = Json.parse(write(data));
     return MAPPER.writer().with(LINE_PER_ENTRY).writeValueAsString(checked) + "\n";
   }
@@ -68,7 +80,9 @@ public final class RunFiles {
     return convert(Json.parse(text), type);
   }
 
-  /** Reads plain data from a file of a bundle, which keeps it for later calls. */
+  /**
+   * Reads a record from a file of a bundle. The bundle caches the result.
+   */
   public static <T extends Record> T read(Bundle bundle, String path, Class<T> type)
       throws BundleException {
     return bundle.read(path, type, tree -> convert(tree, type));
@@ -93,7 +107,9 @@ public final class RunFiles {
     return toPlan(Json.parse(text));
   }
 
-  /** The plan of a bundle, which keeps it for later calls. */
+  /**
+   * Reads the plan of a bundle. The bundle caches the result.
+   */
   public static Plan plan(Bundle bundle) throws BundleException {
     return bundle.read(PLAN, Plan.class, RunFiles::toPlan);
   }
@@ -105,7 +121,7 @@ public final class RunFiles {
     ObjectNode plan = (ObjectNode) root;
     plan.putArray("steps");
     plan.put("name", root.path("name").asString()).put("seed", root.path("seed").asLong());
-    // Older plans lack these.
+    // Supply defaults for the fields that older plans lack.
     plan.put("rules", root.path("rules").asInt(1));
     Stream.of("predictions", "differences", "extras")
         .filter(name -> !root.hasNonNull(name))

@@ -85,8 +85,7 @@ final class AckedOffsets {
   }
 
   /**
-   * Whether appends are waiting and none has ended since the previous call. A sample does not see
-   * every end, so it notices a stall only in a closed loop, which sends when an append has ended.
+   * Whether appends are outstanding and none has completed since the previous call. When sampling, not every completion is observed, so progress is inferred from new sends. That detects a stall only in a closed loop, which sends only after an append has completed.
    */
   synchronized boolean isStalled() {
     long progress = isSample ? sent.get() : ended;

@@ -7,10 +7,9 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * Whether a cluster keeps up with an open loop. One that does not has a backlog and no CPU time to
- * spare, so a fault would measure the overload and not the recovery.
+ * Checks whether a cluster keeps up with an open loop. A cluster that falls behind has a backlog and no spare CPU time, so a fault trial would measure the overload and not the recovery.
  *
- * @param medianMax the limit of the median response time; the slowest may take three times as long
+ * @param medianMax the limit on the median response time; the slowest response may take three times as long
  */
 public record BacklogCheck(Duration medianMax) {
   private static final long WINDOW_NS = Duration.ofMillis(500).toNanos();
@@ -18,7 +17,9 @@ public record BacklogCheck(Duration medianMax) {
   private static final Duration MEDIAN_MAX_LEAST = Duration.ofMillis(100);
   private static final int SLOWEST_FACTOR = 3;
 
-  /** No append may take half of the failure detection time, which would look like a failure. */
+  /**
+   * Returns the check for a cell. No append may take half of the failure detection time, because that would look like a failure.
+   */
   public static BacklogCheck of(Cell cell) {
     Duration share = CellSettings.failureDetection(cell).dividedBy(2 * SLOWEST_FACTOR);
     return new BacklogCheck(
@@ -26,7 +27,9 @@ public record BacklogCheck(Duration medianMax) {
             .plus(CellSettings.linger(cell)));
   }
 
-  /** Judges the appends of the last half second, and at least the last ten. */
+  /**
+   * Whether the cluster keeps up, judged by the appends of the last half second, and by at least the last ten appends.
+   */
   public boolean isKept(OperationLog operations, long nowNs) {
     int size = operations.size();
     int first = size - APPENDS_MIN;
@@ -49,7 +52,9 @@ public record BacklogCheck(Duration medianMax) {
     return isKept(waitedNs);
   }
 
-  /** Judges response times, or the ages of appends in flight. */
+  /**
+   * Whether these waits are within the limits. Each wait is a response time, or the age of an append that is still in flight.
+   */
   boolean isKept(long... waitedNs) {
     long[] sorted = Arrays.stream(waitedNs).sorted().toArray();
     return sorted[sorted.length / 2] <= medianMax.toNanos()

@@ -11,7 +11,9 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A baseline among the clusters of a repetition. */
+/**
+ * Adapts a baseline to {@link LoadTarget}, so that it takes turns with the clusters of a repetition.
+ */
 public final class BaselineTarget implements LoadTarget {
   private final SlicedBaseline baseline;
   private final TrialContext trial;
@@ -26,9 +28,7 @@ public final class BaselineTarget implements LoadTarget {
   }
 
   /**
-   * The baselines of these cells on their own links. With the fewest replicas at which the rules
-   * differ, the first flush class also runs over links with jitter, unless the links are delayed
-   * already.
+   * Returns the baselines of these cells, with the cells' link delay. If the links are not delayed, one baseline is also run over links with jitter: that of the first flush class, at the smallest replica count at which the two acknowledgement rules differ.
    */
   public static List<SlicedBaseline> under(List<Cell> cells, Shape shape, long seed) {
     List<SlicedBaseline> baselines = new ArrayList<>();

@@ -40,10 +40,14 @@ public record BaselineTrials(
   private static final long SEED = 1;
   private static final String TOPIC = "floor";
 
-  /** After the last pause, heaps and pools take seconds to grow to what full speed needs. */
+  /**
+   * The uncounted lead-in of a saturation load. After a pause, heaps and pools take seconds to grow to the size that full speed needs.
+   */
   private static final Duration WARM_AGAIN = Duration.ofSeconds(6);
 
-  /** Latency with one append in flight. */
+  /**
+   * Measures latency with one append in flight.
+   */
   public FloorTrial.Result latency(Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
     Baselines baselines = new Baselines(lab.testbed(), base);
@@ -65,7 +69,9 @@ public record BaselineTrials(
     }
   }
 
-  /** With a single producer there is nothing to close besides {@code client}. */
+  /**
+   * Creates the topic's clients. With a single producer, only {@code client} needs to be closed.
+   */
   private TopicClients clients(Cluster cluster, LogClient client) throws StartException {
     return new TopicClients(cluster, client, TOPIC, Layout.SINGLE, cell.recordBytes(), SEED);
   }
@@ -74,7 +80,9 @@ public record BaselineTrials(
     T run() throws TrialException, InterruptedException;
   }
 
-  /** These results carry no marks, so a replica that keeps dropping out fails the trial. */
+  /**
+   * Runs a load and audits its records and replicas. The result cannot carry a warning mark, so a replica that keeps dropping out fails the trial.
+   */
   private <T> T audited(Cluster cluster, TopicClients clients, Extent extent, Load<T> load)
       throws TrialException, InterruptedException {
     LoadAudit audit = new LoadAudit(cluster, clients, cell, extent, SEED);
@@ -106,7 +114,9 @@ public record BaselineTrials(
     return histogram;
   }
 
-  /** Throughput with a full pipeline. */
+  /**
+   * Measures throughput with a full pipeline.
+   */
   public SaturationTrial.Result saturation(int inFlight, Duration measured)
       throws StartException, TrialException, IOException, InterruptedException {
     requireNoFlush(cell);

@@ -46,7 +46,9 @@ public final class Baselines {
 
   private static final Duration LONG_WARM_UP_MAX = Duration.ofSeconds(15);
 
-  /** Takes the proxies through their timer path during the warm-up, at nearly full speed. */
+  /**
+   * A tiny link delay for the warm-up. It exercises the proxies' timer code while the load runs at nearly full speed.
+   */
   static final Delay WARM_DELAY = new Delay.Constant(20_000);
 
   /** Typical time to start and warm the processes, without and with proxies. */
@@ -68,7 +70,9 @@ public final class Baselines {
     this.base = base;
   }
 
-  /** The baseline of a plan without rounds; otherwise see {@link SlicedBaseline}. */
+  /**
+   * Measures the baseline of a plan without rounds. Plans with rounds use {@link SlicedBaseline}.
+   */
   public FloorFinding measure(Step.FloorStep step, Shape shape, long seed)
       throws InterruptedException {
     FloorSpec spec = step.spec();
@@ -91,7 +95,9 @@ public final class Baselines {
     }
   }
 
-  /** One finding per delay or pause level, under the acknowledgement rule of the step's cell. */
+  /**
+   * Measures the baseline at each delay or pause level, under the acknowledgement rule of the step's cell. Returns one finding per level.
+   */
   public List<FloorFinding> measure(Step.SlowStep step, SlowPlan plan, long seed)
       throws InterruptedException {
     List<SlowLevel> levels = levels(step);
@@ -126,7 +132,9 @@ public final class Baselines {
     return found;
   }
 
-  /** A cell's baseline under an open loop. */
+  /**
+   * Measures a cell's baseline under an open loop.
+   */
   public LoadResult paced(Cell cell, double ratePerSecond, Duration measured)
       throws IOException, InterruptedException {
     return run(
@@ -136,7 +144,9 @@ public final class Baselines {
             baseline.paced(new Arrivals.Constant(ratePerSecond), measured, () -> {}));
   }
 
-  /** A cell's baseline with one append in flight, in nanoseconds. */
+  /**
+   * Measures the latencies of a cell's baseline with one append in flight, in nanoseconds.
+   */
   Histogram closed(Cell cell, Duration warmUp, Duration measured)
       throws IOException, InterruptedException {
     Duration enough = warmUp.compareTo(LONG_WARM_UP_MAX) < 0 ? warmUp : LONG_WARM_UP_MAX;
@@ -146,7 +156,9 @@ public final class Baselines {
         (baseline, faults, closed) -> closed);
   }
 
-  /** Payloads a second with a full pipeline. */
+  /**
+   * Measures the baseline's throughput with a full pipeline, in payloads per second.
+   */
   double saturated(FloorSpec spec, int inFlight, Duration measured) throws IOException {
     return SaturatedFloor.perSecond(
         spec,
@@ -172,7 +184,9 @@ public final class Baselines {
     return millis == 0 ? 0 : PROXIED_SETUP_S + millis / 1e3;
   }
 
-  /** A cut link tests failure detection, which the baseline does not have. */
+  /**
+   * Returns the step's levels except for a cut link. A cut link tests failure detection, which the baseline does not have.
+   */
   private static List<SlowLevel> levels(Step.SlowStep step) {
     return step.levels().stream()
         .filter(level -> step.cell().declaresProtocol() && level.kind() != SlowLevel.Kind.LINK_CUT)
@@ -219,7 +233,8 @@ public final class Baselines {
     faults.delay(level.followers(), new Delay.Constant(level.millis() * 1_000_000));
     LoadResult paced = baseline.paced(arrivals, length, () -> {});
     faults.delay(level.followers(), Delay.NONE);
-    // A majority did not wait for the delayed bytes, and they must not hold up the next level.
+    // Let the delayed bytes drain. A majority does not wait for them, and they must not hold up the
+    // next level.
     Thread.sleep(SlowLevels.addedRoundTripMs(level));
     return paced;
   }
@@ -233,7 +248,9 @@ public final class Baselines {
     }
   }
 
-  /** One second, or what a median needs; no longer than the backend is measured. */
+  /**
+   * Returns how long to measure the baseline: one second, or longer if a median needs more samples, but no longer than the backend is measured.
+   */
   private static Duration length(Shape shape, Arrivals arrivals, Delay delay) {
     double ns = 1e9;
     Arrivals.Schedule schedule = arrivals.schedule();
@@ -241,13 +258,16 @@ public final class Baselines {
       ns = Math.max(ns, schedule.nextNs() + 1.0);
     }
     if (!(delay instanceof Delay.Constant)) {
-      // A link draws a new delay only when the last one is over: closer samples are correlated.
+      // A link draws a new delay only when the previous delay has passed, so samples that are
+      // closer together are correlated.
       ns = Math.max(ns, SPREAD_SAMPLES * Math.max(1e9 / shape.ratePerSecond(), delay.meanNs()));
     }
     return Duration.ofNanos(Math.min((long) ns, shape.measured().toNanos()));
   }
 
-  /** Whole pause periods; no longer than the backend's level. */
+  /**
+   * Returns how long to measure one level: a whole number of pause periods, but no longer than the backend is measured at that level.
+   */
   private static Duration length(SlowPlan plan) {
     long seconds = (long) Math.ceil(Math.max(LEVEL_MIN_S, SPREAD_SAMPLES / plan.ratePerSecond()));
     return Duration.ofMillis(Math.min(1_000 * seconds, plan.length().toMillis()));
@@ -259,7 +279,9 @@ public final class Baselines {
         name, fork, closed, paced, injectedNs, paced.plan().measured(), paced.saturated());
   }
 
-  /** {@code stretch} is how long the load ran at a time, and so how long a queue could grow. */
+  /**
+   * Builds a baseline's finding. {@code stretch} is how long the load ran without interruption, which is how long a queue could grow.
+   */
   static FloorFinding finding(
       String name,
       int fork,
@@ -272,8 +294,9 @@ public final class Baselines {
       return failed(name, fork, "no append was due; raise the rate or the duration");
     }
     long p50Ns = paced.percentile(0.5).valueNs();
-    // A short load also looks saturated when it merely ends with a round trip in flight. A real
-    // shortfall builds a queue, and the median append waits for half of it.
+    // A short load can look saturated just because it ends with a round trip in flight. A baseline
+    // that really cannot sustain the rate builds a queue, and the median append then waits for half
+    // of that queue.
     double queueNs = (1 - LoadResult.SATURATED_BELOW) * stretch.toNanos() / 2;
     if (missedRate && p50Ns > 2 * injectedNs + queueNs) {
       return failed(name, fork, "could not sustain the rate; lower it");
@@ -290,7 +313,9 @@ public final class Baselines {
         paced.intended());
   }
 
-  /** A baseline that could not be measured. */
+  /**
+   * Returns the finding for a baseline that could not be measured.
+   */
   public static FloorFinding failed(String baseline, int fork, String why) {
     return new FloorFinding(baseline, fork, 0, 0, 0, 0, "floor: " + Fleet.redact(why), 0L, 0L);
   }

@@ -17,7 +17,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** What trials do to a cluster between faults. Their topics have one partition. */
+/**
+ * Cluster operations that trials use between faults. They assume topics with one partition.
+ */
 public final class Clusters {
   private Clusters() {}
 
@@ -30,7 +32,9 @@ public final class Clusters {
     }
   }
 
-  /** The leader, then its followers in random order. */
+  /**
+   * Returns the leader, followed by its followers in random order.
+   */
   public static List<NodeId> leaderFirst(Cluster cluster, String topic, Random random)
       throws TrialException {
     NodeId leader =
@@ -44,7 +48,9 @@ public final class Clusters {
     return nodes;
   }
 
-  /** The evidence that a fault took effect; without it the trial fails. */
+  /**
+   * Returns the evidence that a fault took effect, and fails the trial if there is none.
+   */
   public static String evidence(Injected fault) throws TrialException {
     Proof proof = fault.landed();
     if (!proof.landed()) {

@@ -34,7 +34,9 @@ final class ConsumerGroup implements AutoCloseable {
   /** The pause after an empty read, as in the backends' own consumers. */
   private static final int PAUSE_NS = 1_000_000;
 
-  /** Per partition, all of which may be read at once. */
+  /**
+   * The byte limit of one read of one partition. All partitions may be read at the same time.
+   */
   private static final int BYTES_MAX = 256 << 10;
 
   private final List<ScheduledExecutorService> threads = new ArrayList<>();
@@ -98,7 +100,9 @@ final class ConsumerGroup implements AutoCloseable {
     private final ScheduledExecutorService thread;
     private final AtomicInteger appending = new AtomicInteger();
 
-    /** The offset after the last acknowledged record; grows before {@link #appending} falls. */
+    /**
+     * The offset after the last acknowledged record. It is updated before {@link #appending} is decremented.
+     */
     private final AtomicLong acknowledged = new AtomicLong();
 
     private final AtomicBoolean polling = new AtomicBoolean();
@@ -139,7 +143,9 @@ final class ConsumerGroup implements AutoCloseable {
               .whenCompleteAsync(this::received, thread);
     }
 
-    /** Records that retention deleted are never received, but later ones can be. */
+    /**
+     * Skips records that retention has deleted, so that later records can still be received.
+     */
     private CompletableFuture<Batch> skipDeleted(Throwable error) {
       Throwable cause = error instanceof CompletionException ? error.getCause() : error;
       if (cause instanceof LogException failure
@@ -151,11 +157,14 @@ final class ConsumerGroup implements AutoCloseable {
       return CompletableFuture.failedFuture(error);
     }
 
-    /** A failed read is retried, so its records count as late. */
+    /**
+     * Handles the result of a read. A failed read is retried, so its records count as late.
+     */
     private void received(@Nullable Batch batch, @Nullable Throwable error) {
       if (batch != null) {
         long nowNs = System.nanoTime();
-        // A read that waited out a failure says nothing about the usual interval.
+        // Limit the growth, because a read that was delayed by a failure says nothing about the
+        // usual polling interval.
         readNs = Math.min(nowNs - readStartNs, 2 * readNs + PAUSE_NS);
         batch.records().forEach(record -> receiver.accept(record.payload(), nowNs));
         next = batch.nextOffset();

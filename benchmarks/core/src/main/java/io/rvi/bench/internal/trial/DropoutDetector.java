@@ -24,7 +24,9 @@ final class DropoutDetector {
   private final Map<Replica, Suspicion> suspects = new HashMap<>();
   private final SortedMap<NodeId, Sign> dropouts = new TreeMap<>();
 
-  /** How a dropout showed. */
+  /**
+   * The symptom by which a dropout was detected.
+   */
   enum Sign {
     LEFT("left the in-sync set"),
     UNRESPONSIVE("stopped responding"),
@@ -45,12 +47,16 @@ final class DropoutDetector {
 
   private record Suspicion(long logEnd, long sinceNs) {}
 
-  /** A replica may be silent or stand still for less than {@code detection}. */
+  /**
+   * Creates a detector that tolerates an unresponsive or stuck replica for less than {@code detection}.
+   */
   DropoutDetector(Duration detection) {
     this.detection = detection;
   }
 
-  /** Takes the next description. */
+  /**
+   * Processes the next description of the topic.
+   */
   synchronized void observe(TopicDescription topic, long nowNs) {
     for (Partition partition : topic.partitions()) {
       partition.replicas().forEach(node -> observe(partition, node, nowNs));
@@ -72,12 +78,15 @@ final class DropoutDetector {
       // One late response, or lag while making progress, is normal on a busy machine.
       suspects.put(replica, new Suspicion(logEnd, nowNs));
     } else if (nowNs - earlier.sinceNs() >= detection.toNanos()) {
-      // Some clients remember one late response and omit the node from the next descriptions too.
+      // Only now is it a dropout. After one late response, some clients omit the node from the next
+      // few descriptions too.
       dropouts.putIfAbsent(node, logEnd == SILENT ? Sign.UNRESPONSIVE : Sign.STUCK);
     }
   }
 
-  /** Whether a replica missed the latest description, so that further ones must decide. */
+  /**
+   * Whether a replica was missing from the latest description, so that more descriptions are needed to decide if it dropped out.
+   */
   synchronized boolean awaitsResponse() {
     return dropouts.isEmpty()
         && suspects.values().stream().anyMatch(suspicion -> suspicion.logEnd() == SILENT);

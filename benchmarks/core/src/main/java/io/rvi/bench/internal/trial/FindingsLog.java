@@ -13,7 +13,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The lists of {@link Findings} while one thread fills them; any thread may take a snapshot. */
+/**
+ * Collects the lists of {@link Findings} during a run. One thread adds to them, and any thread may take a snapshot.
+ */
 public final class FindingsLog {
   public final List<CellFinding> cells = new CopyOnWriteArrayList<>();
   public final List<FloorFinding> baselines = new CopyOnWriteArrayList<>();
@@ -22,7 +24,9 @@ public final class FindingsLog {
   public final List<SlowFinding> slow = new CopyOnWriteArrayList<>();
   public final List<RateFinding> rate = new CopyOnWriteArrayList<>();
 
-  /** What was added or replaced since a snapshot. */
+  /**
+   * Returns the findings that were added or replaced since a snapshot.
+   */
   public Findings since(Findings before) {
     return new Findings(
         changed(before.cells(), cells),
@@ -66,12 +70,16 @@ public final class FindingsLog {
         .orElse(-1);
   }
 
-  /** What was found so far. */
+  /**
+   * Returns the findings so far.
+   */
   public Findings snapshot(boolean complete) {
     return new Findings(cells, baselines, outages, durability, slow, rate, complete);
   }
 
-  /** A repetition has one finding, although its load and its crashes may be separate steps. */
+  /**
+   * Adds a cell's finding, or merges it into the earlier finding of the same repetition. A repetition's load and crashes may run as separate steps.
+   */
   public void add(CellFinding later) {
     int at = indexOf(later);
     if (at < 0) {

@@ -6,31 +6,45 @@ import io.rvi.bench.lab.Cluster;
 import io.rvi.spi.StartException;
 import org.jspecify.annotations.Nullable;
 
-/** Another experiment's work that follows a latency repetition, and saves its own warm-up. */
+/**
+ * Work of another experiment that runs after a latency repetition and reuses its warm JVMs, which saves a warm-up.
+ */
 public interface FollowUp {
-  /** What plans and progress lines call it. */
+  /**
+   * The name shown in plans and progress lines.
+   */
   String name();
 
-  /** What it measures. */
+  /**
+   * The cell to measure.
+   */
   Cell cell();
 
-  /** Its likely duration in warm JVMs. */
+  /**
+   * The expected duration on warm JVMs, in seconds.
+   */
   double seconds();
 
   /**
-   * Records its findings, failures included.
+   * Runs the follow-up and records its findings, including failures.
    *
-   * @param jvms null if they have failed, so that it must start its own
+   * @param jvms the warm JVMs, or null if they have failed and the follow-up must start its own
    */
   Ending run(TrialContext context, @Nullable WarmJvms jvms) throws InterruptedException;
 
-  /** One line of progress, and whether it failed, which may have damaged the JVMs. */
+  /**
+   * The result of a follow-up: its progress line and whether it failed. A failure may have damaged the JVMs.
+   */
   record Ending(String progress, boolean hasFailed) {}
 
-  /** JVMs that have carried a paced load and bursts. They stay open after the follow-up. */
+  /**
+   * JVMs that have already run a paced load and bursts. They keep running after the follow-up.
+   */
   @FunctionalInterface
   interface WarmJvms {
-    /** The cell's topic, created if there is none. Its replicas have the roles that were warmed. */
+    /**
+     * Returns the cell's topic, creating it if necessary. Its replicas keep the roles in which they were warmed up.
+     */
     WarmTopic topic(Cell cell) throws StartException, TrialException, InterruptedException;
   }
 

@@ -32,7 +32,9 @@ public final class LoadAudit {
    */
   private static final int REPEATS_MAX = 2;
 
-  /** The runs of consecutive records that are read back from a sample, over all partitions. */
+  /**
+   * The number of runs of consecutive records to read back from a sample, in total over all partitions.
+   */
   private static final int SAMPLE_RUNS = 32;
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -50,7 +52,9 @@ public final class LoadAudit {
 
   /** Which acknowledged records are read back. */
   public enum Extent {
-    /** Every one. */
+    /**
+     * Every acknowledged record.
+     */
     ALL,
     /** A seeded sample, for loads at or near full speed. */
     SAMPLE
@@ -104,7 +108,9 @@ public final class LoadAudit {
         + Fleet.nameOf(NodeHosts.of(cluster, node)).map(host -> " on " + host).orElse("");
   }
 
-  /** Whether to discard a round with these dropouts; if so, one repeat is spent. */
+  /**
+   * Returns whether a round with these dropouts should be discarded and repeated. If so, this call uses up one of the allowed repeats.
+   */
   boolean repeats(List<String> ofRound) {
     if (ofRound.isEmpty() || repeated.size() == REPEATS_MAX) {
       return false;
@@ -115,7 +121,9 @@ public final class LoadAudit {
     return true;
   }
 
-  /** Notes the dropouts of a round that counts. */
+  /**
+   * Records the dropouts of a round whose results are kept.
+   */
   void keep(List<String> ofRound) {
     dropouts.addAll(ofRound);
   }
@@ -128,8 +136,7 @@ public final class LoadAudit {
   }
 
   /**
-   * Reads the records back. Call it after the last round: a new kind of request deoptimizes the
-   * nodes' network code, which would show in the next one.
+   * Reads the records back. Call it after the last round: a new kind of request deoptimizes the nodes' network code, which would slow down a later round.
    */
   public LoadFinding.Audit readBack() throws InterruptedException {
     ReadBack reader = new ReadBack(cluster, clients::stamped, beganNs, PATIENCE);
@@ -142,7 +149,7 @@ public final class LoadAudit {
   }
 
   /**
-   * Refuses a load whose records were not all read back, where no finding can say so.
+   * Throws unless all records were read back intact. Use it where there is no finding in which to report the problem.
    *
    * @throws LostRecordsException when some are missing or different
    * @throws IllegalStateException when some could not be read in time
@@ -157,7 +164,9 @@ public final class LoadAudit {
     }
   }
 
-  /** Bounds the number of reads. The last run always stays, as a log loses its tail first. */
+  /**
+   * Thins out the runs of consecutive offsets to limit the number of reads. The last run is always kept, because a log loses its tail first.
+   */
   private List<Ack> thinned(List<Ack> all, Random random) {
     List<List<Ack>> runs = new ArrayList<>();
     int from = 0;

@@ -16,14 +16,20 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Turns rounds into the parts of a finding that need no cluster. */
+/**
+ * Builds the parts of a load's finding that can be computed from its rounds, without the cluster.
+ */
 public final class LoadFindings {
   private LoadFindings() {}
 
-  /** How a load is stored as slices: its set of loads that take turns, and slices per round. */
+  /**
+   * How a load is stored as slices: the number of the set of loads with which it takes turns, and the number of slices per round.
+   */
   record Slicing(int set, int perRound) {}
 
-  /** Null for a load that is not sliced. */
+  /**
+   * Returns the load's slices, or null if the load is not sliced.
+   */
   static @Nullable Slices slices(@Nullable Slicing how, Rounds rounds, Slices.@Nullable Cpu cpu) {
     return how == null
         ? null
@@ -35,12 +41,16 @@ public final class LoadFindings {
             cpu);
   }
 
-  /** What a pooled p99 needs; null if the load has its own. */
+  /**
+   * Returns the slowest times, from which a p99 can be pooled across repetitions, or null if the load has enough operations for its own p99.
+   */
   static @Nullable SlowestTimes slowest(LoadResult load) {
     return load.percentile(0.99).carried() ? null : load.slowest().stored();
   }
 
-  /** The finding of appends that were timed to their receipt; writes them to a file. */
+  /**
+   * Builds the finding of appends that were timed until a consumer received them, and writes the operations to a file.
+   */
   static LoadFinding endToEnd(
       Rounds all, OpenLoopPlan whole, @Nullable Slicing slicing, boolean keepsSlowest, Path file)
       throws IOException {
@@ -48,7 +58,7 @@ public final class LoadFindings {
   }
 
   /**
-   * The finding of slices that took turns on nodes that rvi cannot watch; writes them to a file.
+   * Builds the finding of a paired load on nodes that rvi cannot monitor, and writes its operations to a file.
    */
   public static LoadFinding paired(
       Rounds all,

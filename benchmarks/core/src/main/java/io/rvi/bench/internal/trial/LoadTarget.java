@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * here.
  */
 public interface LoadTarget extends PairedGroup.Member {
-  /** Starts and warms a set, and gives each of its loads a slice in every round. */
+  /**
+   * Starts and warms up a set of targets, and runs one slice of each of their loads in every round.
+   */
   static void measureLatency(
       PairedGroup<LoadTarget> set, int number, int rounds, Consumer<String> phases)
       throws InterruptedException {
@@ -30,22 +32,32 @@ public interface LoadTarget extends PairedGroup.Member {
     set.inRounds(rounds, LoadTarget::latencySlices);
   }
 
-  /** What progress lines call it. */
+  /**
+   * The name shown in progress lines.
+   */
   String name();
 
-  /** Its flush class; the first, if it has several. */
+  /**
+   * The target's flush class, or the first one if it has several.
+   */
   Flush flush();
 
-  /** Its nodes. */
+  /**
+   * The number of nodes.
+   */
   int replicas();
 
   /** The payload size of its records. */
   int recordBytes();
 
-  /** Its memory. */
+  /**
+   * The memory that the target needs.
+   */
   MemoryBudget.Need need();
 
-  /** Whether its warm-up only counts operations, so that another's load cannot mislead it. */
+  /**
+   * Whether the target can warm up while others do. This is safe if its warm-up only counts operations, because their load then cannot distort it.
+   */
   default boolean warmsBesideOthers() {
     return false;
   }
@@ -57,15 +69,18 @@ public interface LoadTarget extends PairedGroup.Member {
   default void settle() throws StartException, TrialException, IOException, InterruptedException {}
 
   /**
-   * Restores replicas and leaders before slices and before bursts. A warm-up, also a neighbour's,
-   * can fill the CPUs for long enough to move a leader.
+   * Restores replicas and leaders before slices and before bursts. Any target's warm-up can saturate the CPUs for long enough to move a leader.
    */
   default void level() throws TrialException, IOException, InterruptedException {}
 
-  /** Its loads; each call of one takes a slice. */
+  /**
+   * Returns the target's latency loads. Each call of a load runs one slice.
+   */
   List<StepWork> latencySlices();
 
-  /** No target has a load between this and {@link #endIdle}. */
+  /**
+   * Starts an idle period. No target is under load until {@link #endIdle}.
+   */
   default void beginIdle() throws IOException {}
 
   /** Ends the period without load. */
@@ -74,7 +89,9 @@ public interface LoadTarget extends PairedGroup.Member {
   /** Checks the loads so far and warms up for the high rate, in a plan that has one. */
   default void settleAtHighRate() throws TrialException, IOException, InterruptedException {}
 
-  /** Its loads at the high rate; each call of one takes a slice. */
+  /**
+   * Returns the target's loads at the high rate. Each call of a load runs one slice.
+   */
   default List<StepWork> highRateSlices() {
     return List.of();
   }
@@ -83,7 +100,9 @@ public interface LoadTarget extends PairedGroup.Member {
   default void endLatency()
       throws StartException, TrialException, IOException, InterruptedException {}
 
-  /** Its loads at full speed; each call of one takes a burst. */
+  /**
+   * Returns the target's loads at full speed. Each call of a load runs one burst.
+   */
   default List<StepWork> bursts() {
     return List.of();
   }
@@ -91,6 +110,8 @@ public interface LoadTarget extends PairedGroup.Member {
   /** Checks its loads and writes their raw files. */
   default void finish() throws StartException, TrialException, IOException, InterruptedException {}
 
-  /** Adds its findings, after it was closed. */
+  /**
+   * Adds the target's findings to the log. Called after the target has been closed.
+   */
   void record(FindingsLog found, @Nullable String failure);
 }

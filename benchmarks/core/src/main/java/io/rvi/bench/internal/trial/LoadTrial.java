@@ -50,13 +50,19 @@ import org.jspecify.annotations.Nullable;
 public final class LoadTrial implements AutoCloseable {
   public static final String TOPIC = "load";
 
-  /** This fraction of a round at full speed is not counted. */
+  /**
+   * The length of a round at full speed is divided by this to get its uncounted lead-in.
+   */
   private static final int SATURATION_LEAD_IN_PART = 3;
 
-  /** Over delayed links a full pipeline completes in waves, and a rate needs many of them. */
+  /**
+   * The minimum length of a round at full speed, in round trips. Over delayed links a full pipeline completes in waves, and measuring a rate needs many waves.
+   */
   private static final int SATURATION_ROUND_TRIPS = 30;
 
-  /** The same for the time that an append waits in the deeper pipeline of several partitions. */
+  /**
+   * The minimum length of a round at full speed, as a multiple of the time that an append waits in the pipeline. The pipeline is deeper with several partitions.
+   */
   private static final int SATURATION_WAITS = 9;
 
   private static final int BURST_ROUND_TRIPS = 8;
@@ -65,10 +71,14 @@ public final class LoadTrial implements AutoCloseable {
   private static final int OWN_QUANTILES = 200;
   private static final double PERCENT = 100;
 
-  /** An open loop overflows when it is this many seconds of its rate behind. */
+  /**
+   * An open loop overflows when it has this many seconds' worth of appends in flight.
+   */
   private static final int BEHIND_MAX_S = 5;
 
-  /** Reading every thread's CPU time takes milliseconds, which must not show in the p99. */
+  /**
+   * How long before the counted phase the watch starts. Reading every thread's CPU time takes milliseconds, which must not affect the p99.
+   */
   private static final long WATCH_AHEAD_NS = 50_000_000;
 
   private final Cluster cluster;
@@ -133,12 +143,16 @@ public final class LoadTrial implements AutoCloseable {
     keepsSlowest = true;
   }
 
-  /** Stores its rounds as slices of a set of loads that take turns. */
+  /**
+   * Makes this trial store its rounds as slices of the given set of loads that take turns.
+   */
   public void joinSet(int number) {
     slicing = new LoadFindings.Slicing(number, 1);
   }
 
-  /** Stores its only round as consecutive slices, so that repetitions can show a common trend. */
+  /**
+   * Makes this trial store its single round as consecutive slices, so that a trend common to all repetitions can be detected.
+   */
   public void keepParts(int count) {
     slicing = new LoadFindings.Slicing(0, count);
   }
@@ -148,7 +162,9 @@ public final class LoadTrial implements AutoCloseable {
     watch.start();
   }
 
-  /** Ends that period, and records the replicas' CPU time in it. */
+  /**
+   * Ends the period without load, and records the CPU time that the replicas used during it.
+   */
   public void endIdle() throws IOException {
     watch.countIdle();
   }
@@ -176,7 +192,7 @@ public final class LoadTrial implements AutoCloseable {
         length -> {
           WarmUpLoad.Sample sample =
               bursts.lasting(pipelineWait.multipliedBy(BURST_WAITS)).driver().run(length);
-          // A burst that acknowledged nothing in its time was shorter than the wait.
+          // If nothing was acknowledged, the wait is at least as long as the burst.
           pipelineWait = sample.operations() == 0 ? length : Duration.ofNanos(sample.p50Ns());
           return sample;
         });
@@ -210,7 +226,9 @@ public final class LoadTrial implements AutoCloseable {
     return rounds.get(rounds.size() - 1).operations();
   }
 
-  /** The appends of all latency rounds, repeated ones included. */
+  /**
+   * The number of appends sent in all latency rounds, including repeated rounds.
+   */
   public long sent() {
     return sent;
   }
@@ -233,7 +251,7 @@ public final class LoadTrial implements AutoCloseable {
       LoadResult round = running.await();
       LoadWatch.End end = watch.end();
       List<String> dropouts = audited.finish();
-      // A failed append always counts, whatever caused it.
+      // A round with a failed append is never discarded, whatever caused the failure.
       boolean counts =
           round.counts().of(Outcome.COMMITTED) < round.intended()
               || !latencyAudit.repeats(dropouts);
@@ -255,7 +273,9 @@ public final class LoadTrial implements AutoCloseable {
     }
   }
 
-  /** Starts the watch late in the lead-in, and returns the number of appends before that. */
+  /**
+   * Starts the watch near the end of the lead-in, and returns the number of appends sent until then.
+   */
   private int watchBeforeCounting(OpenLoop loop, OpenLoopPlan plan)
       throws IOException, InterruptedException {
     LoadClock clock = LoadClock.system();
@@ -306,7 +326,7 @@ public final class LoadTrial implements AutoCloseable {
   /**
    * Joins the rounds, reads their records back, and writes their raw files.
    *
-   * @param name of the files of operations, without their extensions
+   * @param name the base name of the operation files
    * @param pauseLogs where the JVMs' pause logs go
    * @throws TrialException when a load committed nothing
    */
@@ -384,7 +404,9 @@ public final class LoadTrial implements AutoCloseable {
     return whole.dividedBy(Loads.rounds(shape));
   }
 
-  /** Random arrivals differ from round to round. */
+  /**
+   * Returns the arrivals for the next round. Each round has its own seed, so random arrivals differ between rounds.
+   */
   private Arrivals arrivals() {
     return Loads.arrivals(shape, seed + rounds.size());
   }

@@ -38,7 +38,9 @@ import org.jspecify.annotations.Nullable;
  * client and the replicas at the start and end of each round, never in between.
  */
 final class LoadWatch {
-  /** Far above the size of a JVM's safepoint log for the longest load. */
+  /**
+   * The size limit for a JVM's safepoint log. Even the longest load produces far less.
+   */
   private static final int LOG_BYTES_MAX = 16 << 20;
 
   private static final long NS_PER_MS = 1_000_000;
@@ -54,7 +56,8 @@ final class LoadWatch {
   private @Nullable Long epochBefore;
   private @Nullable Long epochAfter;
 
-  // A sum that lacks a process or a round would be too small, so none is reported then.
+  // False if the CPU time of any process or round is missing. The total would then be too small, so
+  // it is not reported.
   private boolean isCpuTimeComplete = true;
   private long startNs;
   private long startCpuNs;
@@ -135,7 +138,9 @@ final class LoadWatch {
     return all;
   }
 
-  /** Records the time since {@link #start} as one without load. */
+  /**
+   * Records the time since {@link #start} as an idle period.
+   */
   void countIdle() throws IOException {
     End end = end();
     idleLengthNs = end.atNs() - startNs;
@@ -153,7 +158,9 @@ final class LoadWatch {
     return sum;
   }
 
-  /** Null unless every replica's time was counted, under load and idle. */
+  /**
+   * Returns the replicas' CPU time under load and when idle, or null unless both were measured for every replica.
+   */
   Slices.@Nullable Cpu cpu() {
     return isCpuTimeComplete && nodesWorkNs > 0 && idleLengthNs > 0
         ? new Slices.Cpu(appends, nodesWorkNs, idleNs, idleLengthNs)
@@ -210,7 +217,9 @@ final class LoadWatch {
                     ticks.stolen(), ticks.busy(), throttled, CpuQuota.now().cores())));
   }
 
-  /** Hosts that share a kernel compete for its CPUs. */
+  /**
+   * Groups the hosts by kernel, because hosts that share a kernel compete for its CPUs.
+   */
   private List<LoadConditions.Machine> machines() {
     Map<Host.Kernel, List<String>> byKernel = new LinkedHashMap<>();
     hosts.forEach(
@@ -238,12 +247,16 @@ final class LoadWatch {
             sum.waitedNs() + spent.waitedNs()));
   }
 
-  /** Epochs only grow, so their sum grows when any leader moves. */
+  /**
+   * Returns the sum of the partitions' epochs. Epochs only grow, so the sum grows when any leader moves.
+   */
   private static long epochs(TopicDescription topic) {
     return topic.partitions().stream().mapToLong(TopicDescription.Partition::epoch).sum();
   }
 
-  /** Empty if a partition has no leader, which marks the load. */
+  /**
+   * Describes the topic. Returns empty if a partition has no leader, in which case the load gets a warning mark.
+   */
   private Optional<TopicDescription> describe() {
     try {
       return cluster

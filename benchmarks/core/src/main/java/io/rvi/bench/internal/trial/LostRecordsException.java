@@ -3,7 +3,9 @@ package io.rvi.bench.internal.trial;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a JMH fork whose backend lost acknowledged records; it has no finding to say so. */
+/**
+ * Ends a JMH fork whose backend lost acknowledged records. Such a fork has no finding in which to report the loss.
+ */
 public final class LostRecordsException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 
@@ -12,7 +14,9 @@ public final class LostRecordsException extends IllegalStateException {
     super(message);
   }
 
-  /** Whether a failure holds one. JMH attaches a fork's exceptions as suppressed ones. */
+  /**
+   * Whether a failure is or contains a {@code LostRecordsException}. Suppressed exceptions are searched too, because JMH attaches a fork's exceptions that way.
+   */
   public static boolean isIn(@Nullable Throwable failure) {
     return failure != null
         && (failure instanceof LostRecordsException

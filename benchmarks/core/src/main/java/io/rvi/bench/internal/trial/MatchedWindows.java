@@ -28,7 +28,9 @@ public final class MatchedWindows {
 
   private MatchedWindows() {}
 
-  /** Enough requests that no append queues in the client, and no fewer than any cell has. */
+  /**
+   * Returns a limit on requests in flight that is high enough that no append queues in the client, and at least as high as any cell's limit.
+   */
   public static int inFlight(List<Cell> cells, double ratePerSecond, double roundTripMs) {
     double needed = Math.ceil(ratePerSecond * ROUND_TRIPS * roundTripMs / 1_000);
     return cells.stream()
@@ -41,12 +43,16 @@ public final class MatchedWindows {
     return effective(cell).containsKey(ParityItem.REPLICATION_WINDOW);
   }
 
-  /** What a plan says of a cell whose windows cannot be matched. */
+  /**
+   * Returns the plan's note for a cell whose windows cannot be matched.
+   */
   public static String skipped(Cell cell) {
     return cell.backend() + " skips matched windows: it has no replication window to set";
   }
 
-  /** Whether both windows are the same in effect, whichever keys set them. */
+  /**
+   * Whether two cells have the same effective replication and client windows, whichever keys set them.
+   */
   public static boolean haveSameWindows(Cell one, Cell other) {
     return Stream.of(ParityItem.REPLICATION_WINDOW, ParityItem.IN_FLIGHT)
         .allMatch(item -> Objects.equals(effective(one).get(item), effective(other).get(item)));
@@ -70,7 +76,8 @@ public final class MatchedWindows {
             .with(CommonSettings.REPLICATION_WINDOW, REPLICATION_WINDOW)
             .with(CommonSettings.IN_FLIGHT, inFlight)
             .given();
-    // The backend's own keys for the window would contradict it. They are those derived from it.
+    // Remove the backend's own keys for the replication window, which would contradict the matched
+    // value. They are the keys whose derived values change with the window.
     Map<String, String> narrow = derived(cell, 1);
     Map<String, String> wide = derived(cell, REPLICATION_WINDOW);
     given.keySet().removeIf(key -> !Objects.equals(narrow.get(key), wide.get(key)));

@@ -21,14 +21,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides which clusters and baselines fit into memory together.
  *
- * @param kernels of the machines that get the first, second and further nodes of a cluster, in turn
- * @param ownHeapBytes what nodes inside this JVM share
+ * @param kernels the kernels of the machines, to which a cluster's nodes are assigned round robin
+ * @param ownHeapBytes the heap that nodes embedded in this JVM share
  */
 public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
   /** The off-heap memory of a JVM. */
   public static final long BESIDE_HEAP_BYTES = 200L << 20;
 
-  /** The rest is for the client, the page cache and the system. */
+  /**
+   * The share of a machine's memory that clusters may use. The rest is for the client, the page cache and the system.
+   */
   private static final double USABLE_SHARE = 0.8;
 
   private static final long SERVICE_BYTES = 300L << 20;
@@ -69,7 +71,9 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
     }
   }
 
-  /** The fleet's hosts, or this machine if it has none. */
+  /**
+   * Returns the budget for the fleet's hosts, or for this machine if the fleet has no hosts.
+   */
   public static MemoryBudget of(Fleet fleet) {
     List<Host.Kernel> hosts =
         fleet.hosts().stream().map(host -> host.place().host().kernel()).toList();
@@ -81,8 +85,7 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
   /**
    * Splits items into sets that fit, keeping their order.
    *
-   * @param partings a set that is too large is split by the first of these keys, its parts by the
-   *     next, and at last into single items
+   * @param partings the keys to split by. A set that is too large is split by the first key, any part that is still too large by the next key, and finally into single items.
    */
   public <T> List<List<T>> split(
       List<T> items, Function<T, Need> need, List<Function<T, ?>> partings) {
@@ -108,7 +111,9 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
         .toList();
   }
 
-  /** Whether these can be alive together. */
+  /**
+   * Whether these clusters and baselines fit into memory at the same time.
+   */
   public boolean fit(List<Need> needs) {
     long heapBytes =
         needs.stream()
@@ -120,7 +125,9 @@ public record MemoryBudget(List<Host.Kernel> kernels, long ownHeapBytes) {
             .allMatch(one -> one.getValue() <= one.getKey().memoryBytes());
   }
 
-  /** The memory that each machine must have for these to be alive together. */
+  /**
+   * Returns the memory that each machine needs to run these clusters and baselines at the same time.
+   */
   public Map<Host.Kernel, Long> memoryNeeded(List<Need> needs) {
     Map<Host.Kernel, Long> used = new HashMap<>();
     for (Need need : needs) {

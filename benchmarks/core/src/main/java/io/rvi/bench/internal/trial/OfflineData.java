@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** The data directory of a stopped node on this machine: itself, or a temporary copy. */
+/**
+ * Gives local access to the data directory of a stopped node, through a temporary copy if the node is on another host.
+ */
 public final class OfflineData implements AutoCloseable {
   private static final int CHUNK_BYTES = 1 << 20;
 
@@ -52,7 +54,9 @@ public final class OfflineData implements AutoCloseable {
     }
   }
 
-  /** Valid until this is closed. */
+  /**
+   * Returns the local directory, which is valid until this object is closed.
+   */
   public Path directory() {
     return directory;
   }

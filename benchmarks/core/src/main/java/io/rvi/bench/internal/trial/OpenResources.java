@@ -15,7 +15,9 @@ public final class OpenResources {
     return resource;
   }
 
-  /** Closes all of them, even if some fail, and throws the first failure. */
+  /**
+   * Closes all resources, even if some fail to close, and then throws the first failure.
+   */
   public void close() {
     LabException failure = null;
     while (!open.isEmpty()) {

@@ -32,17 +32,25 @@ public final class PairedGroup<T extends PairedGroup.Member> {
     void close() throws StartException, TrialException, IOException, InterruptedException;
   }
 
-  /** What one member does. */
+  /**
+   * An action that is applied to one member.
+   */
   @FunctionalInterface
   public interface Action<T> {
-    /** An exception fails that member alone. */
+    /**
+     * Applies the action. An exception fails only this member.
+     */
     void on(T member) throws StartException, TrialException, IOException, InterruptedException;
   }
 
-  /** What is done with a set. */
+  /**
+   * The sequence of actions to run on a set of members.
+   */
   @FunctionalInterface
   public interface Script<T extends Member> {
-    /** Runs in the calling thread. */
+    /**
+     * Runs the script in the calling thread.
+     */
     void run(PairedGroup<T> set) throws InterruptedException;
   }
 

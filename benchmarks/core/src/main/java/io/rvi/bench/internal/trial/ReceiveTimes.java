@@ -10,7 +10,9 @@ import java.util.OptionalLong;
  * never.
  */
 final class ReceiveTimes {
-  /** For loads that are not timed end to end. */
+  /**
+   * The placeholder for loads that are not timed end to end.
+   */
   static final ReceiveTimes NONE = new ReceiveTimes(0);
 
   private static final long NOT_RECEIVED = Long.MIN_VALUE;
@@ -27,7 +29,9 @@ final class ReceiveTimes {
     return new ReceiveTimes(round + 1);
   }
 
-  /** The first eight bytes of a record, which name this round and an index in it. */
+  /**
+   * Returns the first eight bytes of a record, which identify this round and the record's index in it.
+   */
   long stamp(long index) {
     return ((long) round << Integer.SIZE) | Integer.toUnsignedLong((int) index);
   }
@@ -51,7 +55,9 @@ final class ReceiveTimes {
     }
   }
 
-  /** {@link System#nanoTime} when a record was received; empty if it was not. */
+  /**
+   * Returns the {@link System#nanoTime} at which a record was received, or empty if it was not received.
+   */
   synchronized OptionalLong of(int index) {
     return index < receivedNs.length && receivedNs[index] != NOT_RECEIVED
         ? OptionalLong.of(receivedNs[index])

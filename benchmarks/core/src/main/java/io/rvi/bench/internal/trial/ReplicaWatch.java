@@ -12,17 +12,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Watches replica membership during one round, because a replica that has returned by its end
- * leaves nothing in the topic's description.
+ * Watches replica membership during one round. Checking only at the end would miss a replica that dropped out and then returned.
  *
- * <p>It asks once a second, which is less often than the nodes exchange heartbeats. It asks more
- * often only during and just after a stall, which is when an in-sync set shrinks.
+ * <p>The watch polls once a second, which is less often than the nodes exchange heartbeats. It polls more often only during and just after a stall, which is when an in-sync set shrinks.
  */
 final class ReplicaWatch implements AutoCloseable {
   private static final long TICK_MS = 100;
   private static final long PERIOD_NS = 1_000_000_000;
 
-  /** Longer than a description may take. */
+  /**
+   * How long to wait for the watch to end. This is longer than a request to describe the topic may take.
+   */
   private static final long END_MAX_MS = 30_000;
 
   private final Supplier<Optional<TopicDescription>> topic;
@@ -59,7 +59,8 @@ final class ReplicaWatch implements AutoCloseable {
     long stalledMs = 0;
     try {
       while (!over.await(TICK_MS, TimeUnit.MILLISECONDS)) {
-        // Decided before the update, so that one more poll follows the end of a stall.
+        // Evaluate this before updating stalledMs, so that one more poll follows the end of a
+        // stall.
         boolean isUrgent = 2 * stalledMs >= detection.toMillis() || membership.awaitsResponse();
         stalledMs = isStalled.getAsBoolean() ? stalledMs + TICK_MS : 0;
         if (isUrgent || System.nanoTime() - lookedNs >= PERIOD_NS) {

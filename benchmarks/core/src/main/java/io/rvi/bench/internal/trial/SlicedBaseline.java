@@ -24,11 +24,12 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A baseline that takes the same slices as the backends. One set of processes serves both
- * acknowledgement rules, so that nothing else differs between them.
+ * A baseline that is measured in the same slices as the backends. One set of processes serves both acknowledgement rules, so that the rule is the only difference between the two measurements.
  */
 public final class SlicedBaseline {
-  /** In a shorter slice, the queue of a real shortfall is no longer than a single fsync. */
+  /**
+   * The minimum slice length that is assumed when judging whether the baseline sustained the rate. In a shorter slice, the queueing delay of a real overload is no longer than a single fsync.
+   */
   private static final Duration JUDGED_MIN = Duration.ofMillis(500);
 
   private final Shape shape;
@@ -45,7 +46,7 @@ public final class SlicedBaseline {
       FloorSpec spec, RunningFloor baseline, Histogram closed, List<LoadResult> rounds) {}
 
   /**
-   * Starts nothing yet.
+   * Creates the baseline without starting its processes.
    *
    * @param specs as {@link BaselineSpecs#rules} gives them
    * @param hasJitter whether it runs over {@link BaselineSpecs#JITTER} instead of the shape's links
@@ -62,13 +63,17 @@ public final class SlicedBaseline {
     this.names = hasJitter ? BaselineSpecs::jitterName : spec -> BaselineSpecs.name(spec, shape);
   }
 
-  /** Gives its findings other names than those of the latency experiment. */
+  /**
+   * Overrides the names of the findings, which default to those of the latency experiment.
+   */
   public SlicedBaseline named(Function<FloorSpec, String> others) {
     names = others;
     return this;
   }
 
-  /** Shortens its set-up for a preview of medians. The warm-up keeps its minimum of operations. */
+  /**
+   * Shortens the set-up, for a preview that reports only medians. The warm-up still runs its minimum number of operations.
+   */
   public void setUpBriefly() {
     setUpDivisor = 3;
   }
@@ -82,7 +87,9 @@ public final class SlicedBaseline {
     return hasJitter || BaselineSpecs.delay(widest(), shape).isPresent();
   }
 
-  /** The expected duration of all its work. A brief set-up starts its processes no sooner. */
+  /**
+   * The expected duration of the set-up and all slices. A brief set-up saves only part of the set-up time, because the processes take just as long to start.
+   */
   public double seconds() {
     return (isProxied() ? Baselines.PROXIED_SETUP_S : Baselines.SETUP_S) / Math.sqrt(setUpDivisor)
         + specs.size() * Estimates.seconds(shape.warmUp().plus(shape.measured()));
@@ -124,7 +131,9 @@ public final class SlicedBaseline {
     faults.delay(links, delay);
   }
 
-  /** One load for each rule; each call of it takes a slice. */
+  /**
+   * Returns one load for each acknowledgement rule. Each call of a load runs one slice.
+   */
   public List<StepWork> slices() {
     return rules.stream().<StepWork>map(rule -> () -> slice(rule)).toList();
   }
@@ -142,7 +151,9 @@ public final class SlicedBaseline {
                     () -> {}));
   }
 
-  /** One finding for each rule. */
+  /**
+   * Returns one finding for each acknowledgement rule.
+   */
   public List<FloorFinding> findings(int fork, int set, @Nullable String failure) {
     return failure != null
         ? specs.stream().map(spec -> Baselines.failed(names.apply(spec), fork, failure)).toList()

@@ -27,9 +27,9 @@ public final class Slicing {
   }
 
   /**
-   * The most rounds, up to {@code wanted}, that leave each slice enough appends and lead-in.
+   * Returns the largest number of rounds, up to {@code wanted}, that leaves each slice enough appends and lead-in.
    *
-   * @param leadIn of all slices together
+   * @param leadIn the total lead-in of all slices
    */
   public static int rounds(int wanted, double appends, Duration leadIn, Optional<Delay> linkDelay) {
     double byLinks =

@@ -28,13 +28,19 @@ public final class TopicClients implements AutoCloseable {
   private final Payloads payloads;
   private final List<LogClient> connected = new ArrayList<>();
 
-  /** By producer, then by partition. */
+  /**
+   * The logs, indexed by producer and then by partition.
+   */
   private final List<List<ReplicatedLog>> logs = new ArrayList<>();
 
-  /** Spans all loads, so that even the shortest ones reach every partition in turn. */
+  /**
+   * The round-robin counter. It continues across loads, so that even very short loads reach every partition in turn.
+   */
   private final AtomicLong turn = new AtomicLong();
 
-  /** After this many appends, partitions and producers would repeat the same pairs. */
+  /**
+   * The number of appends after which plain round robin would repeat the same pairs of partition and producer.
+   */
   private final long cycle;
 
   private final @Nullable ConsumerGroup consumers;
@@ -106,23 +112,29 @@ public final class TopicClients implements AutoCloseable {
     return appendStamped(0, 0, index, turn.getAndIncrement());
   }
 
-  /** Records must differ, or a read-back would mistake the successor of a lost one for it. */
+  /**
+   * Appends a record with a unique stamp. If records were identical, a read-back would mistake the next record for a lost one.
+   */
   private CompletableFuture<Appended> appendStamped(
       int producer, int partition, long index, long number) {
     ReceiveTimes round = receipts;
-    // Only a timed round has indexes that are unique.
+    // Indexes are unique only within a timed round, so other loads use the global append number.
     long stamp = round.stamp(round.equals(ReceiveTimes.NONE) ? number : index);
     CompletableFuture<Appended> append = append(producer, partition, stamped(stamp));
     AckedOffsets acks = tracked;
     return acks == null ? append : acks.track(partition, stamp, append);
   }
 
-  /** The record with this stamp, valid until the calling thread's next call. */
+  /**
+   * Returns the record with this stamp. The array is valid until the calling thread's next call.
+   */
   public byte[] stamped(long stamp) {
     return payloads.stamped(stamp);
   }
 
-  /** Notes the acknowledgements of the appends that follow; null stops that. */
+  /**
+   * Records the acknowledgements of subsequent appends in {@code acks}. Pass null to stop recording.
+   */
   void track(@Nullable AckedOffsets acks) {
     tracked = acks;
   }
@@ -160,14 +172,18 @@ public final class TopicClients implements AutoCloseable {
     receipts = latest;
   }
 
-  /** Waits for the consumers, and returns what they received in that time or before. */
+  /**
+   * Waits for the consumers to catch up, stops timing, and returns the round's receive times.
+   */
   ReceiveTimes stopTiming(Duration patience) throws InterruptedException {
     awaitConsumers(patience);
     receipts = ReceiveTimes.NONE;
     return latest;
   }
 
-  /** Gives the consumers time to catch up. What they still lack then shows in their figures. */
+  /**
+   * Gives the consumers time to catch up. Records that they have not received by then show up in their figures.
+   */
   void awaitConsumers(Duration patience) throws InterruptedException {
     if (consumers != null) {
       var unused = BoundedWait.until(consumers::isCaughtUp, patience);

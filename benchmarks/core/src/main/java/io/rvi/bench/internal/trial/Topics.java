@@ -40,15 +40,16 @@ public final class Topics {
     create(client, topic, 1, replicas);
   }
 
-  /** The same with several partitions, whose leaders the backend spreads over the nodes. */
+  /**
+   * Creates a topic with several partitions and returns when they have leaders. The backend spreads the leaders over the nodes.
+   */
   public static void create(LogClient client, String topic, int partitions, int replicas)
       throws TrialException, InterruptedException {
     retry(() -> client.createTopic(topic, partitions, replicas), "creating topic " + topic);
   }
 
   /**
-   * Returns each partition to its preferred leader, which evens out what elections on cold JVMs
-   * have skewed. A backend without reassignment keeps its leaders.
+   * Returns each partition to its preferred leader, which corrects the imbalance that elections on cold JVMs cause. A backend without reassignment keeps its leaders.
    */
   public static void spreadLeaders(Cluster cluster, LogClient client, String topic)
       throws TrialException, InterruptedException {
@@ -67,11 +68,9 @@ public final class Topics {
   }
 
   /**
-   * Sets how often a backend without reassignment returns its leaders by itself, unless the user
-   * has set that. The harness cannot restore such a leader after a warm-up has moved it, and the
-   * backend's own timer would do so in the middle of a measurement.
+   * Sets the automatic leader balancing interval of a backend that does not support reassignment, unless the user has set it. If a warm-up moves such a backend's leader, the harness cannot move it back, and the backend's own timer would do so in the middle of a measurement.
    *
-   * @param interval zero for never
+   * @param interval the balancing interval; zero disables balancing
    */
   public static ClusterSpec withOwnBalancing(ClusterSpec spec, Duration interval) {
     // An unknown backend is reported when its cluster starts, which fails only that cell.
@@ -91,8 +90,7 @@ public final class Topics {
   }
 
   /**
-   * Creates a topic on the first replicas of another and gives both the same leader, so that
-   * warming one warms the other. A backend without reassignment keeps its own placement.
+   * Creates a topic on the first replicas of another and gives both the same leader, so that warming up either topic warms up both. A backend without reassignment keeps its own placement.
    */
   public static void createBeside(
       Cluster cluster, LogClient client, String topic, int replicas, String other)
@@ -108,7 +106,9 @@ public final class Topics {
     createOn(cluster, client, Map.of(topic, nodes));
   }
 
-  /** The same for several topics. Each step mostly waits, so all topics take it together. */
+  /**
+   * Creates several topics, each on its own list of nodes and led by the first of them, if the backend has reassignment. Each step mostly waits, so it runs for all topics concurrently.
+   */
   public static void createOn(Cluster cluster, LogClient client, Map<String, List<NodeId>> topics)
       throws TrialException, InterruptedException {
     together(topics, (topic, nodes) -> client.createTopic(topic, 1, nodes.size()), "creating");

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
  *
  * @param work an existing directory on the file system of the nodes' data
  * @param tuning applies the run's JVM and service settings to a cluster
- * @param phases told what a long trial does from now on, for progress lines
+ * @param phases receives the name of each new phase of a long trial, for progress lines
  */
 public record TrialContext(
     Lab lab,
@@ -36,7 +36,9 @@ public record TrialContext(
     return tuning.apply(CellCluster.spec(cell));
   }
 
-  /** The same for a load during which no leader may move. */
+  /**
+   * The cluster to start for a cell whose leaders must not move during the load.
+   */
   public ClusterSpec steadySpec(Cell cell) {
     return Topics.withOwnBalancing(spec(cell), Duration.ZERO);
   }
@@ -59,7 +61,9 @@ public record TrialContext(
     }
   }
 
-  /** The memory of the machines that run its clusters. */
+  /**
+   * The memory budget of the machines that run the trial's clusters.
+   */
   public MemoryBudget memory() {
     return MemoryBudget.of(lab.testbed().fleet());
   }

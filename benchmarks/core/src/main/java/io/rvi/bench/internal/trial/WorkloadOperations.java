@@ -49,7 +49,9 @@ record WorkloadOperations(Operation operation, Runnable end) implements Operatio
         () -> {});
   }
 
-  /** The consumer has a client of its own, as one on another machine would. */
+  /**
+   * Returns operations that end when a consumer sees the record. The consumer has its own client, as it would on another machine.
+   */
   private static WorkloadOperations visible(
       Cluster cluster, ReplicatedLog log, TopicClients clients)
       throws StartException, TrialException, InterruptedException {

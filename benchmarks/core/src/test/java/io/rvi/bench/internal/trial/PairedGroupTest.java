@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Turns, failures and memory of a set. */
+/**
+ * Tests how a set of members takes turns, handles failures and fits into memory.
+ */
 final class PairedGroupTest {
   private static final long GIB = 1L << 30;
 

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Claim C39, from the followers of each in-sync set at its shortest and longest lag limit. */
+/**
+ * Judges claim C39 by comparing the follower trials of each ISR cell at its shortest and longest lag limit.
+ */
 public final class LagLimitClaim {
   private static final String ID = "C39";
   private static final String CLAIM =
@@ -29,7 +31,8 @@ public final class LagLimitClaim {
         plan.extras().stream()
             .map(Plan.Extra::cell)
             .filter(cell -> cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET)
-            // With controllers, the sweep also changes the session that removes a follower.
+            // Skip backends with controllers, for which the sweep also changes the session timeout
+            // that removes a follower.
             .filter(cell -> !cell.has(Cell.Trait.CONTROLLERS))
             .map(Cell::name)
             .distinct()
@@ -43,7 +46,8 @@ public final class LagLimitClaim {
           SweepRow.of(own, TrialMeans.of(plan)).stream()
               .filter(row -> row.role() == SweepFinding.Role.FOLLOWER && row.kills() > 0)
               .toList();
-      // A lag limit that is set explicitly does not follow the sweep.
+      // An explicitly set lag limit does not vary with the sweep, so there may be nothing to
+      // compare.
       if (rows.stream().map(row -> row.crashes().timer().value()).distinct().count() > 1) {
         SweepRow shortest = rows.get(0);
         SweepRow longest = rows.get(rows.size() - 1);

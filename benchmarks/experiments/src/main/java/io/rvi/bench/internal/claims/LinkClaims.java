@@ -136,7 +136,9 @@ record LinkClaims(Plan plan, Findings findings) {
         .toList();
   }
 
-  /** Whether the two percentiles are within the band for every pair of repetitions. */
+  /**
+   * Whether the two cells' percentiles differ by no more than the band, for every pair of repetitions.
+   */
   private static boolean areEqual(List<UndisturbedPercentile> two) {
     return two.get(0).least() / two.get(1).most() >= 1 - BAND
         && two.get(0).most() / two.get(1).least() <= 1 + BAND;
@@ -221,7 +223,9 @@ record LinkClaims(Plan plan, Findings findings) {
     return ownNs.length == 0 ? 0 : ownNs[ownNs.length / 2] / NS_PER_MS;
   }
 
-  /** Confirms or refutes only if all repetitions agree. */
+  /**
+   * Judges whether the latencies are within the tolerance of the expected value. The verdict is inconclusive unless all repetitions agree.
+   */
   private static Status isWithin(List<Double> ms, double expected) {
     long within = ms.stream().filter(m -> Math.abs(m / expected - 1) <= TOLERANCE).count();
     return within == ms.size()
@@ -270,7 +274,9 @@ record LinkClaims(Plan plan, Findings findings) {
         DATA);
   }
 
-  /** Confirms or refutes only if the two ranges of repetitions do not overlap. */
+  /**
+   * Judges whether one percentile is above the other. The verdict is inconclusive if their ranges over the repetitions overlap.
+   */
   private static Status isAbove(UndisturbedPercentile one, UndisturbedPercentile other) {
     return one.least() > other.most()
         ? Status.CONFIRMED

@@ -62,7 +62,9 @@ public final class OutageClaims {
     this.table = run.derived(OutageTable.class, OutageTables::of);
   }
 
-  /** The verdicts on its claims. */
+  /**
+   * Returns the verdicts on the outage claims.
+   */
   public List<Claim> judge() {
     return List.of(
         ofDetection(failover()),
@@ -73,7 +75,9 @@ public final class OutageClaims {
         withoutQuorum());
   }
 
-  /** A claim that is stated in detection times is not judged if the backends' times differ. */
+  /**
+   * Returns the claim, or marks it as not run if the backends' failure detection times differ. Use it for claims that are stated as multiples of that time.
+   */
   private Claim ofDetection(Claim claim) {
     return !detectsUnequally
         ? claim
@@ -81,7 +85,9 @@ public final class OutageClaims {
             claim.id(), claim.claim(), "the backends detect failures in unequal times");
   }
 
-  /** The claims compare outages, so they leave out backends whose detection time cannot be set. */
+  /**
+   * Returns the matching cells, except those of backends whose detection time cannot be set, because their outages are not comparable.
+   */
   private List<Cell> cells(Predicate<Cell> which) {
     return plan.outages() == null
         ? List.of()
@@ -185,7 +191,8 @@ public final class OutageClaims {
     if (trials(inSync) < TRIALS_MIN || trials(majority) < TRIALS_MIN) {
       return Verdicts.notRun(id, claim, "fewer than " + TRIALS_MIN + " kills for each backend");
     }
-    // The detectors are matched by their means, and their distributions differ in skew.
+    // Compare means where possible. The failure detectors are configured to have equal means, but
+    // their distributions differ in skew.
     boolean byMeans = Rules.of(plan).recordsTimers();
     Interval ratio =
         byMeans
@@ -262,7 +269,8 @@ public final class OutageClaims {
                 + control.longest().text(),
             set.trials() + majority.trials(),
             DATA);
-    // To count as a stall, the gap must be twice both the majority's gap and ISR's fault-free gap.
+    // To count as a stall, ISR's gap must be at least twice the majority backend's gap, and twice
+    // ISR's own gap without a fault.
     double twice =
         2
             * Stream.of(majority, Objects.requireNonNullElse(row(true, OutageEvent.NONE), control))

@@ -42,13 +42,19 @@ final class SlowClaims {
    */
   private static final Bounds WHOLE = new Bounds(0.9, 1.6);
 
-  /** Appends wait for the slow followers. */
+  /**
+   * The growth that shows that appends wait for the slow followers.
+   */
   private static final Bounds WAITS = new Bounds(0.5, Double.POSITIVE_INFINITY);
 
-  /** Appends do not wait for them, but may slow down because a fast follower became slow. */
+  /**
+   * The growth that shows that appends do not wait for the slow followers. Appends may still slow down a little, because a follower that used to be fast is now slow.
+   */
   private static final Bounds PROCEEDS = new Bounds(Double.NEGATIVE_INFINITY, WAITS.low());
 
-  /** Appends are not measurably slower. */
+  /**
+   * The growth up to which appends are not measurably slower.
+   */
   private static final Bounds HIDDEN = new Bounds(Double.NEGATIVE_INFINITY, 0.05);
 
   /**
@@ -123,7 +129,9 @@ final class SlowClaims {
         .toArray();
   }
 
-  /** Empty if either median falls among the appends that were not acknowledged. */
+  /**
+   * Returns the growth of the median in milliseconds, or an empty stream if either median falls among the unacknowledged appends.
+   */
   private static DoubleStream addedMs(SlowFinding.Level level) {
     Long before = level.before().p50Ns();
     Long settled = level.settled().p50Ns();

@@ -116,7 +116,9 @@ record ToleranceClaims(Plan plan, Findings findings) {
             DATA);
   }
 
-  /** Leaves out single-replica cells, which say nothing about any of these claims. */
+  /**
+   * Returns the cells of these protocols that have several replicas. A single replica says nothing about any of these claims.
+   */
   private List<Cell> cellsOfSeveral(Replication... protocols) {
     return plan.cells().stream()
         .filter(cell -> cell.replicas() > 1)
@@ -159,7 +161,8 @@ record ToleranceClaims(Plan plan, Findings findings) {
     if (loss == null) {
       return Optional.empty();
     }
-    // The survivors of m - 1 disk losses may have every record on disk and still not serve it.
+    // The survivors of (min ISR - 1) disk losses may have every record on disk and still fail to
+    // serve some.
     LossFinding.Revival left = loss.revived();
     boolean isLost = left != null && left.lost() > 0;
     int survived = loss.permanentLoss();
@@ -180,7 +183,9 @@ record ToleranceClaims(Plan plan, Findings findings) {
                 "W " + crash.writesResume(), crash.writesResume() == (cell.replicas() - 1) / 2));
   }
 
-  /** The W and L of a repetition that decided both. */
+  /**
+   * The crashes survived (W) and disk losses survived (L) in a repetition that determined both.
+   */
   private record Survived(int crashes, int losses) {
     static Optional<Survived> of(CellFinding found) {
       CrashFinding crash = found.crash();

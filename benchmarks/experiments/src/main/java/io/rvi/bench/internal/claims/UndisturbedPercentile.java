@@ -52,7 +52,7 @@ public record UndisturbedPercentile(
     boolean hasTrend = !SliceMarks.ofTrend(Loads.found(findings, cell.name())).isEmpty();
     for (CellFinding finding : findings.cells()) {
       LoadFinding load = finding.load();
-      // A repetition that has no load phase is not a disturbed one.
+      // A repetition without a load phase does not count as disturbed.
       boolean isLoaded = load != null || finding.failure() != null;
       if (finding.cell().equals(cell.name()) && isLoaded) {
         String why = load == null ? "failed" : disturbance(plan, load, which.apply(load));

@@ -6,7 +6,9 @@ import io.rvi.bench.internal.figures.CellFilter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Claims that no run is judged for, each with what would show it. */
+/**
+ * The claims that rvi never judges, each with a note on what would be needed to test it.
+ */
 final class UnjudgedClaims {
   private static final String SCALING =
       "going from three replicas to five costs 30 to 35 % of throughput, mostly in CPU time";
@@ -64,7 +66,9 @@ final class UnjudgedClaims {
 
   private UnjudgedClaims() {}
 
-  /** Those claims, each with the reason why this plan cannot judge it. */
+  /**
+   * Returns the unjudged claims, each with the reason why this plan cannot judge it.
+   */
   public static List<Claim> of(Plan plan) {
     String why =
         CellFilter.isOnHosts(plan)

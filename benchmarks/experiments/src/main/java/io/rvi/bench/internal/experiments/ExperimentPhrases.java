@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How a table's conditions state each setting. */
+/**
+ * The phrases that describe each setting in a table's conditions.
+ */
 public final class ExperimentPhrases implements Phrasebook {
   private static final String[] LOADS = {"latency", "deployment", "distance", "rate", "slow"};
 

@@ -1,6 +1,5 @@
 /**
- * Has one package for each experiment, and the words in which tables state their settings. Start
- * with {@code latency.LatencyExperiment}.
+ * Contains one package for each experiment, and the phrases that describe their settings in tables. Start with {@code latency.LatencyExperiment}.
  */
 @NullMarked
 package io.rvi.bench.internal.experiments;

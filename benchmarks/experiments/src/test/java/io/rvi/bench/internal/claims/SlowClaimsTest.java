@@ -39,7 +39,7 @@ final class SlowClaimsTest {
           delay(1, 1), delay(20, 1), delay(100, 1), delay(100, 2), delay(100, 3), delay(150, 1));
 
   @SafeVarargs
-  @SuppressWarnings("varargs") // Passed on to a method that only reads it.
+  @SuppressWarnings("varargs") // The array is only passed to a method that reads it.
   private static Claim claim(String id, List<SlowFinding>... found) {
     return Claims.of(plan(LEVELS), findings(found)).claims().stream()
         .filter(claim -> claim.id().equals(id))
@@ -143,7 +143,7 @@ final class SlowClaimsTest {
   }
 
   /**
-   * {@code good} clusters on which 20 ms added the expected time, and one on which it added more.
+   * Returns {@code good} clusters on which a 20 ms delay added the expected time, and one cluster on which it added more.
    */
   private static List<SlowFinding> repeated(int good) {
     List<SlowFinding> all =

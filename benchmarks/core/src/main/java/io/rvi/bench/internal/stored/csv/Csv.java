@@ -53,7 +53,9 @@ public final class Csv<R> {
     return NUMBER.matcher(text).matches() ? text : quoted(text);
   }
 
-  /** A text field: quoted if necessary, and with an apostrophe before a formula. */
+  /**
+   * Formats a text field. It is quoted if necessary, and gets a leading apostrophe if it looks like a formula.
+   */
   public static String quoted(String text) {
     String safe = FORMULA.matcher(text).lookingAt() ? "'" + text : text;
     return NEEDS_QUOTES.matcher(safe).find() ? "\"" + safe.replace("\"", "\"\"") + "\"" : safe;

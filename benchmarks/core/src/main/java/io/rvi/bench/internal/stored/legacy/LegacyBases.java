@@ -34,7 +34,9 @@ import tools.jackson.databind.JsonNode;
 /** Infers the basis of a figure from its id, unit and note, and from the stored plan. */
 public final class LegacyBases {
 
-  /** The files that it reads. */
+  /**
+   * The bundle files that this class reads.
+   */
   public static final List<String> FILES =
       List.of(
           "plan.json",
@@ -43,7 +45,9 @@ public final class LegacyBases {
           "env/environment.json",
           "raw/findings.json");
 
-  /** Beyond this many, a cell's settings are counted instead of listed. */
+  /**
+   * If a cell has more settings than this, they are counted instead of listed.
+   */
   private static final int SETTINGS_MAX = 2;
 
   private final JsonNode plan;
@@ -139,7 +143,9 @@ public final class LegacyBases {
         Sample.Unit.TRIAL, isCount(figure) ? trials : figure.forks(), trials, clusters);
   }
 
-  /** Totals are stored with one fork. Their sample size is a figure of its own. */
+  /**
+   * Returns the number of trials behind a figure. A total is stored with a fork count of 1, so its sample size is read from a separate figure.
+   */
   private long trials(CitedFigure figure) {
     FigureId id = figure.id();
     boolean isTotal = isCount(figure) || id.experiment().equals("durability");
@@ -216,7 +222,9 @@ public final class LegacyBases {
     return conditions;
   }
 
-  /** What an in-sync set's figures mean nothing without. Early plans store no declaration. */
+  /**
+   * Returns the replication conditions, such as min ISR, that are needed to interpret a figure. Early plans do not store the backend's declaration.
+   */
   private static List<String> replication(FigureId id, JsonNode cell) {
     boolean isIsr = cell.path("backend").asString("").equals("isr");
     JsonNode minInSync = cell.at("/settings/min.insync.replicas");
@@ -366,7 +374,9 @@ public final class LegacyBases {
     return BigDecimal.valueOf(rate.asDouble()).stripTrailingZeros().toPlainString() + " appends/s";
   }
 
-  /** The unit of a figure whose basis has none. Disk losses are stored with the unit of crashes. */
+  /**
+   * Returns the unit of a figure whose basis has none. Counts of disk losses are stored with the unit {@code crashes}, which this method corrects.
+   */
   public static String unit(CitedFigure figure) {
     return figure.unit().equals("crashes") && figure.id().metric().startsWith("permanent-loss")
         ? "disk losses"

@@ -25,7 +25,9 @@ final class LegacyIds {
         : figure.forks() > 0 && !figure.id().metric().endsWith(".theory");
   }
 
-  /** Whether JIT compilation decides the value. Timers decide the length of an outage. */
+  /**
+   * Whether the figure depends on JIT compilation. The length of an outage does not, because timers determine it.
+   */
   static boolean isSpeed(CitedFigure figure) {
     FigureId id = figure.id();
     boolean isTraffic = id.experiment().equals("deployment") && figure.unit().equals("x");
@@ -35,7 +37,9 @@ final class LegacyIds {
         && (id.experiment().matches("rate|slow") || (isOfLoad(id) && !isDeployedFailure(id)));
   }
 
-  /** A baseline runs on bare sockets, without a cluster. */
+  /**
+   * Whether the figure belongs to a baseline, which runs on bare sockets without a cluster.
+   */
   static boolean isBaseline(FigureId id) {
     return id.metric().startsWith("floor.") || id.metric().endsWith(".baseline");
   }
@@ -52,7 +56,9 @@ final class LegacyIds {
     return OPEN_LOOP.contains(id.experiment()) || id.experiment().equals("throughput");
   }
 
-  /** Crash trials store outages too, as {@code leader-kill} and {@code f00.kill1-leader}. */
+  /**
+   * Whether the figure comes from an outage trial. Outage figures of crash trials, such as {@code leader-kill} and {@code f00.kill1-leader}, do not count.
+   */
   static boolean isOutageTrial(FigureId id) {
     return id.experiment().equals("outage") && id.metric().matches("[a-z-]+\\..+");
   }

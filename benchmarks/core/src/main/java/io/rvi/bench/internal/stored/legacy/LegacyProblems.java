@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Takes apart stored reasons such as {@code rate, isr-n3-none-1024: SENDER LATE: in 9 loads}. */
+/**
+ * Parses stored reasons such as {@code rate, isr-n3-none-1024: SENDER LATE: in 9 loads}.
+ */
 public final class LegacyProblems {
   private static final Pattern FORM =
       Pattern.compile(
@@ -25,7 +27,9 @@ public final class LegacyProblems {
   private static final List<String> EXPERIMENTS =
       List.of("outage", "rate", "slow", "detection", "deployment");
 
-  /** A mark of a cell, perhaps of its offered rates, perhaps with what explains it. */
+  /**
+   * Matches a reason that is a mark on a cell, with an optional {@code rate} prefix and an optional explanation.
+   */
   private static final Pattern MARK =
       Pattern.compile("(?:rate, )?[a-z0-9-]+: ([A-Z][A-Z ]+[A-Z])(?:: .*)?");
 
@@ -54,7 +58,8 @@ public final class LegacyProblems {
     String label = failure.orElse(parts.group(5));
     Mark mark =
         Stream.of(Mark.values()).filter(one -> one.label().equals(label)).findFirst().orElse(null);
-    // It starts with the experiment, or is the durability event; empty for the main load.
+    // The location starts with the experiment's name, or is a durability event. It is empty for the
+    // main load.
     String where =
         Objects.toString(parts.group(3), parts.group(1) + Objects.toString(parts.group(4), ""));
     String cell = parts.group(2);
@@ -69,7 +74,9 @@ public final class LegacyProblems {
     return new Problem(severity, scope, mark, label, reason);
   }
 
-  /** The text of the released {@code Standing.summary}, which is given only the reasons. */
+  /**
+   * Builds the text for the released {@code Standing.summary}, which has only the reasons to work from.
+   */
   public static String summary(Validity validity, List<String> reasons) {
     List<Matcher> marks = reasons.stream().map(MARK::matcher).filter(Matcher::matches).toList();
     if (!reasons.isEmpty() && marks.size() == reasons.size()) {

@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Takes apart the stamps, marks and notes of bundles that store no {@link Qualifiers}. */
+/**
+ * Parses the stamps, marks and notes of bundles that store no {@link Qualifiers}.
+ */
 public final class LegacyQualifiers {
   private static final Pattern POOLED = Pattern.compile("pooled over (\\d+) operations");
 
@@ -28,7 +30,9 @@ public final class LegacyQualifiers {
 
   private LegacyQualifiers() {}
 
-  /** What a table and its figures say in words. */
+  /**
+   * Infers the qualifiers from the text of a decision table and its figures.
+   */
   public static Qualifiers of(DecisionTable table, List<CitedFigure> figures, boolean coldJvms) {
     Map<String, List<Mark>> marks = new HashMap<>();
     table.rows().stream()
@@ -50,7 +54,9 @@ public final class LegacyQualifiers {
         pooled);
   }
 
-  /** Released rows hold each mark as its label, which never changes, and then any evidence. */
+  /**
+   * Parses the marks of a row. Released versions store each mark as its label, which never changes, followed by any evidence.
+   */
   public static List<Mark> marks(List<String> texts) {
     return texts.stream()
         .flatMap(

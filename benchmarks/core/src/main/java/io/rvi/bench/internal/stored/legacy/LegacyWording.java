@@ -27,7 +27,9 @@ public final class LegacyWording {
   private static final Pattern METHOD = Pattern.compile(": (the (mean|least|total) [^.]*)\\.$");
   private static final Pattern LENGTH = Pattern.compile("^seconds=(\\d+)$");
 
-  /** How our Raft described itself while gRPC was its only transport. */
+  /**
+   * Matches the description that rvi's Raft backend gave of itself while gRPC was its only transport.
+   */
   private static final Pattern BEFORE_TCP = Pattern.compile("^Ratis [\\d.]+, modified by rvi$");
 
   private LegacyWording() {}
@@ -37,7 +39,9 @@ public final class LegacyWording {
     return BEFORE_TCP.matcher(stored).replaceFirst("$0, on gRPC");
   }
 
-  /** The same basis in today's words. */
+  /**
+   * Returns a copy of a stored basis in the current terminology.
+   */
   public static Basis of(Basis stored) {
     return new Basis(
         METHOD.matcher(reword(stored.meaning())).replaceFirst(" ($1)."),

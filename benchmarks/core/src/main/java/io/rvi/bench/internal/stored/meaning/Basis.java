@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a figure is, and how it was measured.
  *
- * @param meaning one sentence; empty in bundles that store none
- * @param unit in words for a citation; null in bundles that store none
- * @param sample null if there is no value, or the value is theory or a setting
- * @param cell in words; empty if the plan has no such cell
+ * @param meaning one sentence that describes the figure; empty in bundles that store none
+ * @param unit the unit as written in a citation; null in bundles that store none
+ * @param sample the observations; null if there is no value, or the value is theoretical or a setting
+ * @param cell a description of the cell; empty if the plan has no such cell
  * @param load such as {@code 500 appends/s}; empty if none applies
  * @param conditions the load, topology and settings, the most important first
- * @param caveats limits that are neither its marks nor problems of the run
+ * @param caveats limitations other than the figure's marks and the run's problems
  */
 public record Basis(
     String meaning,
@@ -25,14 +25,20 @@ public record Basis(
     Subject subject) {
   /** Properties that decide which problems and cautions concern a figure. */
   public enum Trait {
-    /** It comes from trials, whether or not they gave a value. */
+    /**
+     * The figure comes from trials, whether or not they gave a value.
+     */
     MEASURED,
-    /** It describes a steady load, and not a fault. */
+    /**
+     * The figure describes a steady load, and not a fault.
+     */
     UNDER_LOAD,
-    /** Its value depends on JIT compilation. */
+    /**
+     * The figure's value depends on JIT compilation.
+     */
     SPEED,
     /**
-     * It carries the marks of its load itself, so those of its cell's other figures do not apply.
+     * The figure carries its load's marks itself, so marks on other figures of its cell do not apply to it.
      */
     OWN_MARKS
   }
@@ -40,7 +46,7 @@ public record Basis(
   /**
    * Where a figure comes from.
    *
-   * @param cells those that it depends on; none for a baseline
+   * @param cells the cells that the figure depends on; none for a baseline
    * @param part an event or level of the experiment; empty if it has none
    */
   public record Subject(String experiment, List<String> cells, String part, List<Trait> traits) {}

@@ -11,7 +11,9 @@ public final class CitingRule {
   /** The fewest repetitions, forks or trials behind a citable time. */
   public static final int MEASUREMENTS_MIN = 5;
 
-  /** Trials on one cluster share its luck, such as where its leader and its threads landed. */
+  /**
+   * The fewest clusters behind a citable time. Trials on one cluster share its random conditions, such as the placement of its leader and threads.
+   */
   private static final int CLUSTERS_MIN = 2;
 
   /** The units of times, and of the rates and ratios that follow from them. */
@@ -30,8 +32,7 @@ public final class CitingRule {
   }
 
   /**
-   * Whether a figure is a time with too small a sample. The rule leaves out existing clusters, of
-   * which there is only one each.
+   * Whether a figure is a time with too small a sample. Measurements of an existing cluster are exempt, because they can never cover more than that one cluster.
    */
   public static boolean isPreview(CitedFigure figure, Basis basis) {
     Sample sample = basis.sample();

@@ -18,7 +18,9 @@ public final class Meanings {
   private final List<Problem> problems;
   private final Map<CitedFigure, Basis> known = new ConcurrentHashMap<>();
 
-  /** A result that contradicts theory is not a caveat, so such problems are left out. */
+  /**
+   * Creates the meanings. Problems that only report a contradiction of theory are dropped, because they are not caveats.
+   */
   public Meanings(Function<CitedFigure, Basis> bases, List<Problem> problems) {
     this.source = bases;
     this.problems =
@@ -35,18 +37,24 @@ public final class Meanings {
     return problems;
   }
 
-  /** Whether a figure belongs to loads that made their run a preview. */
+  /**
+   * Whether a figure comes from loads that were repeated too rarely, which made the run a preview.
+   */
   public boolean isInPreview(CitedFigure figure) {
     return problems.stream()
         .anyMatch(one -> Problem.onlyPreview(List.of(one)) && one.concerns(basis(figure)));
   }
 
-  /** What limits a figure besides its own marks, in short phrases. */
+  /**
+   * Returns a figure's limitations, other than its own marks, as short phrases.
+   */
   public List<String> caveats(CitedFigure figure) {
     return caveats(figure, problem -> true);
   }
 
-  /** The same with only some of the problems. */
+  /**
+   * Returns a figure's caveats, considering only the problems that match {@code wanted}.
+   */
   public List<String> caveats(CitedFigure figure, Predicate<Problem> wanted) {
     Basis basis = basis(figure);
     Set<String> caveats = new LinkedHashSet<>(basis.caveats());

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Something that limits a run's validity or decides its exit code.
  *
- * @param mark null if no mark names it
- * @param label for citations: the text without its place and evidence
+ * @param mark the corresponding mark, or null if there is none
+ * @param label the short form for citations, without the location and evidence
  * @param text the reason that the manifest lists
  */
 public record Problem(
@@ -53,7 +53,9 @@ public record Problem(
     }
   }
 
-  /** What a manifest lists for these problems. */
+  /**
+   * Returns the reasons that a manifest lists for these problems.
+   */
   public static List<String> reasons(List<Problem> problems) {
     return problems.stream()
         .filter(problem -> problem.severity() != Severity.CONTRADICTED)
@@ -63,8 +65,7 @@ public record Problem(
   }
 
   /**
-   * Whether too few repetitions are all that limits a run. Manifests before version 3 store such a
-   * run as DEGRADED.
+   * Whether the run's only problem is that it has too few repetitions. Manifests before version 3 store such a run as DEGRADED.
    */
   public static boolean onlyPreview(List<Problem> problems) {
     return !problems.isEmpty()
@@ -78,7 +79,7 @@ public record Problem(
   }
 
   /**
-   * Every problem in words. Those that only mark the quality of loads share a line for each mark.
+   * Formats the problems as lines of text. Problems that only mark the quality of a load are grouped into one line per mark.
    */
   public static List<String> lines(List<Problem> problems, Function<Mark, String> words) {
     Map<Object, List<Problem>> groups = new LinkedHashMap<>();
@@ -110,7 +111,9 @@ public record Problem(
     return OF_CELLS.contains(mark);
   }
 
-  /** Whether it is a mark on the quality of a load. */
+  /**
+   * Whether this problem is a mark on the quality of a load.
+   */
   public boolean marksLoad() {
     return mark != null && !isOfCell(mark);
   }

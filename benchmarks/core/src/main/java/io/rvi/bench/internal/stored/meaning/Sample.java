@@ -5,8 +5,8 @@ import java.util.Locale;
 /**
  * The observations behind a figure.
  *
- * @param size how many contributed to it
- * @param outOf how many were run; at least {@code size}
+ * @param size the number of observations that contributed to the figure
+ * @param outOf the number of observations that were attempted; at least {@code size}
  * @param clusters the number of fresh clusters; 0 for a baseline, which has none
  */
 public record Sample(Unit unit, long size, long outOf, long clusters) {
@@ -16,7 +16,9 @@ public record Sample(Unit unit, long size, long outOf, long clusters) {
     TRIAL
   }
 
-  /** Such as {@code 30 trials on 5 clusters}. */
+  /**
+   * Describes the sample, for example {@code 30 trials on 5 clusters}.
+   */
   public String words() {
     return (size == outOf ? "" : size + " of ")
         + count(outOf, unit.name().toLowerCase(Locale.ROOT))

@@ -3,7 +3,9 @@ package io.rvi.bench.internal.stored.meaning;
 import java.util.Map;
 import java.util.OptionalDouble;
 
-/** Converts between the units of figures. JMH's {@code -tu} chose those of older bundles. */
+/**
+ * Converts between the units of figures. In older bundles, JMH's {@code -tu} option determined the units.
+ */
 public final class UnitScale {
   private static final Map<String, Double> NANOSECONDS =
       Map.of(
@@ -12,8 +14,7 @@ public final class UnitScale {
   private UnitScale() {}
 
   /**
-   * What a value must be multiplied by to have another unit; empty if the two measure different
-   * things.
+   * Returns the factor that converts a value from one unit to another, or empty if the units measure different things.
    */
   public static OptionalDouble factor(String from, String to) {
     if (from.equals(to)) {

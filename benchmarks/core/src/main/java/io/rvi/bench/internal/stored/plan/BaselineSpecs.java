@@ -16,15 +16,18 @@ import java.util.stream.Stream;
 /** Maps cells to their baselines, and names the baselines' findings. */
 public final class BaselineSpecs {
   /**
-   * The one-way link delay of the second protocol comparison. Waiting for all followers costs more
-   * than waiting for a majority only if their delays differ.
+   * The one-way link delay for comparing the two acknowledgement rules under jitter. Waiting for all followers costs more than waiting for a majority only if the followers' delays differ.
    */
   public static final String JITTER = "lognormal(0.5ms, 0.3)";
 
-  /** Accompanies the ratio between the two rules wherever it was measured over delayed links. */
+  /**
+   * The caveat on the ratio between the two acknowledgement rules, if it was measured over delayed links.
+   */
   public static final String CHOSEN_JITTER = "this ratio follows from the chosen jitter";
 
-  /** The same for links that the run did not delay. */
+  /**
+   * The caveat on the ratio between the two acknowledgement rules, if the links were not delayed.
+   */
   public static final String OWN_JITTER = "this ratio follows from this setup's own jitter";
 
   private BaselineSpecs() {}
@@ -55,8 +58,7 @@ public final class BaselineSpecs {
   }
 
   /**
-   * A cell's baselines under both rules, the one that waits for all first; one if they are the
-   * same.
+   * Returns a cell's baseline under each acknowledgement rule: waiting for all followers first, then waiting for a majority. Returns a single baseline if the two rules are equivalent.
    */
   public static List<FloorSpec> rules(Cell cell) {
     return Stream.of(Replication.IN_SYNC_SET, Replication.MAJORITY)
@@ -70,7 +72,9 @@ public final class BaselineSpecs {
     return spec.name() + "-" + level.label();
   }
 
-  /** Whether the baseline ran over the cell's links; older bundles never delayed it. */
+  /**
+   * Whether the baseline ran with the same link delay as the cell. Older bundles never delayed the baseline's links.
+   */
   public static boolean sameLinks(Cell cell, Shape shape, Findings findings) {
     String name = name(under(cell), shape);
     return Loads.delay(shape, cell).isEmpty()

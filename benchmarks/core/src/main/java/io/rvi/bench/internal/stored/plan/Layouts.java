@@ -13,13 +13,17 @@ public final class Layouts {
   public static final String SINGLE_ONLY =
       "applies only to one partition with one producer and no consumer";
 
-  /** The suffix of the file that times a load's operations until a consumer received them. */
+  /**
+   * The suffix of the file with a load's end-to-end times, which end when a consumer receives the record.
+   */
   public static final String END_TO_END_FILE = ".end-to-end.csv.gz";
 
   /** The number of zones that a deployment spans. */
   public static final int ZONES = 3;
 
-  /** At 1,000 appends a second, this many still drain within the default request deadline. */
+  /**
+   * The upper limit on appends in flight. At 1,000 appends a second, this many still drain within the default request deadline.
+   */
   private static final int IN_FLIGHT_MAX = 8_192;
 
   /** The configuration keys of a layout, with the values that stand for {@code SINGLE}. */
@@ -38,7 +42,9 @@ public final class Layouts {
     return of(shape).equals(Layout.SINGLE);
   }
 
-  /** Such as {@code 12 partitions, 2 producers, 1 consumer}; empty for the default layout. */
+  /**
+   * Describes a layout, for example {@code 12 partitions, 2 producers, 1 consumer}. Returns an empty string for the default layout.
+   */
   public static String inWords(Layout layout) {
     if (layout.equals(Layout.SINGLE)) {
       return "";
@@ -53,11 +59,9 @@ public final class Layouts {
   }
 
   /**
-   * The appends that a load at full speed keeps in flight. Clients batch per partition, so a fixed
-   * total would shrink the batches as partitions are added, and measure that instead. All appends
-   * can pile up at the slowest producer, so they must fit into one client's buffer.
+   * Returns the number of appends that a load at full speed keeps in flight. The number grows with the layout: clients batch per partition, so a fixed total would shrink the batches as partitions are added, and the load would measure that effect. All appends can pile up at the slowest producer, so they must fit into one client's buffer.
    *
-   * @param depth for each producer and partition; the total is never lower
+   * @param depth the appends in flight per producer and partition, and the minimum for the total
    */
   public static int inFlight(int depth, Layout layout, Cell cell) {
     Setting<? extends Number> key = CommonSettings.PENDING_BYTES;
@@ -72,7 +76,9 @@ public final class Layouts {
     return (number - 1) % ZONES + 1;
   }
 
-  /** The ensemble that fits on some machines: the largest odd size, and at most five. */
+  /**
+   * Returns the ZooKeeper ensemble size for this many machines: the largest odd number that fits, and at most five.
+   */
   public static int zooKeeperServers(int machines) {
     return Math.min(5, machines % 2 == 1 ? machines : machines - 1);
   }

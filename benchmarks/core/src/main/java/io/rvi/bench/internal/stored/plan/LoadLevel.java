@@ -11,7 +11,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rates at which the latency experiment loads its clusters, in the order in which it does. */
+/**
+ * The rates at which the latency experiment loads its clusters, in execution order.
+ */
 public enum LoadLevel {
   /** The plan's own rate. */
   BASE,
@@ -28,19 +30,25 @@ public enum LoadLevel {
     return scope == null ? null : scope.highRatePerSecond();
   }
 
-  /** Its load in a plan that has this level. */
+  /**
+   * Returns the shape of this level's load. The plan must have this level.
+   */
   public Shape shape(Plan plan) {
     return this == BASE
         ? plan.shape()
         : Loads.withRate(plan.shape(), Objects.requireNonNull(highRate(plan)));
   }
 
-  /** Its load in one repetition; null if that has none. */
+  /**
+   * Returns this level's load in one repetition, or null if the repetition has none.
+   */
   public @Nullable LoadFinding load(CellFinding found) {
     return this == BASE ? found.load() : found.highRateLoad();
   }
 
-  /** Its loads of a cell, one for each repetition that has one. */
+  /**
+   * Returns this level's loads for a cell, one for each repetition that has one.
+   */
   public List<LoadFinding> loads(Findings findings, String cell) {
     return findings.cells().stream()
         .filter(found -> found.cell().equals(cell))
@@ -48,7 +56,9 @@ public enum LoadLevel {
         .toList();
   }
 
-  /** What sets its metrics and files apart from those of the base rate. */
+  /**
+   * Returns the prefix that distinguishes this level's metrics and files from those of the base rate.
+   */
   public String prefix() {
     return this == BASE ? "" : "high-rate.";
   }

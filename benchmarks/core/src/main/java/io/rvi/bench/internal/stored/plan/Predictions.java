@@ -20,7 +20,9 @@ import java.util.SplittableRandom;
 
 /** Computes what theory predicts for a cell. */
 public final class Predictions {
-  /** Stands in for a leader service time of zero, because the model requires a positive one. */
+  /**
+   * Replaces a leader service time of zero, because the model requires a positive one.
+   */
   private static final double NO_TIME_S = 1e-9;
 
   /** Enough samples to keep the sampling error of a p99 within one percent. */
@@ -118,7 +120,9 @@ public final class Predictions {
     return Math.round(ms * 1e4) / 1e4;
   }
 
-  /** A cell's predictions for W, L, L_full and lost records. */
+  /**
+   * Returns a cell's predictions for the crashes survived (W), the disk losses survived (L and L_full) and lost records.
+   */
   public static List<Prediction> of(Cell cell) {
     Tolerance tolerance = tolerance(cell);
     List<Prediction> predictions = new ArrayList<>();

@@ -19,10 +19,12 @@ public final class RateGroups {
 
   private RateGroups() {}
 
-  /** The appends in one operation. A load keeps enough operations for a p99 if it had them. */
+  /**
+   * Returns the number of appends per operation. Grouping never leaves too few operations for a p99 if the load had enough appends for one.
+   */
   public static int size(Plan plan, int rate) {
     RatePlan rates = plan.rate();
-    // Consumers time each record.
+    // Appends are not grouped if there are consumers, because consumers time each record.
     if (rates == null
         || !Rules.of(plan).groupsHighRates()
         || rate <= SINGLE_RATE_MAX

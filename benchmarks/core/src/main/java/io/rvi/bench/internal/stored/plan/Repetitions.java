@@ -25,7 +25,8 @@ public record Repetitions(
 
   /** The repetitions of a plan. */
   public static Repetitions of(Plan plan) {
-    // A crash leaves the page cache intact, so further flush classes only confirm the first.
+    // A crash leaves the page cache intact, so crashing the other flush classes only confirms the
+    // result of the first class.
     Set<Flush> further =
         plan.cells().stream()
             .filter(cell -> Rules.of(plan).crashesEveryFlushClass() && cell.crashes())
@@ -87,14 +88,16 @@ public record Repetitions(
     return shape.rounds() != null;
   }
 
-  /** A copy of the step that has crashes only if this repetition has them. */
+  /**
+   * Returns a copy of the step in which crashes are enabled only if its repetition includes crashes.
+   */
   public Step.CellStep step(Step.CellStep step) {
     Cell cell = step.cell();
     return new Step.CellStep(withCrashes(cell, crashes(cell, step.fork())), step.fork());
   }
 
   /**
-   * The shape of a step. It has no load if this repetition has none or runs it in a separate step.
+   * Returns the shape of a step. The shape has no load if the step's repetition has no load or runs the load in a separate step.
    */
   public Shape shape(Step.CellStep step) {
     return loads(step.cell(), step.fork()) && !sharesClusters()

@@ -74,7 +74,9 @@ public record Rules(int version) {
     return version >= 5;
   }
 
-  /** Whether outage trials record their detection timer, so that their means compare. */
+  /**
+   * Whether outage trials record their detection timer, so that their means can be compared.
+   */
   public boolean recordsTimers() {
     return version >= 5;
   }
@@ -84,12 +86,16 @@ public record Rules(int version) {
     return version >= 5;
   }
 
-  /** Whether only {@code repetitions} of the loads' repetitions have baselines, spread evenly. */
+  /**
+   * Whether baselines are measured in only {@code repetitions} of the load repetitions, spread evenly over the run.
+   */
   public boolean limitsBaselines() {
     return version >= 5;
   }
 
-  /** Whether flush classes follow each other in the same JVMs, which pairing replaced. */
+  /**
+   * Whether flush classes run one after another in the same JVMs. Paired loads replaced this method.
+   */
   public boolean renewsNodes() {
     return version >= 5 && !pairsLoads();
   }
@@ -124,7 +130,9 @@ public record Rules(int version) {
     return version >= 8;
   }
 
-  /** Whether a rate sweep's own clusters decide if it is a preview. */
+  /**
+   * Whether a rate sweep counts as a preview based on its own number of clusters, instead of the run's repetitions.
+   */
   public boolean judgesSweepsAlone() {
     return version >= 8;
   }
@@ -134,12 +142,16 @@ public record Rules(int version) {
     return version >= 9;
   }
 
-  /** Whether high rates are timed in groups, and each cluster has a limit of its own. */
+  /**
+   * Whether appends at high rates are timed in groups, and each cluster has its own rate limit.
+   */
   public boolean groupsHighRates() {
     return version >= 9;
   }
 
-  /** Whether a median gets an interval from as few repetitions as a paired ratio. */
+  /**
+   * Whether a median needs no more repetitions for a confidence interval than a paired ratio does.
+   */
   public boolean usesStudentIntervals() {
     return version >= 9;
   }
@@ -157,14 +169,15 @@ public record Rules(int version) {
     return version >= 11;
   }
 
-  /** Whether a deployment's failures hit clusters of their own, which run without C2. */
+  /**
+   * Whether the deployment experiment injects failures into separate clusters, which run without the C2 compiler.
+   */
   public boolean separatesDeploymentFailures() {
     return version >= 11;
   }
 
   /**
-   * Whether a zone trial of so many replicas lost the fullest of three zones. Before version 12,
-   * every node had a zone of its own.
+   * Whether a zone-loss trial with this many replicas lost the largest of three zones. Before version 12, every node had its own zone.
    */
   public boolean losesWholeZone(int replicas) {
     return version >= 12 || replicas <= Layouts.ZONES;
@@ -180,7 +193,9 @@ public record Rules(int version) {
     return version >= 13;
   }
 
-  /** Whether a plan says itself that it halts nodes. */
+  /**
+   * Whether the plan itself records that it halts nodes.
+   */
   public boolean storesHalting() {
     return version >= 16;
   }
@@ -190,7 +205,9 @@ public record Rules(int version) {
     return version >= 14;
   }
 
-  /** Whether the operations per second that JMH counts get the caveats of other speeds. */
+  /**
+   * Whether JMH's operations per second get the same caveats as other speed figures.
+   */
   public boolean treatsJmhThroughputAsSpeed() {
     return version >= 16;
   }

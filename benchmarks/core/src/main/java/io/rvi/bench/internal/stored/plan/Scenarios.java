@@ -9,8 +9,7 @@ public final class Scenarios {
   private Scenarios() {}
 
   /**
-   * How many replicas, including the leader, acknowledge the records at risk. The others are down
-   * at that time.
+   * Returns how many replicas, including the leader, acknowledge the records that the event puts at risk. The other replicas are down at that time.
    */
   public static int acknowledging(DurabilityEvent event, Cell cell) {
     return acknowledging(event, cell.replicas(), cell.minInSync());
@@ -19,7 +18,7 @@ public final class Scenarios {
   private static int acknowledging(DurabilityEvent event, int replicas, int minInSync) {
     return switch (event) {
       case FOLLOWER, LEADER, ALL, TRUNCATION -> replicas;
-      // Fewer than min.insync.replicas would acknowledge nothing.
+      // With fewer than min.insync.replicas, nothing would be acknowledged.
       case ACK_SET, ACKER_WITH_LAGGARDS, ACKER_LAST ->
           Math.max(replicas / 2 + 1, Math.min(replicas, minInSync));
       case LAST_STANDING, UNCLEAN_ELECTION -> 1;
@@ -31,7 +30,9 @@ public final class Scenarios {
     return event == DurabilityEvent.ACKER_WITH_LAGGARDS || event == DurabilityEvent.ACKER_LAST;
   }
 
-  /** The whole scenario in words, which start in lower case. */
+  /**
+   * Describes the whole scenario in a phrase that starts in lower case.
+   */
   public static String describe(DurabilityEvent event, int replicas, int minInSync, Rules rules) {
     return switch (event) {
       case FOLLOWER -> "a follower loses power";

@@ -22,7 +22,9 @@ public final class OperationTimes {
   private final Map<String, Long> byOutcome = new HashMap<>();
   private long ackedWithin;
 
-  /** In order of intended start. The other arrays are ascending. */
+  /**
+   * The response times in order of intended start. The other arrays are sorted by value.
+   */
   private final long[] responsesNs;
 
   private final long[] committedNs;
@@ -35,7 +37,9 @@ public final class OperationTimes {
     void forEach(Consumer<OperationLines.Line> each) throws IOException;
   }
 
-  /** The window includes its start and excludes its end. */
+  /**
+   * Collects the operations whose intended start lies between {@code fromNs} (inclusive) and {@code untilNs} (exclusive).
+   */
   public OperationTimes(Source source, long fromNs, long untilNs) throws IOException {
     LongStream.Builder responses = LongStream.builder();
     LongStream.Builder service = LongStream.builder();
@@ -117,7 +121,9 @@ public final class OperationTimes {
     return committedNs[(int) rank(quantile) - 1];
   }
 
-  /** The same quantile without each operation's lateness; null if it lies among failures. */
+  /**
+   * Returns a quantile of the service time, which excludes the sender's lateness, or null if the quantile falls among the failed operations.
+   */
   public @Nullable Long serviceNs(double quantile) {
     return isAmongFailed(quantile) ? null : (Long) serviceNs[(int) rank(quantile) - 1];
   }
@@ -151,7 +157,9 @@ public final class OperationTimes {
     return Math.max(1, (long) Math.ceil(quantile * intended()));
   }
 
-  /** Whether these are the operations of those slices, in their order. */
+  /**
+   * Whether these operations, taken in order, reproduce the given stored slices.
+   */
   public boolean matches(Slices slices) {
     int from = 0;
     for (Slices.Slice stored : slices.each()) {

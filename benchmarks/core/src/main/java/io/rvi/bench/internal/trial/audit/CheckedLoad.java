@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  * partition and checks it at the end.
  */
 public final class CheckedLoad implements AutoCloseable {
-  /** For reading one partition back. */
+  /**
+   * The timeout for reading one partition back.
+   */
   public static final Duration READ_BACK_MAX = Duration.ofSeconds(60);
 
   private static final int IN_FLIGHT_MAX = 100_000;
@@ -62,17 +64,16 @@ public final class CheckedLoad implements AutoCloseable {
   private long lastFaultNs = Audits.NO_FAULT_NS;
 
   /**
-   * The load's rate and limit.
+   * The load's rate and maximum length.
    *
-   * @param max bounds its memory; a trial that outlasts it fails, unless it uses {@link
-   *     #continueUntil}
+   * @param max the longest that the load runs, which bounds its memory use. A trial that takes longer fails, unless it uses {@link #continueUntil}.
    */
   public record Schedule(double ratePerSecond, Duration max) {}
 
   /**
    * A log that is empty and has no append in flight.
    *
-   * @param producers each producer's handle on it
+   * @param producers each producer's handle on the log
    */
   public record Partition(Path history, List<ReplicatedLog> producers) {}
 
@@ -169,7 +170,9 @@ public final class CheckedLoad implements AutoCloseable {
     }
   }
 
-  /** Prevents another repetition, and returns the last. */
+  /**
+   * Stops the schedule from repeating, and returns the load that is currently running.
+   */
   private synchronized RunningLoad end() {
     isEnding = true;
     return running;
@@ -182,12 +185,16 @@ public final class CheckedLoad implements AutoCloseable {
     }
   }
 
-  /** The first failure of an append that says nothing of its outcome, which the API forbids. */
+  /**
+   * Returns the first append failure that was not a {@code LogException}. The API forbids such failures, because they do not state the append's outcome.
+   */
   public Optional<Throwable> untypedFailure() {
     return Optional.ofNullable(untyped.get());
   }
 
-  /** Adds a reader that follows the first partition's end, in its history, until the load stops. */
+  /**
+   * Adds a reader that tails the first partition until the load stops. Its reads are recorded in that partition's history.
+   */
   public void follow(ReplicatedLog log) {
     follower =
         FollowingReader.start(
@@ -233,7 +240,9 @@ public final class CheckedLoad implements AutoCloseable {
     lastFaultNs = HistoryClock.nowNs();
   }
 
-  /** One more producer in the first partition's history. Close it before {@link #audit}. */
+  /**
+   * Returns an additional producer that records into the first partition's history. Close it before {@link #audit}.
+   */
   public RecordedProducer probe(ReplicatedLog log, int recordBytes) {
     Recorded first = partitions.get(0);
     recordBytesMax = Math.max(recordBytesMax, recordBytes);
@@ -252,15 +261,15 @@ public final class CheckedLoad implements AutoCloseable {
   }
 
   /**
-   * Reads a partition of the stopped load back into its history, and returns the means to add
-   * further scans.
+   * Reads a partition back after the load has stopped, and records the result in its history. Returns the scanner, so that the caller can add further scans.
    */
   public LogScan readBack(int index, ReplicatedLog reader, String name)
       throws InterruptedException {
     Recorded partition = partitions.get(index);
     partition.producers().forEach(RecordedProducer::close);
     LogScan scan = scan(cluster, partition.history(), recordBytesMax);
-    // A scan that stops early is in the history, and what it lacks counts as unavailable.
+    // A scan that stops early is recorded in the history, and the records that it missed count as
+    // unavailable.
     String unused = scan.live(reader, name, strongestRead(cluster), READ_BACK_MAX);
     return scan;
   }
@@ -294,12 +303,16 @@ public final class CheckedLoad implements AutoCloseable {
     }
   }
 
-  /** A scanner for a history of a cluster, whose records have at most the given size. */
+  /**
+   * Returns a scanner that records into a cluster's history. No record may be larger than {@code recordBytes}.
+   */
   public static LogScan scan(Cluster cluster, HistoryWriter history, int recordBytes) {
     return new LogScan(history, HistoryClock::nowNs, retention(cluster), List.of(recordBytes));
   }
 
-  /** What a cluster's replicas must keep; empty if its backend does not say. */
+  /**
+   * Returns the cluster's retention policy, or empty if its backend does not state one.
+   */
   public static Optional<RetentionPolicy> retention(Cluster cluster) {
     return RetentionPolicy.of(cluster.backend(), cluster.spec().settings());
   }

@@ -5,7 +5,9 @@ import io.rvi.bench.check.RecordedReader;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 
-/** A thread that reads what a log commits, one recorded read at a time. */
+/**
+ * A thread that tails a log's committed records. It has one read in flight at a time, and records each read in the history.
+ */
 final class FollowingReader {
   private static final int READ_BYTES = 64 << 10;
 
@@ -20,7 +22,9 @@ final class FollowingReader {
     thread.setDaemon(true);
   }
 
-  /** Unless the log keeps all its records, the reader skips those that were deleted. */
+  /**
+   * Starts the reader. Unless {@code keepsAll} is set, it skips records that retention has deleted.
+   */
   static FollowingReader start(RecordedReader reader, Consistency level, boolean keepsAll) {
     FollowingReader following = new FollowingReader(reader, level, keepsAll);
     following.thread.start();
@@ -43,7 +47,9 @@ final class FollowingReader {
     }
   }
 
-  /** Returns once the last read is in the history. A read ends by its client's deadline. */
+  /**
+   * Stops the reader, and waits until its last read is in the history. The client's deadline bounds the wait.
+   */
   void stop() throws InterruptedException {
     abort();
     thread.join();

@@ -4,14 +4,20 @@ import java.time.Duration;
 
 /** What a cluster did after a fault. */
 public enum Recovery {
-  /** It served again, however late. */
+  /**
+   * The cluster served again, however late.
+   */
   RESUMED,
   /** The survivors responded promptly, and still did not serve. */
   STOPPED,
-  /** It did not serve, but the survivors were too slow for that to be evidence. */
+  /**
+   * The cluster did not serve, but the survivors responded too slowly to prove that it had stopped.
+   */
   UNDECIDED;
 
-  /** How long to read the log afterwards. A read of a stopped log only records that it stopped. */
+  /**
+   * How long to keep trying to read the log afterwards. If the cluster did not resume, the read only serves to record that, so the wait is short.
+   */
   public Duration patienceForReading() {
     return Duration.ofSeconds(this == RESUMED ? 60 : 1);
   }

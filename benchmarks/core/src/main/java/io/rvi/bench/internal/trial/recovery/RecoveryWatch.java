@@ -11,13 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Waits for one cluster to recover from each of its faults. For one thread. */
+/**
+ * Waits for one cluster to recover from each of its faults. Not thread-safe.
+ */
 public final class RecoveryWatch {
   /** Why a wait ended as {@link Recovery#UNDECIDED}. */
   public static final String TOO_SLOW =
       "the survivors did not recover, but responded too slowly to show that they cannot";
 
-  /** Detection, an election, a split vote, and the client's search for the new leader. */
+  /**
+   * The minimum window, in failure detection times. It allows for detection, an election, a split vote, and the client's search for the new leader.
+   */
   private static final int DETECTIONS_PER_WINDOW = 5;
 
   private static final Duration LEARNT_WINDOW_MAX = Duration.ofMinutes(1);
@@ -29,7 +33,9 @@ public final class RecoveryWatch {
   /** How long a healthy cluster may take to recover. Never decreases. */
   private Duration window;
 
-  /** The window starts at {@code resumeMax}, unless failure detection alone needs more. */
+  /**
+   * Creates a watch whose initial window is {@code resumeMax}, or longer if the failure detection time requires it.
+   */
   public RecoveryWatch(Cluster cluster, String topic, Duration resumeMax) {
     this.cluster = cluster;
     this.topic = topic;
@@ -53,7 +59,8 @@ public final class RecoveryWatch {
     StopEvidence evidence = new StopEvidence(window, isStopPredicted);
     SurvivorProbe survivors =
         new SurvivorProbe(cluster, topic, victims, theory != StopTheory.EXCLUDED);
-    // Probes take CPU time, so a recovery that is expected, and timed, runs without them at first.
+    // Probes use CPU time, which would distort the timing of a recovery. If recovery is expected,
+    // wait for one window before probing.
     Duration pause = isStopPredicted ? Duration.ZERO : window;
     while (!BoundedWait.until(serves, pause)) {
       boolean isPrompt = survivors.arePrompt();
@@ -67,7 +74,9 @@ public final class RecoveryWatch {
     return Recovery.RESUMED;
   }
 
-  /** A cluster that needed this long once may need it again, also where theory predicts a stop. */
+  /**
+   * Widens the window after a slow recovery. The cluster may be this slow again, even after a fault for which theory predicts a stop.
+   */
   private void allowFor(Duration recovery) {
     Duration twice = Collections.min(List.of(recovery.multipliedBy(2), LEARNT_WINDOW_MAX));
     window = Collections.max(List.of(window, twice));

@@ -6,7 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A request that is sent again whenever a poll finds that it has failed. For one thread. */
+/**
+ * A request that is sent again whenever a poll finds that it has failed. Not thread-safe.
+ */
 public final class RetriedRequest {
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(50);
 
@@ -14,12 +16,16 @@ public final class RetriedRequest {
   private @Nullable CompletableFuture<Long> attempt;
   private long sentNs;
 
-  /** Sends nothing before the first poll. */
+  /**
+   * Creates the request, which is first sent by the first poll.
+   */
   public RetriedRequest(Supplier<CompletableFuture<?>> request) {
     this.request = request;
   }
 
-  /** Polls without blocking. */
+  /**
+   * Polls the request without blocking, and returns whether it has succeeded.
+   */
   public boolean hasSucceeded() {
     boolean mayRetry = System.nanoTime() - sentNs >= BETWEEN_ATTEMPTS.toNanos();
     if (attempt == null || (attempt.isCompletedExceptionally() && mayRetry)) {
@@ -29,7 +35,9 @@ public final class RetriedRequest {
     return attempt.isDone() && !attempt.isCompletedExceptionally();
   }
 
-  /** When it succeeded, by {@link System#nanoTime}. */
+  /**
+   * Returns the {@link System#nanoTime} at which the request succeeded.
+   */
   public long succeededNs() {
     return Objects.requireNonNull(attempt).join();
   }

@@ -4,11 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Weighs the probes of a cluster that does not serve. Pure: times are arguments, and count from the
- * fault.
+ * Decides from probes whether a cluster that does not serve has stopped for good. The class is pure: times are passed in, measured from the fault.
  *
- * <p>Only the time between two prompt probes is evidence. A stop needs enough of it in total, and
- * one unbroken window at the end, so that survivors that have only just recovered get their chance.
+ * <p>Only the time between two promptly answered probes counts as evidence. A stop needs enough evidence in total, ending with one unbroken window, so that survivors that have only just become responsive have time to resume.
  */
 final class StopEvidence {
   /** A stop that theory does not predict needs this many windows of evidence. */
@@ -16,7 +14,9 @@ final class StopEvidence {
 
   private static final Duration UNPREDICTED_MAX = Duration.ofMinutes(1);
 
-  /** How much longer than the required evidence slow survivors are awaited. */
+  /**
+   * How long to wait for slow survivors, beyond the time that the evidence requires.
+   */
   private static final Duration SLOW_MAX = Duration.ofMinutes(1);
 
   private final long windowNs;

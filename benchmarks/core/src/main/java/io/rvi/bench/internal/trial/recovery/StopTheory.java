@@ -2,14 +2,22 @@ package io.rvi.bench.internal.trial.recovery;
 
 /** What the declared protocol says about a cluster that does not serve after a fault. */
 public enum StopTheory {
-  /** It must not serve, so one window of evidence confirms that. */
+  /**
+   * The cluster must not serve, so one window of evidence confirms the stop.
+   */
   PREDICTED,
-  /** It may stay offline or recover, so a stop needs as much evidence as a contradiction. */
+  /**
+   * The cluster may either stay offline or recover. A stop needs as much evidence as one that contradicts theory.
+   */
   PERMITTED,
-  /** It must serve again. */
+  /**
+   * The cluster must serve again.
+   */
   EXCLUDED;
 
-  /** For a fault whose outcome the protocol decides either way. */
+  /**
+   * Returns {@link #PREDICTED} or {@link #EXCLUDED}, for a fault whose outcome the protocol determines.
+   */
   public static StopTheory predicted(boolean isPredicted) {
     return isPredicted ? PREDICTED : EXCLUDED;
   }

@@ -17,8 +17,7 @@ import java.util.Set;
  * Probes the nodes that a fault left running, with requests that need no quorum.
  *
  * @param victims nodes that the fault paused or cut off; stopped nodes need not be listed
- * @param mayLackQuorum whether theory allows a stop. Some backends then refuse or delay even a
- *     description, so only the processes have to respond.
+ * @param mayLackQuorum whether theory allows a stop. Some backends then refuse or delay even a request to describe the topic, so only the processes have to respond.
  */
 record SurvivorProbe(Cluster cluster, String topic, Set<NodeId> victims, boolean mayLackQuorum) {
 
@@ -46,8 +45,7 @@ record SurvivorProbe(Cluster cluster, String topic, Set<NodeId> victims, boolean
   }
 
   /**
-   * A status request bypasses the backend's own threads, and a description does not. Clients omit a
-   * replica that does not respond within a fraction of a second.
+   * Whether the topic's description includes the state of every running node. Unlike a status request, this request goes through the backend's own threads. Clients omit a replica that does not respond within a fraction of a second.
    */
   private boolean describeThemselves(List<NodeId> running) {
     return cluster.describe(topic).stream()
@@ -58,7 +56,9 @@ record SurvivorProbe(Cluster cluster, String topic, Set<NodeId> victims, boolean
         .containsAll(running);
   }
 
-  /** Replicas that wait for a slow ZooKeeper respond promptly themselves. */
+  /**
+   * Whether ZooKeeper responds promptly. It is probed separately, because replicas still respond promptly while they wait for a slow ZooKeeper.
+   */
   private boolean isZooKeeperPrompt() {
     Optional<ZooKeeperEnsemble> ensemble = cluster.zooKeeper();
     long askedNs = System.nanoTime();

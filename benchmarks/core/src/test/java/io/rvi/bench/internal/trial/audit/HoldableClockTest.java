@@ -21,7 +21,9 @@ final class HoldableClockTest {
     assertThat(clock.nowNs()).isGreaterThan(duringNs);
   }
 
-  /** Advances with each reading, and can run what another thread would do just before one. */
+  /**
+   * A clock that advances with each reading. It can run an action just before a reading, to simulate another thread.
+   */
   private static final class TickingClock implements LoadClock {
     private Runnable beforeNextReading = () -> {};
     private long nowNs;

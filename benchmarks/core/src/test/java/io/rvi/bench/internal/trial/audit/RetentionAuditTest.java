@@ -43,7 +43,7 @@ final class RetentionAuditTest {
   @CsvSource({"isr, log.segment.bytes", "raft, raft.server.log.segment.size.max"})
   void shouldAcceptADeletionOnlyUnderAPolicyThatAllowsIt(String backend, String segmentKey)
       throws Exception {
-    // The nodes spare records for twice their own deadline.
+    // The nodes keep records for at least twice their request deadline.
     Map<String, String> settings =
         Map.of(segmentKey, "4KiB", RetentionPolicy.BYTES_KEY, "16KiB", "request.deadline", "1s");
     Path file = directory.resolve("history");

@@ -10,7 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The ages that the checker and the read-back of a load require of a deleted record. */
+/**
+ * Tests the minimum age that a deleted record must have, for the checker and for a load's read-back.
+ */
 final class RetentionPolicyTest {
   @ParameterizedTest
   @ValueSource(strings = {"isr", "raft"})

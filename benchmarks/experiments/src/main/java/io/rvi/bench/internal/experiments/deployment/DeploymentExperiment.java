@@ -42,7 +42,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A topic with spread leaders in three zones: latency, traffic, pauses and failures. */
+/**
+ * Measures latency, traffic, pauses and failures for a topic whose leaders are spread over three zones.
+ */
 public final class DeploymentExperiment implements Experiment {
   private static final Setting<Duration> PAUSE =
       new Setting<>(
@@ -65,15 +67,21 @@ public final class DeploymentExperiment implements Experiment {
           "The number of zone losses in each repetition of the deployment experiment. There are"
               + " equally many node kills.");
 
-  /** Several for each partition of a usual deployment. */
+  /**
+   * The appends per slice, enough to give each partition of a typical deployment several.
+   */
   private static final int SLICE_APPENDS = 60;
 
   private static final int SLICES_MAX = 30;
 
-  /** A warm-up with several partitions takes this share longer than one with a single leader. */
+  /**
+   * The fraction by which a warm-up with several partitions is longer than one with a single leader.
+   */
   private static final double SPREAD_WARM_UP = 0.5;
 
-  /** Creating a partition, placing its leader and reading it back. */
+  /**
+   * The estimated time to create a partition, place its leader and read it back.
+   */
   private static final double PARTITION_S = 0.75;
 
   @Override
@@ -124,7 +132,9 @@ public final class DeploymentExperiment implements Experiment {
     }
   }
 
-  /** A stall goes unseen unless an append is due early in it. */
+  /**
+   * Rejects a rate that is too low to detect stalls. A stall is observed only if an append is due soon after it begins.
+   */
   private static void checkResolution(RunConfig config, String backend) {
     Duration detection = config.settingsOf(backend).get(CommonSettings.FAILURE_DETECTION);
     double least = 2 * config.value(WorkloadKeys.PARTITIONS) / Estimates.seconds(detection);
@@ -233,7 +243,9 @@ public final class DeploymentExperiment implements Experiment {
     return cells;
   }
 
-  /** One repetition of a cell: its warm cluster, and the one that fails. */
+  /**
+   * Estimates the duration of one repetition of a cell, covering both the warm cluster and the cluster into which failures are injected.
+   */
   private static double seconds(Cell cell, Shape shape, DeploymentPlan plan) {
     double watched =
         DeploymentFaults.DETECTIONS_WATCHED
@@ -267,7 +279,9 @@ public final class DeploymentExperiment implements Experiment {
         : 0;
   }
 
-  /** The warm clusters are closed before the first failure, so that only one cluster runs then. */
+  /**
+   * Runs one repetition. The warm clusters are closed before the first failure, so that only one cluster runs during the failure trials.
+   */
   private static String run(
       TrialContext trial, List<Plan.Extra> places, Shape shape, DeploymentPlan plan)
       throws InterruptedException {

@@ -29,8 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Pauses and failures of one node or zone at a time, each starting from spread leaders and full
- * ISRs.
+ * Injects pauses and failures into one node or zone at a time. Each starts with evenly spread leaders and full ISRs.
  */
 record DeploymentFaults(
     ZonedCluster zoned,
@@ -41,24 +40,32 @@ record DeploymentFaults(
     Random random) {
   private static final String REMEDY = "lower ratePerSecond or deploymentTrials";
 
-  /** A stall can begin late, when the failure is detected. */
+  /**
+   * How long to watch a failure, in failure detection times. A stall may not begin until the failure is detected.
+   */
   static final int DETECTIONS_WATCHED = 2;
 
-  /** Some backends never return to their preferred leaders. A trial records the actual ones. */
+  /**
+   * How long to wait for the preferred leaders. Some backends never return to them, so each trial records the actual leaders.
+   */
   private static final Duration PREFERRED_LEADERS_MAX = Duration.ofSeconds(20);
 
   private static final long PAUSE_EVERY_NS = 1_000_000_000L;
 
-  /** Pauses a node once in every second, at a random time so as not to lock onto any timer. */
+  /**
+   * Pauses a node once in every second, at a random time so that the pauses do not synchronize with any timer.
+   */
   Pauses pauses(NodeId node, Duration pause, Duration length)
       throws StartException, TrialException, InterruptedException {
     TopicDescription before = settle("before the pauses");
     long fromNs = load.loop().elapsedNs();
     long untilNs = fromNs + length.toNanos();
     for (long secondNs = fromNs; secondNs < untilNs; secondNs += PAUSE_EVERY_NS) {
-      // The second half stays free, so that two pauses never merge into a longer one.
+      // No pause starts in the second half of a period, so that two pauses never merge into a
+      // longer one.
       waitUntil(secondNs + random.nextLong(PAUSE_EVERY_NS / 2));
-      // Timed from request to request, so that the trips to a remote host do not lengthen it.
+      // Time the pause from the pause request to the resume request, so that round trips to a
+      // remote host do not lengthen it.
       long pausedNs = load.loop().elapsedNs();
       Injected paused = Harm.pause(zoned.cluster(), List.of(node));
       waitUntil(pausedNs + pause.toNanos() / 2);
@@ -103,9 +110,7 @@ record DeploymentFaults(
   }
 
   /**
-   * Waits until nothing of the start or of the previous fault is left: no leader or epoch has
-   * changed for as long as a failure is watched, every partition serves, and the cluster keeps up
-   * with its load.
+   * Waits until the cluster has settled after its start or the previous fault: no leader or epoch has changed for as long as a failure is watched, every partition serves, and the cluster keeps up with its load.
    */
   private TopicDescription settle(String when)
       throws StartException, TrialException, InterruptedException {
@@ -143,7 +148,9 @@ record DeploymentFaults(
         null);
   }
 
-  /** Losing a zone before the last one's server has rejoined would cost ZooKeeper its quorum. */
+  /**
+   * Waits for the ZooKeeper ensemble. It would lose its quorum if another zone failed before the previous zone's server had rejoined.
+   */
   private void awaitZooKeeper() throws StartException {
     Optional<ZooKeeperEnsemble> ensemble = zoned.cluster().zooKeeper();
     if (ensemble.isPresent()) {

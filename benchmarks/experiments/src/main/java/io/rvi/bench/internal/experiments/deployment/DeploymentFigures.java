@@ -126,12 +126,16 @@ public final class DeploymentFigures {
     return plan;
   }
 
-  /** Whether its failures hit other clusters than those whose latency was measured. */
+  /**
+   * Whether failures were injected into separate clusters, and not into those whose latency was measured.
+   */
   boolean failsOwnClusters() {
     return rules.separatesDeploymentFailures();
   }
 
-  /** Whether those were node processes, which then ran without the optimizing compiler. */
+  /**
+   * Whether failures were injected into separate clusters of node processes, which run without the optimizing compiler.
+   */
   boolean failsWithoutC2() {
     return failsOwnClusters() && cell.topology() != Topology.EMBEDDED;
   }
@@ -144,7 +148,9 @@ public final class DeploymentFigures {
     return found().stream().map(DeploymentFinding::load).filter(Objects::nonNull).toList();
   }
 
-  /** Where an acknowledged record is in the worst case. */
+  /**
+   * Describes where an acknowledged record is stored in the worst case.
+   */
   String durability() {
     String state = cell.flush() == Flush.NONE ? "in memory" : "fsynced";
     return switch (cell.declaration().protocol()) {
@@ -207,7 +213,9 @@ public final class DeploymentFigures {
         .withMarks(marks);
   }
 
-  /** The appends that {@link #pausedP99} is pooled over; 0 if it is not. */
+  /**
+   * Returns the number of appends that {@link #pausedP99} is pooled over, or 0 if it is not pooled.
+   */
   long pooledPauses(Function<Victim, List<Integer>> partitions) {
     LongSummaryStatistics appends =
         paused(partitions).stream().mapToLong(one -> one.times().intended()).summaryStatistics();
@@ -224,7 +232,7 @@ public final class DeploymentFigures {
       Pauses pauses = cluster.found().pauses();
       LoadFinding load = cluster.found().load();
       if (pauses != null && load != null) {
-        // The conditions of the steady load just before are those of this one too.
+        // The steady load ran just before the pauses, so its marks apply to them too.
         all.add(
             new Paused(
                 times(cluster, pauses, partitions.apply(pauses.victim())),
@@ -266,7 +274,9 @@ public final class DeploymentFigures {
         .toList();
   }
 
-  /** Whether another deployment of the same size was not alive together with this one. */
+  /**
+   * Whether the other deployment is comparable but, in some repetition, did not run at the same time as this one.
+   */
   public boolean wasApartFrom(DeploymentFigures other) {
     return isComparableTo(other) && PairedRatio.wereApart(medians(), other.medians());
   }

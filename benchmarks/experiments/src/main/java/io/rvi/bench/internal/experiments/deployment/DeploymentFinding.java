@@ -7,12 +7,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one repetition of a cell recorded. Parts that it did not reach are null or empty. Latencies
- * under pauses and stalls are derived from the operations of a {@link Disturbance}, whose clock the
- * times here refer to.
+ * What one repetition of a cell recorded. Parts that the repetition did not reach are null or empty. Stalls and latencies under pauses are derived from the operations of a {@link Disturbance}. All times in this record are on that load's clock.
  *
- * @param pauseAudits of the load under pauses, by partition; empty if the failures shared that load
- * @param audits of the load under failures, by partition
+ * @param pauseAudits the audits of the load under pauses, by partition; empty if the pauses and failures shared one load
+ * @param audits the audits of the load under failures, by partition
  */
 public record DeploymentFinding(
     String cell,
@@ -24,7 +22,9 @@ public record DeploymentFinding(
     List<Trial> trials,
     List<AckAudit> audits,
     @Nullable String failure) {
-  /** The name of the files of operations without a fault. */
+  /**
+   * The base name of the operation files of the steady load, which has no fault.
+   */
   public static final String STEADY = "deployment-steady";
 
   public DeploymentFinding {
@@ -50,7 +50,9 @@ public record DeploymentFinding(
       this.historyPrefix = historyPrefix;
     }
 
-    /** The name of its file of operations, without the extension. */
+    /**
+     * The name of this load's operation file, without the extension.
+     */
     public String load() {
       return load;
     }
@@ -78,7 +80,9 @@ public record DeploymentFinding(
   /** A period in which one node was paused repeatedly. */
   public record Pauses(Victim victim, long fromNs, long untilNs, boolean leaderMoved) {}
 
-  /** One failure, which took effect at {@code injectedNs} and lasted until {@code healedNs}. */
+  /**
+   * One failure trial. The failure took effect at {@code injectedNs} and lasted until {@code healedNs}.
+   */
   public record Trial(
       DeploymentPlan.Event event,
       Victim victim,

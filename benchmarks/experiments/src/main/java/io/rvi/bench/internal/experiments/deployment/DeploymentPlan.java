@@ -8,7 +8,7 @@ import java.util.Locale;
  * What each repetition of a cell goes through, stored as {@code config/deployment.json}.
  *
  * @param pauseMs how long one node is paused in every second; 0 for no pauses
- * @param trials of each event in each repetition
+ * @param trials the number of trials of each event in each repetition
  */
 public record DeploymentPlan(
     int partitions, int producers, long pauseMs, List<Event> events, int trials) {
@@ -17,12 +17,16 @@ public record DeploymentPlan(
 
   /** Failures in the order of injection. Kills come last, because a restarted JVM is cold. */
   public enum Event {
-    /** The nodes and ZooKeeper servers of a fullest zone fall silent; no connection is reset. */
+    /**
+     * The nodes and ZooKeeper servers of a zone with the most nodes stop responding. No connection is reset.
+     */
     ZONE_LOSS,
     /** A node's process is killed, which resets its connections. */
     NODE_KILL;
 
-    /** Its name in result ids. */
+    /**
+     * The event's name in result ids.
+     */
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -32,7 +36,9 @@ public record DeploymentPlan(
     events = List.copyOf(events);
   }
 
-  /** The trials of all events in one repetition. */
+  /**
+   * The total number of failure trials in one repetition.
+   */
   public int failures() {
     return events.size() * trials;
   }

@@ -154,7 +154,9 @@ public final class DeploymentReporter implements ExperimentReport {
             Measurement.Condition.FAILURE_DETECTION);
   }
 
-  /** The harness cannot move another product's leaders back between failures. */
+  /**
+   * Whether the backend was told to rebalance its own leaders, because the harness cannot move another product's leaders back between failures.
+   */
   private static boolean balancesItself(DeploymentFigures row) {
     return row.failsOwnClusters()
         && row.cell().has(Cell.Trait.EXTERNAL)

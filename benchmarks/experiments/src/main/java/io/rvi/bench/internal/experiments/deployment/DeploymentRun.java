@@ -58,9 +58,7 @@ final class DeploymentRun implements PairedGroup.Member {
   }
 
   /**
-   * Runs the clusters of one repetition. They are alive together and take their steady loads in
-   * turn; then each is paused while the others are idle. A failure keeps what was measured before
-   * it.
+   * Runs the clusters of one repetition. They are up at the same time and take turns under the steady load. Each cluster is then paused while the others are idle. If a cluster fails, its earlier measurements are kept.
    */
   static List<DeploymentFinding> run(List<DeploymentRun> runs, MemoryBudget memory, Random order)
       throws InterruptedException {
@@ -123,7 +121,7 @@ final class DeploymentRun implements PairedGroup.Member {
   }
 
   /**
-   * Traffic is counted only during the cluster's own slices, or the others' would add heartbeats.
+   * Runs one slice and counts its traffic. Counting between slices too would add the heartbeats that are sent while other clusters take their turns.
    */
   private void slice() throws TrialException, IOException, InterruptedException {
     Zones zones = started().zoned().zones();

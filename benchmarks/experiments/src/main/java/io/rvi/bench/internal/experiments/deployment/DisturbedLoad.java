@@ -29,9 +29,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Keeps a cluster under a load whose every append is checked, while its nodes are disturbed. */
+/**
+ * Keeps a cluster under load while its nodes are paused or failed, and checks every append.
+ */
 record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, DeploymentPlan plan) {
-  /** An append's round trip, a fetch that it just missed, and the fetch that carries it. */
+  /**
+   * The zone crossings of one append, two for each of three round trips: the append's own, a fetch that it just missed, and the fetch that carries it.
+   */
   private static final int CROSSINGS_PER_APPEND = 6;
 
   /** What happens to the cluster while the load runs. */
@@ -41,11 +45,14 @@ record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, Deploy
         throws StartException, TrialException, InterruptedException;
   }
 
-  /** Returns the audit of each partition. The operations are stored even if the script fails. */
+  /**
+   * Runs the script under load, and returns the audit of each partition. The operations are stored even if the script fails.
+   */
   List<AckAudit> run(ZonedCluster zoned, Disturbance kind, Script script)
       throws StartException, TrialException, IOException, InterruptedException {
     Cell cell = place.cell();
-    // Each node in turn across repetitions, so that the controller and ZooKeeper's leader are hit.
+    // Rotate the victims across repetitions, so that the controller and ZooKeeper's leader are hit
+    // too.
     List<NodeId> victims = new ArrayList<>(zoned.cluster().nodes());
     Collections.rotate(victims, -place.fork() * (kind == Disturbance.PAUSES ? 1 : plan.trials()));
     List<CheckedLoad.Partition> logs = suffixes(zoned.clients(), kind);
@@ -74,14 +81,18 @@ record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, Deploy
     }
   }
 
-  /** The time that an append spends between zones is no backlog. */
+  /**
+   * Returns a backlog check whose limit allows for the time that an append spends crossing zones.
+   */
   static BacklogCheck pace(Cell cell, Shape shape) {
     double oneWayNs = Loads.delay(shape, cell).map(Delay::meanNs).orElse(0.0);
     return new BacklogCheck(
         BacklogCheck.of(cell).medianMax().plusNanos(Math.round(CROSSINGS_PER_APPEND * oneWayNs)));
   }
 
-  /** Each partition from its present end on. No append may be in flight. */
+  /**
+   * Returns a view of each partition that starts at its current log end. No append may be in flight.
+   */
   private List<CheckedLoad.Partition> suffixes(TopicClients clients, Disturbance kind)
       throws TrialException, InterruptedException {
     List<CheckedLoad.Partition> suffixes = new ArrayList<>();
@@ -101,7 +112,9 @@ record DisturbedLoad(TrialContext context, Plan.Extra place, Shape shape, Deploy
     return suffixes;
   }
 
-  /** The load is stopped after the last trial; this only bounds its memory. */
+  /**
+   * Returns an upper limit on the load's length, which only serves to bound its memory use. The load is stopped after the last trial.
+   */
   private Duration lengthMax() {
     Duration each = LoadedCluster.LEVEL_MAX.multipliedBy(2).plus(shape.resumeMax());
     long seconds = each.multipliedBy(2L + plan.failures()).plus(shape.measured()).toSeconds();

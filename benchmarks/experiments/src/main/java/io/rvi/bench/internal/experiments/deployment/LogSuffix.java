@@ -9,8 +9,7 @@ import io.rvi.bench.internal.trial.TopicClients;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A partition from one offset on, renumbered from 0. The checker needs the history of a whole log,
- * and the warm-up's records are in none.
+ * A view of a partition from a given offset, renumbered from 0. The checker needs the history of a whole log, and no history contains the warm-up's records.
  */
 record LogSuffix(TopicClients clients, int producer, int partition, long start)
     implements ReplicatedLog {

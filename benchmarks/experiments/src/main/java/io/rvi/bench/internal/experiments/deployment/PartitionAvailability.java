@@ -7,12 +7,16 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Tells from a running load's operations whether all partitions are served. For one thread. */
+/**
+ * Tells from a running load's operations whether all partitions are served. Not thread-safe.
+ */
 final class PartitionAvailability {
   private final OpenLoop loop;
   private final DeploymentPlan plan;
 
-  /** All earlier appends have ended. */
+  /**
+   * The index of the first append that may still be in flight. All earlier appends have completed.
+   */
   private int firstOpen;
 
   PartitionAvailability(OpenLoop loop, DeploymentPlan plan) {
@@ -21,8 +25,7 @@ final class PartitionAvailability {
   }
 
   /**
-   * Whether every partition has acknowledged an append that was due after a time, and none has been
-   * waiting for long. One producer can still be stuck when another has found the new leader.
+   * Whether every partition has acknowledged an append that was due after {@code timeNs}, and no append has been waiting for longer than {@code longWait}. The second condition is needed because one producer can still be stuck after another has found the new leader.
    */
   boolean allServedSince(long timeNs, Duration longWait) {
     OperationLog operations = loop.operations();

@@ -4,8 +4,7 @@ import io.rvi.bench.internal.stored.samples.OperationLines.Line;
 import java.util.List;
 
 /**
- * How long a partition did not serve after a failure. For a partition that kept serving, it is the
- * longest wait of an append.
+ * How long a partition did not serve after a failure. For a partition that kept serving, the length is the longest wait of an append.
  *
  * @param ended false if the failure was healed first, so that the length is a lower bound
  */
@@ -13,11 +12,9 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
   static final Stall NONE = new Stall(0, false, true);
 
   /**
-   * The longest stall of one partition in a trial. If the first append after the failure stalls,
-   * the stall counts from the failure, so its length does not depend on when that append was due.
-   * Any later append counts only its own wait, because the partition may have served until then.
+   * The longest stall of one partition in a trial. If the first append after the failure stalls, the stall counts from the failure, so its length does not depend on when that append was due. Any later append counts only its own wait, because the partition may have served until then.
    *
-   * @param appends those of the partition, in order
+   * @param appends the partition's appends, in order
    * @param thresholdNs a longer wait is a stall
    */
   static Stall of(List<Line> appends, DeploymentFinding.Trial trial, long thresholdNs) {
@@ -27,7 +24,7 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
                 one -> one.intendedNs() >= trial.fromNs() && one.intendedNs() < trial.healedNs())
             .toList();
     Stall longest = NONE;
-    // A failed append waits for the next one that succeeds.
+    // A failed append counts as waiting until the next successful append is acknowledged.
     long nextAckNs = trial.healedNs();
     for (int i = due.size() - 1; i >= 0; i--) {
       Line append = due.get(i);
@@ -43,7 +40,9 @@ record Stall(long lengthNs, boolean stalled, boolean ended) {
     return longest;
   }
 
-  /** The longer of two. */
+  /**
+   * Returns the longer of the two stalls.
+   */
   Stall or(Stall other) {
     return other.lengthNs > lengthNs ? other : this;
   }

@@ -22,7 +22,9 @@ import java.util.Map;
 /** A running cluster with its topic, and with its servers and clients placed in zones. */
 record ZonedCluster(Cluster cluster, TopicClients clients, Zones zones) {
 
-  /** A cell's own cluster, as this experiment needs it. Real links get no proxies. */
+  /**
+   * Adapts a cell's cluster specification to this experiment. Links between remote hosts get no proxies unless a delay is injected.
+   */
   static ClusterSpec spec(ClusterSpec own, Shape shape) {
     boolean isReal = own.topology().isRemote() && Loads.delay(shape).isEmpty();
     return own.withWiring(isReal ? own.wiring() : Wiring.PROXIED)

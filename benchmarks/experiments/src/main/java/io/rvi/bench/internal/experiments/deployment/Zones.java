@@ -23,8 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Places the parties of a cluster in three zones. Nodes, ZooKeeper servers, producers and consumers
- * each take the zones in turn. Without proxies, no traffic is delayed or counted.
+ * Places the servers and clients of a cluster in three zones. Nodes, ZooKeeper servers, producers and consumers are each assigned to the zones round robin. Without proxies, no traffic is delayed or counted.
  */
 final class Zones {
   private final Cluster cluster;
@@ -85,7 +84,9 @@ final class Zones {
         .filter(way -> !Objects.equals(zones.get(way.from), zones.get(way.to)));
   }
 
-  /** The nodes of each zone that has the most, in the order of the given nodes. */
+  /**
+   * Returns the zones with the most nodes, each as a list of its nodes, in the order of the given nodes.
+   */
   static List<List<NodeId>> fullest(List<NodeId> nodes) {
     List<List<NodeId>> all = Groups.by(nodes, node -> Layouts.zone(node.value()));
     int most = all.stream().mapToInt(List::size).max().orElse(0);
@@ -93,8 +94,7 @@ final class Zones {
   }
 
   /**
-   * Silences the nodes of a zone and the ZooKeeper servers beside them. They are paused rather than
-   * cut off, because ZooKeeper's servers reach each other without proxies.
+   * Silences the nodes and ZooKeeper servers of a zone. They are paused rather than cut off, because ZooKeeper's servers reach each other without proxies.
    */
   Injected lose(List<NodeId> zone) {
     Injected silent = Harm.pause(cluster, zone);

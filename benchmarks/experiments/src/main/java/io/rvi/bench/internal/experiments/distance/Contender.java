@@ -4,9 +4,9 @@ import io.rvi.bench.experiment.Cell;
 import io.rvi.bench.experiment.Plan;
 
 /**
- * A design that gets a cluster in one repetition.
+ * A design (a cell and its window settings) that gets its own cluster in one repetition.
  *
- * @param place the planned cell, whose directory holds the raw files of both kinds of windows
- * @param cell the planned cell with these windows among its settings
+ * @param place the planned cell, whose directory holds the raw files for both configured and matched windows
+ * @param cell the planned cell with the settings for {@code windows} applied
  */
 record Contender(Plan.Extra place, Cell cell, Windows windows) {}

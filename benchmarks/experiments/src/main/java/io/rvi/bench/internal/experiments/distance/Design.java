@@ -7,9 +7,13 @@ import io.rvi.bench.result.FigureId;
 import io.rvi.spi.CommonSettings;
 import java.util.Comparator;
 
-/** A cell with one kind of windows, and the ids of its figures. */
+/**
+ * A cell with either its configured or its matched in-flight windows. It also builds the ids of its figures.
+ */
 public record Design(String cell, String backend, Flush flush, Windows windows) {
-  /** A ratio has the later of two designs as its numerator. */
+  /**
+   * The order of designs. In a ratio of two designs, the later one is the numerator.
+   */
   static final Comparator<Design> ORDER =
       Comparator.comparing(Design::cell).thenComparing(Design::windows);
 
@@ -18,27 +22,37 @@ public record Design(String cell, String backend, Flush flush, Windows windows) 
     return new Design(cell.name(), cell.backend(), cell.flush(), windows);
   }
 
-  /** The same cell with other windows. */
+  /**
+   * Returns the design with the same cell and the given windows.
+   */
   public Design with(Windows others) {
     return new Design(cell, backend, flush, others);
   }
 
-  /** Such as {@code isr-n3-none-1024, matched windows}. */
+  /**
+   * Returns the display name, such as {@code isr-n3-none-1024, matched windows}.
+   */
   public String name() {
     return ConditionsText.join(cell, windows.words());
   }
 
-  /** What ids and problems call its load at a distance. */
+  /**
+   * Returns the name that figure ids and problems use for this design's load at a distance.
+   */
   String part(Distance distance) {
     return distance.label() + windows.suffix();
   }
 
-  /** Its paired median over another design's. */
+  /**
+   * Returns the id of the paired ratio of this design's median to the median of {@code under}.
+   */
   FigureId ratio(Distance distance, Design under) {
     return id(distance, "p50." + against(under));
   }
 
-  /** The share of a faster design's lead that matching this design's windows removes. */
+  /**
+   * Returns the id of the figure that says how much of a faster design's lead disappears when this design gets matched windows.
+   */
   FigureId windowShare(Distance distance, Design ahead) {
     return id(distance, "p50.window-share." + against(ahead));
   }

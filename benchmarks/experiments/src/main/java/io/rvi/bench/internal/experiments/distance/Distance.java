@@ -34,7 +34,9 @@ public record Distance(long roundTripMicros, Links links) {
     ONE_FOLLOWER
   }
 
-  /** Older findings do not name the links, and delayed them all. */
+  /**
+   * Older findings do not store {@code links}, because they always delayed all links.
+   */
   public Distance {
     links = links == null ? Links.ALL : links;
   }
@@ -49,7 +51,9 @@ public record Distance(long roundTripMicros, Links links) {
     return new Distance(roundTrip.toNanos() / 1_000, Links.ONE_FOLLOWER);
   }
 
-  /** The distances that the two keys select, those between all nodes first and shortest first. */
+  /**
+   * Returns the distances that the two configuration keys select. Distances between all nodes come first, shortest first.
+   */
   public static List<Distance> selected(List<Duration> roundTrips, Duration follower) {
     return Stream.concat(
             roundTrips.stream().map(Distance::of),
@@ -68,17 +72,23 @@ public record Distance(long roundTripMicros, Links links) {
     return roundTripMicros / 1e3;
   }
 
-  /** Its name in ids, such as {@code 0.5ms} or {@code follower-40ms}. */
+  /**
+   * The distance's name in ids, such as {@code 0.5ms} or {@code follower-40ms}.
+   */
   public String label() {
     return prefix() + Figures.plain(millis()) + "ms";
   }
 
-  /** Such as {@code 20 ms}, or {@code 40 ms to one follower}. */
+  /**
+   * Describes the added delay, for example {@code 20 ms} or {@code 40 ms to one follower}.
+   */
   public String added() {
     return Figures.plain(millis()) + (delaysAll() ? " ms" : " ms to one follower");
   }
 
-  /** Such as {@code 20 ms added to a round trip}. */
+  /**
+   * Describes the distance in full, for example {@code 20 ms added to a round trip}.
+   */
   public String words() {
     return Figures.plain(millis())
         + (delaysAll() ? " ms added to a round trip" : " ms added to one follower's round trip");

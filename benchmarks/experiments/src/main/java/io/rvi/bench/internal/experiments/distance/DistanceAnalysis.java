@@ -50,7 +50,9 @@ public final class DistanceAnalysis implements ExperimentAnalysis {
     }
   }
 
-  /** Another flush class is needed only where the other backend does not run the row's own. */
+  /**
+   * Whether two rows should have been measured together. A row is paired with another flush class only if the other backend does not run the row's own flush class.
+   */
   private static boolean needsPairing(
       DistanceFigures row, DistanceFigures other, List<DistanceFigures> rows) {
     return other.cell().flush() == row.cell().flush()

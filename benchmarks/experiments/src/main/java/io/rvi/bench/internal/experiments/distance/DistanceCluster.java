@@ -50,8 +50,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fresh cluster with a topic for each distance and a common leader. Its links have a topic's
- * delay only during that topic's slices.
+ * One fresh cluster with one topic per distance. All topics have the same leader. The links are given a topic's delay only during that topic's slices.
  */
 final class DistanceCluster implements LoadTarget {
   private final TrialContext context;
@@ -70,9 +69,9 @@ final class DistanceCluster implements LoadTarget {
   private record Topic(Distance distance, TopicClients clients, LoadTrial trial) {}
 
   /**
-   * Starts nothing yet.
+   * Prepares the cluster without starting it.
    *
-   * @param shapes the shortest distance between all nodes first
+   * @param shapes the load at each distance, starting with the shortest distance between all nodes
    * @param flushes the flush classes of all clusters of the trial
    */
   DistanceCluster(
@@ -84,7 +83,9 @@ final class DistanceCluster implements LoadTarget {
     this.followers = new Random(context.seed());
   }
 
-  /** A cell's own cluster, as this experiment needs it. */
+  /**
+   * Adapts a cell's cluster specification to this experiment, which needs proxied links.
+   */
   static ClusterSpec spec(ClusterSpec own) {
     return own.withWiring(Wiring.PROXIED);
   }
@@ -160,7 +161,9 @@ final class DistanceCluster implements LoadTarget {
     return WarmUpLoad.inTurn(topics.stream().map(topic -> load.apply(topic.trial())).toList());
   }
 
-  /** At the shortest distance, where a delay hides the least of an unfinished warm-up. */
+  /**
+   * Warms up at the shortest distance, because a longer delay would hide more of an unfinished warm-up.
+   */
   @Override
   public void settle() throws StartException, TrialException, IOException, InterruptedException {
     level();
@@ -189,11 +192,14 @@ final class DistanceCluster implements LoadTarget {
     var unused = topic.trial().latencyRound();
     Clusters.evidence(delayed);
     delayed.heal();
-    // A follower that is still catching up would work during the next turn.
+    // Wait for the followers, or one that is still catching up would use CPU time during the next
+    // slice.
     LoadedCluster.awaitLevel(started().cluster(), topic.clients().topic(), "after a slice");
   }
 
-  /** The slow follower is drawn for each slice, from the followers of that topic's leader. */
+  /**
+   * Delays the links for one slice. If only one follower is delayed, it is chosen at random for each slice from that topic's followers.
+   */
   private Injected delayLinks(Topic topic) {
     Distance distance = topic.distance();
     Cluster cluster = started().cluster();
@@ -232,7 +238,8 @@ final class DistanceCluster implements LoadTarget {
 
   @Override
   public void record(FindingsLog found, @Nullable String failure) {
-    // A later failure must not hide a violated guarantee.
+    // After a failure, keep only the loads that lost records, so that the failure does not hide a
+    // violated guarantee.
     loads.removeIf(load -> failure != null && !AuditMarks.hasLoss(load.found()));
     Plan.Extra place = contender.place();
     Map<String, String> matched =
@@ -251,7 +258,9 @@ final class DistanceCluster implements LoadTarget {
     }
   }
 
-  /** Its part of the progress line. */
+  /**
+   * Returns this cluster's part of the progress line.
+   */
   String progress(@Nullable String failure) {
     return name()
         + (failure != null

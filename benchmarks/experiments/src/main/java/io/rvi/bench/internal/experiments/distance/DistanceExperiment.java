@@ -100,7 +100,9 @@ public final class DistanceExperiment implements Experiment {
     return true;
   }
 
-  /** It models a network, which real hosts already have. */
+  /**
+   * Returns false, because this experiment simulates a network and real hosts already have one.
+   */
   @Override
   public boolean runsOnHosts() {
     return false;
@@ -185,7 +187,9 @@ public final class DistanceExperiment implements Experiment {
     return all;
   }
 
-  /** A cell with matched windows; empty, with a note, if they would change nothing. */
+  /**
+   * Returns the cell with matched windows. Returns empty and adds a note to the plan if the windows cannot be set or are already as wide.
+   */
   private static Optional<Cell> matched(PlanDraft draft, Cell cell, List<Distance> distances) {
     if (!MatchedWindows.statesWindow(cell)) {
       draft.note(MatchedWindows.skipped(cell));
@@ -221,7 +225,9 @@ public final class DistanceExperiment implements Experiment {
         new Measurement(run));
   }
 
-  /** Keeps the run within reach of {@link #pairedSets}, because a plan holds no distances. */
+  /**
+   * A task's work that exposes its run to {@link #pairedSets}, because the plan does not store the distances.
+   */
   private record Measurement(DistanceRun run) implements Task.Work {
     @Override
     public String run(TrialContext trial) throws InterruptedException {
@@ -229,7 +235,9 @@ public final class DistanceExperiment implements Experiment {
     }
   }
 
-  /** One producer's load at each distance, in the rounds that the longest allows. */
+  /**
+   * Returns the single-producer load for each distance. All loads have the number of rounds that the longest distance allows.
+   */
   private static Map<Distance, Shape> shapes(
       List<Distance> distances, List<Cell> cells, Shape run) {
     Distance longest = Collections.max(distances, Comparator.comparingDouble(Distance::millis));

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 /**
  * One design at one distance, with its load in each repetition.
  *
- * @param cell with the matched windows among its settings, if the design has them
+ * @param cell the cell, whose settings include the matched windows if the design has them
  * @param flushes see {@link DistanceFinding#flushes}
  */
 public record DistanceFigures(
@@ -104,21 +104,27 @@ public record DistanceFigures(
     return new LoadFigures(run.plan()).p99(loads());
   }
 
-  /** The medians of its slices, by repetition. */
+  /**
+   * The median latency of each slice, by repetition.
+   */
   List<Series> medians() {
     return byFork.entrySet().stream()
         .flatMap(one -> Series.of(one.getKey(), one.getValue().slices()))
         .toList();
   }
 
-  /** The repetitions of a baseline at its distance, failed ones included. */
+  /**
+   * Returns the repetitions of a baseline at this row's distance, including failed ones.
+   */
   public List<FloorFinding> baseline(FloorSpec rule) {
     return run.findings().floors().stream()
         .filter(found -> found.floor().equals(distance.baseline(rule)))
         .toList();
   }
 
-  /** Whether it is another design of the same trials, at the same distance. */
+  /**
+   * Whether {@code other} is a different design that was measured in the same trials and at the same distance.
+   */
   boolean isCounterpart(DistanceFigures other) {
     return distance.equals(other.distance)
         && !design().equals(other.design())
@@ -127,7 +133,9 @@ public record DistanceFigures(
         && (cell.flush() == other.cell.flush() || flushes.contains(other.cell.flush()));
   }
 
-  /** Whether a counterpart was not alive together with it. */
+  /**
+   * Whether {@code other} is a counterpart that, in some repetition, did not run at the same time as this design.
+   */
   public boolean wasApartFrom(DistanceFigures other) {
     return isCounterpart(other) && PairedRatio.wereApart(medians(), other.medians());
   }

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one cluster recorded.
  *
- * @param loads empty after a failure, unless they show a loss
- * @param flushes the flush classes that took turns in its trial; empty in older bundles, in which
- *     each class had trials of its own
+ * @param loads the load at each distance; after a failure, only the loads that lost records
+ * @param flushes the flush classes that took turns in its trial; empty in older bundles, in which each class had trials of its own
  * @param matched the settings that matched its windows; empty if it ran as its cell is configured
  */
 public record DistanceFinding(
@@ -30,7 +29,9 @@ public record DistanceFinding(
   /** The load at one distance. */
   public record Load(Distance distance, LoadFinding found) {}
 
-  /** Copies the collections, the last two of which older bundles lack. */
+  /**
+   * Copies the collections. Older bundles lack {@code flushes} and {@code matched}.
+   */
   public DistanceFinding {
     loads = List.copyOf(loads);
     flushes = flushes == null ? List.of() : List.copyOf(flushes);
@@ -47,12 +48,16 @@ public record DistanceFinding(
         .toList();
   }
 
-  /** Its name in the directory of its cell's repetition, which both kinds of windows share. */
+  /**
+   * Returns the finding's file name. The name includes the kind of windows, because both kinds share the directory of the cell's repetition.
+   */
   public static String file(Windows windows) {
     return Distance.NAME + windows.suffix() + ".json";
   }
 
-  /** Such as {@code isr-n3-none-1024, matched windows}. */
+  /**
+   * Returns the display name, such as {@code isr-n3-none-1024, matched windows}.
+   */
   public String name() {
     return ConditionsText.join(cell, windows().words());
   }

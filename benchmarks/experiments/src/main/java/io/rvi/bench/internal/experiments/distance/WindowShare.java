@@ -13,17 +13,19 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * The share of a faster backend's lead that disappears when the slower design gets matched windows.
- * Nothing else differs between that design's two clusters, so the share has one cause. The rest of
- * the lead has as many as the backends have differences.
+ * The share of a faster backend's lead that disappears when the slower design gets matched windows. Nothing else differs between that design's two clusters, so the windows alone cause this share. The rest of the lead may come from any other difference between the backends.
  *
  * @param figure in percent; above 100 if the design overtakes the faster one
  */
 record WindowShare(DistanceFigures behind, DistanceFigures ahead, Figure figure) {
-  /** A share of a smaller lead would mostly be noise. */
+  /**
+   * The smallest relative lead for which a share is reported. For a smaller lead, the share would mostly be noise.
+   */
   private static final double LEAD_MIN = 0.1;
 
-  /** One for each design with matched windows, and each backend that led it in every repetition. */
+  /**
+   * Returns one share for each pair of a design with matched windows and a backend that was faster in every repetition.
+   */
   static List<WindowShare> of(List<DistanceFigures> rows) {
     List<DistanceFigures> measured =
         rows.stream().filter(row -> row.p50().value() != null).toList();
@@ -52,7 +54,8 @@ record WindowShare(DistanceFigures behind, DistanceFigures ahead, Figure figure)
         beside(own, ahead).forEach(other -> repetitions.add(new Repetition(own, wide, other)));
       }
     }
-    // A lead that shows only within the rounds would contradict the medians printed beside it.
+    // Also require a lead in the overall medians. A lead that shows only within rounds would
+    // contradict the medians printed next to the share.
     boolean leadsOverall = ms(behind) - ms(ahead) >= LEAD_MIN * ms(ahead);
     if (!leadsOverall
         || repetitions.isEmpty()

@@ -15,12 +15,16 @@ public enum Windows {
     this.words = words;
   }
 
-  /** What sets its ids and files apart from those of the configured windows. */
+  /**
+   * The suffix that distinguishes the ids and files of these windows from those of the configured windows.
+   */
   String suffix() {
     return suffix;
   }
 
-  /** Empty for the configured windows, which go without saying. */
+  /**
+   * Describes the windows for display. Returns an empty string for the configured windows, which are the default.
+   */
   public String words() {
     return words;
   }

@@ -29,7 +29,7 @@ public final class AckFile {
   }
 
   /**
-   * The seconds of writes lost: from sending the first lost record to acknowledging the last.
+   * Returns the seconds of lost writes, from the sending of the first lost record to the acknowledgement of the last.
    *
    * @param file the file that {@code AckLedger} wrote
    * @param history the history of the same trial

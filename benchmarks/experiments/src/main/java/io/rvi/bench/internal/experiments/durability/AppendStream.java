@@ -43,7 +43,9 @@ final class AppendStream implements AutoCloseable {
     thread.join(millis);
   }
 
-  /** Returns once no further append will start. Appends in flight are not cancelled. */
+  /**
+   * Stops the stream, and returns once no further append can start. Appends in flight are not cancelled.
+   */
   @Override
   public void close() {
     closed = true;

@@ -32,7 +32,9 @@ import org.jspecify.annotations.Nullable;
 final class DurabilityColumns {
   private DurabilityColumns() {}
 
-  /** One row per cell and event. */
+  /**
+   * The columns of the table with one row per cell and event.
+   */
   static Columns<Row> events(RunData run) {
     Columns<Row> c =
         new Columns<>(row -> "durability/" + row.cell() + "/" + row.event().label() + ".");
@@ -86,7 +88,9 @@ final class DurabilityColumns {
     return c;
   }
 
-  /** Whether the log was served and written again after the fault. */
+  /**
+   * Adds the columns that show whether the log could be read and written again after the fault.
+   */
   private static void addRecovery(Columns<Row> c) {
     c.show("unavailable", Row::unavailable)
         .csv("unavailable")
@@ -115,7 +119,9 @@ final class DurabilityColumns {
         .wide();
   }
 
-  /** The evidence that a power loss took effect on its victims' disks. */
+  /**
+   * Adds the columns that show that a power loss took effect on the victims' disks.
+   */
   private static void addErasure(Columns<Row> c, RunData run) {
     c.show("erased", row -> overErased(run, row, LongStream::sum))
         .csv("erased")
@@ -136,7 +142,9 @@ final class DurabilityColumns {
     return erased.length == 0 ? null : (Long) total.applyAsLong(LongStream.of(erased));
   }
 
-  /** Null unless the log of some victim is known both before and after the power loss. */
+  /**
+   * Returns the number of records that the power loss erased from the victims' disks, or null if no victim's log is known both before and after it.
+   */
   private static @Nullable Long erased(Trial trial) {
     return trial.heldBefore().entrySet().stream()
         .flatMap(
@@ -148,7 +156,9 @@ final class DurabilityColumns {
         .orElse(null);
   }
 
-  /** Which restart let writes resume, and how soon. */
+  /**
+   * Adds the columns that show which restart let writes resume, and how soon.
+   */
   private static void addResumption(Columns<Row> c, RunData run) {
     c.show("without intact", row -> ifTried(row, row.servedWithoutRest()))
         .cite("resumed.without-intact", "trials")
@@ -190,7 +200,9 @@ final class DurabilityColumns {
         .flatMap(found -> Stream.ofNullable(found.trial()));
   }
 
-  /** A statistic of the seconds of writes that each trial of a row lost. */
+  /**
+   * Adds a column with a statistic, over a row's trials, of the seconds of lost writes.
+   */
   private static Column<Row> seconds(
       Columns<Row> c,
       RunData run,
@@ -230,7 +242,9 @@ final class DurabilityColumns {
     };
   }
 
-  /** One row per trial. */
+  /**
+   * The columns of the CSV file with one row per trial.
+   */
   static Csv<DurabilityFinding> trials() {
     return new Csv<DurabilityFinding>()
         .column("cell", DurabilityFinding::cell)

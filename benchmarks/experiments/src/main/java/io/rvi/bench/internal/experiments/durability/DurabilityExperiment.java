@@ -94,7 +94,9 @@ public final class DurabilityExperiment implements Experiment {
                   ? "must be 1ms to 1h"
                   : "");
 
-  /** The records that all replicas acknowledge. The acknowledging set then gets as many again. */
+  /**
+   * The number of records that all replicas acknowledge first. The same number is then written to the acknowledging set.
+   */
   private static final int DURABILITY_RECORDS = 100;
 
   /** The estimated time to create and mount a volume. */
@@ -110,7 +112,9 @@ public final class DurabilityExperiment implements Experiment {
     return "power loss; needs root";
   }
 
-  /** Power losses need loop devices on the harness's machine. */
+  /**
+   * Returns false, because power losses need loop devices on the harness's machine.
+   */
   @Override
   public boolean runsOnHosts() {
     return false;
@@ -177,7 +181,7 @@ public final class DurabilityExperiment implements Experiment {
   }
 
   /**
-   * A preset skips power loss if it is impossible. An explicit request is kept and fails preflight.
+   * Returns the events to run. If power loss cannot be simulated here, a preset skips those events. Events that the user requested explicitly are kept, and fail the preflight check.
    */
   private static List<DurabilityEvent> events(PlanDraft draft) {
     RunConfig config = draft.config();
@@ -239,7 +243,8 @@ public final class DurabilityExperiment implements Experiment {
         };
     double seconds = seconds(plan.shape(), own.cell(), own.event());
     WriteBack writeBack = durability.writeBack();
-    // The other events' labels say what happens.
+    // Only events that mix failures need a description. The labels of the others are
+    // self-explanatory.
     String scenario =
         Scenarios.mixesFailures(own.event())
             ? Scenarios.describe(
@@ -248,7 +253,7 @@ public final class DurabilityExperiment implements Experiment {
     if (writeBack == null || !WriteBacks.matter(own.cell(), own.event(), own.fork())) {
       return Optional.of(new Task(scenario, seconds, work));
     }
-    // The phase is half a period on average.
+    // After the first write-back, a trial keeps writing for half a period on average.
     double writing =
         Estimates.seconds(WriteBacks.untilFirst(writeBack))
             + Estimates.seconds(writeBack.period()) / 2;

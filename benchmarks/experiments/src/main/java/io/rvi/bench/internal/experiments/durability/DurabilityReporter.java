@@ -109,7 +109,9 @@ public final class DurabilityReporter implements ExperimentReport {
                 .section("Power loss", "Records lost, by event", rows, notes));
   }
 
-  /** A reader would otherwise attribute the outage to ISR in general, and so to Kafka. */
+  /**
+   * Adds a note if rvi's ISR stayed offline because of its own policy. A reader would otherwise attribute the outage to ISR in general, and so to Kafka.
+   */
   @Override
   public List<Block> summary(ReportData data) {
     String policy =
@@ -119,7 +121,9 @@ public final class DurabilityReporter implements ExperimentReport {
         : List.of();
   }
 
-  /** Only these events can take acknowledged records from every in-sync replica. */
+  /**
+   * Whether an ISR cell stayed offline because every in-sync replica lost acknowledged records. Only the three events below can cause that.
+   */
   private static boolean stayedOfflineByPolicy(Cell cell, FigureIndex book) {
     Function<String, Double> count =
         metric ->

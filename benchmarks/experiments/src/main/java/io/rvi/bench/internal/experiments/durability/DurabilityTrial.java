@@ -242,8 +242,9 @@ final class DurabilityTrial {
       RecordedProducer producer, List<NodeId> acknowledging, List<NodeId> victims)
       throws TrialException, InterruptedException {
     if (event == DurabilityEvent.UNCLEAN_ELECTION) {
-      // Flushing is irrelevant here. Nodes cannot know whether an acknowledgement reached the
-      // client, so their count of lost records matches the client's only if no append is in flight.
+      // This event does not depend on flushing, so it is injected with no append in flight. Only
+      // then does the nodes' count of lost records match the client's, because nodes cannot know
+      // whether an acknowledgement reached the client.
       long faultNs = System.nanoTime();
       prove(Harm.kill(cluster, victims));
       return faultNs;
@@ -335,7 +336,9 @@ final class DurabilityTrial {
     proofs.add(injected.what() + ": " + Clusters.evidence(injected));
   }
 
-  /** No append is in flight, so each record that a victim reports has been acknowledged. */
+  /**
+   * Returns the log end that each victim reports. No append is in flight, so every record up to that end has been acknowledged.
+   */
   private Map<String, Long> reportedLogEnds(List<NodeId> victims) {
     Map<String, Long> ends = new TreeMap<>();
     partition().stream()
@@ -393,7 +396,7 @@ final class DurabilityTrial {
       throws StartException, TrialException, InterruptedException {
     boolean linearizable =
         cluster.backend().capabilities().contains(Capability.LINEARIZABLE_READS)
-            && event != DurabilityEvent.UNCLEAN_ELECTION; // It rules out linearizable reads.
+            && event != DurabilityEvent.UNCLEAN_ELECTION; // This event rules out linearizable reads.
     Consistency level = linearizable ? Consistency.LINEARIZABLE : Consistency.COMMITTED;
     String deadline = Recovery.RESUMED.patienceForReading().toMillis() + "ms";
     try (LogClient reader =

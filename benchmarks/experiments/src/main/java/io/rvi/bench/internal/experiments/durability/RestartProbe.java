@@ -21,8 +21,7 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
   private static final int APPENDS = 10;
 
   /**
-   * What theory says about a stop once all replicas are back. Settings that may lose records do not
-   * predict one: the replicas usually serve what is left, however long they need to start.
+   * Returns what theory says about a stop once all replicas have restarted. Settings that may lose records permit a stop but do not predict one, because the replicas usually serve the remaining records, however long they take to start.
    */
   static StopTheory withAllBack(DurabilityEvent event, Cell cell) {
     return event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST
@@ -30,7 +29,9 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
         : StopTheory.EXCLUDED;
   }
 
-  /** The same after the first restart, while replicas that acknowledged may still be down. */
+  /**
+   * Returns what theory says about a stop after the first restart, while replicas that acknowledged records may still be down.
+   */
   static StopTheory withFirstBack(DurabilityEvent event, Cell cell) {
     return Scenarios.mixesFailures(event) && needsIntactReplica(event, cell)
         ? StopTheory.PREDICTED
@@ -44,24 +45,30 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
       return back <= cell.replicas() / 2;
     }
     if (event == DurabilityEvent.ACKER_WITH_LAGGARDS && acknowledging > cell.minInSync()) {
-      // The others could commit without the follower, so it did not stay eligible.
+      // The other replicas could commit without the follower that lost power, so it is no longer
+      // eligible to lead.
       return true;
     }
     if (cell.has(Cell.Trait.ELECTS_LAST_LEADER)) {
-      // It waits for the replicas that stayed eligible, and min ISR of them do.
+      // Such a backend waits for the replicas that are still eligible to lead, and there are min
+      // ISR of those.
       return cell.minInSync() > 1;
     }
     // With fsync, the follower that lost power has kept its records and may lead.
     return cell.flush() == Flush.NONE || back < cell.minInSync();
   }
 
-  /** Once appends have shown a permitted stop, reads need not prove it a second time. */
+  /**
+   * Returns what theory says about a stop of reads. If appends have already shown a permitted stop, reads need not prove it again.
+   */
   static StopTheory forReads(DurabilityEvent event, Cell cell, boolean haveAppendsStopped) {
     StopTheory theory = withAllBack(event, cell);
     return haveAppendsStopped && theory == StopTheory.PERMITTED ? StopTheory.PREDICTED : theory;
   }
 
-  /** When the first of several appends was acknowledged; null if writes have stopped. */
+  /**
+   * Sends several appends. Returns the time at which the first was acknowledged, or null if writes have stopped.
+   */
   @Nullable Long awaitAppends(Supplier<CompletableFuture<?>> append, StopTheory theory)
       throws TrialException, InterruptedException {
     RetriedRequest first = new RetriedRequest(append);
@@ -73,7 +80,9 @@ record RestartProbe(RecoveryWatch watch, DurabilityEvent event) {
     return first.succeededNs();
   }
 
-  /** Never returns {@link Recovery#UNDECIDED}. */
+  /**
+   * Waits until a request succeeds or the cluster has provably stopped. Throws instead of returning {@link Recovery#UNDECIDED}.
+   */
   Recovery await(RetriedRequest request, StopTheory theory)
       throws TrialException, InterruptedException {
     Recovery recovery = watch.await(request::hasSucceeded, theory, Set.of());

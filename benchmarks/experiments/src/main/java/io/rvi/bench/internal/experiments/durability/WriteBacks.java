@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Places a power loss relative to the kernel's write-back, which decides what it destroys. */
+/**
+ * Times a power loss relative to the kernel's write-back, which determines how much data is lost.
+ */
 public final class WriteBacks {
   /** The period under Linux's default settings. */
   static final Duration LINUX_DEFAULT = Duration.ofSeconds(35);
@@ -29,16 +31,15 @@ public final class WriteBacks {
 
   private static final Duration APPEND_INTERVAL_MIN = Duration.ofMillis(10);
 
-  /** A quarter of a loop volume. */
+  /**
+   * The most data that a trial writes while it waits for write-back: a quarter of a loop volume.
+   */
   private static final long BYTES_MAX = 256 << 20;
 
   private WriteBacks() {}
 
   /**
-   * Whether the outcome depends on write-back. If nothing may be lost, an early power loss is the
-   * harder test, because it destroys everything that was not synced. The two events that mix
-   * failures tell the protocols apart, so without fsync every design must get them at the same
-   * moments.
+   * Whether the outcome depends on write-back. If nothing may be lost, an early power loss is the harder test, because it destroys everything that was not synced. The two events that mix power loss and crashes distinguish the protocols, so without fsync they must hit every design at the same points of the write-back period.
    */
   public static boolean matter(Cell cell, DurabilityEvent event) {
     return Scenarios.mixesFailures(event)
@@ -46,7 +47,9 @@ public final class WriteBacks {
         : event.takesPower() && event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST;
   }
 
-  /** The same for one trial. If no loss is allowed, the first trial is always the harder test. */
+  /**
+   * Whether one trial is timed relative to write-back. If no loss is allowed, the first trial is not: it always loses power early, which is the harder test.
+   */
   static boolean matter(Cell cell, DurabilityEvent event, int trial) {
     return matter(cell, event)
         && (trial > 0 || event.promise(cell) == DurabilityEvent.Promise.MAY_BE_LOST);
@@ -57,7 +60,9 @@ public final class WriteBacks {
     return Linux.file("/proc/sys/vm").flatMap(WriteBacks::ofKernel);
   }
 
-  /** Dirty data is written at the first wake-up of the flusher after it has expired. */
+  /**
+   * Computes the period from the sysctl files in a directory. Dirty data is written when the flusher first wakes up after the data has expired.
+   */
   static Optional<Duration> ofKernel(Path settings) {
     try {
       Duration wakeUp = centiseconds(settings.resolve("dirty_writeback_centisecs"));
@@ -76,16 +81,14 @@ public final class WriteBacks {
   }
 
   /**
-   * How long to keep writing after the first period. The trials are spread evenly over a second
-   * period, so that their mean is that of a random moment, and every design gets the same moments.
+   * How long to keep writing after the first period. The trials are spread evenly over a second period, so that on average they behave like a power loss at a random moment, and every design gets the same moments.
    */
   static Duration phase(Duration period, int trial, int trials) {
     return period.multipliedBy(2L * trial + 1).dividedBy(2L * trials);
   }
 
   /**
-   * How long a trial writes before the first write-back. Only what follows it can be lost, so the
-   * harness need not wait out a period that it ends itself.
+   * Returns how long a trial writes before the first write-back. Only later writes can be lost, so the harness need not wait for a full period if it triggers the write-back itself.
    */
   static Duration untilFirst(WriteBack writeBack) {
     return writeBack.simulated()
@@ -93,7 +96,9 @@ public final class WriteBacks {
         : writeBack.period();
   }
 
-  /** Repeats an append until the first write-back, and then for the phase. */
+  /**
+   * Keeps appending until the first write-back, and then for the duration of {@code phase}.
+   */
   static void outlast(
       WriteBack writeBack, Duration phase, Cluster cluster, int recordBytes, StepWork append)
       throws StartException, TrialException, IOException, InterruptedException {
@@ -114,7 +119,9 @@ public final class WriteBacks {
     }
   }
 
-  /** The time between appends, longer where two periods of them could fill the disk. */
+  /**
+   * Returns the time between appends. It is lengthened if two periods of appends could otherwise fill the disk.
+   */
   static Duration appendInterval(Duration period, int recordBytes) {
     Duration fitting = period.multipliedBy(2L * recordBytes).dividedBy(BYTES_MAX);
     return fitting.compareTo(APPEND_INTERVAL_MIN) > 0 ? fitting : APPEND_INTERVAL_MIN;

@@ -11,7 +11,9 @@ import io.rvi.bench.stats.Mark;
 
 /** Judges the histories that were recorded under a fault schedule. */
 public final class FaultsAnalysis implements ExperimentAnalysis {
-  /** The name in key {@code experiment}. */
+  /**
+   * The experiment's name in the configuration key {@code experiment}.
+   */
   public static final String NAME = "faults";
 
   @Override

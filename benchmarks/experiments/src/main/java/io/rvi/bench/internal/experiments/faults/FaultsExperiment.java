@@ -50,7 +50,9 @@ public final class FaultsExperiment implements Experiment {
     return "a fault schedule";
   }
 
-  /** Disk faults need loop devices on the harness's machine. */
+  /**
+   * Returns false, because disk faults need loop devices on the harness's machine.
+   */
   @Override
   public boolean runsOnHosts() {
     return false;

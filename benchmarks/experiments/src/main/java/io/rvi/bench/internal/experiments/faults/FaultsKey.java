@@ -20,7 +20,9 @@ public final class FaultsKey {
 
   private FaultsKey() {}
 
-  /** The schedule, not yet seeded; an empty one after reporting a problem. */
+  /**
+   * Parses the schedule, which is not yet seeded. If the text is invalid, reports the problem and returns an empty schedule.
+   */
   public static FaultSchedule read(String text, Origin origin, Problems problems) {
     String key = FaultsExperiment.FAULTS.key();
     String tooLong = "a time is too large; the limit is " + LENGTH_MAX.toDays() + " days";
@@ -40,7 +42,9 @@ public final class FaultsKey {
     return new FaultSchedule(List.of(), 0);
   }
 
-  /** Lists, maps and texts, with keys and names in lower case. */
+  /**
+   * Converts a YAML node to lists, maps and strings, with keys and names in lower case.
+   */
   private static @Nullable Object plain(YamlNode node, String key) {
     if (node instanceof YamlNode.Sequence sequence) {
       List<@Nullable Object> items = new ArrayList<>();

@@ -30,7 +30,9 @@ public final class FaultsReporter implements ExperimentReport {
   /** The contents of {@code derived/faults.json}. */
   public record Judged(List<FaultFinding> trials) {}
 
-  /** One fault. A trial without any has one row without an event, for its verdict. */
+  /**
+   * A table row for one fault. A trial without faults gets one row with a null event, to show its verdict.
+   */
   private record Row(FaultFinding finding, FaultOutcome.@Nullable Event event) {}
 
   private static Columns<Row> columns() {
@@ -68,7 +70,9 @@ public final class FaultsReporter implements ExperimentReport {
     return columns().csvText(findings.stream().flatMap(one -> rows(one).stream()).toList());
   }
 
-  /** The table of the trials; none if there are none. */
+  /**
+   * Returns the table of the trials, or an empty list if there are no trials.
+   */
   public static List<Section> sections(List<FaultFinding> findings) {
     List<Row> rows = new ArrayList<>();
     List<String> notes = new ArrayList<>();
@@ -80,7 +84,7 @@ public final class FaultsReporter implements ExperimentReport {
     notes.add(LEGEND);
     long safe = findings.stream().filter(one -> one.conclusive() && !one.violated()).count();
     String finding = "All guarantees held in " + safe + " of " + findings.size() + " trials";
-    // It has no figures, so its table takes their place on the first screen.
+    // This experiment has no figures, so its table is shown on the report's first screen instead.
     return findings.isEmpty()
         ? List.of()
         : List.of(columns().section(TITLE, finding, rows, notes).onFirstScreen());

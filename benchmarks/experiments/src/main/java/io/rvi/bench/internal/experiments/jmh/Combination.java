@@ -14,9 +14,9 @@ import tools.jackson.databind.JsonNode;
  * One benchmark with one value for each of its parameters.
  *
  * @param benchmark JMH's name: package, class and method
- * @param params a {@link #LOCATIONS location} is among them only if the command varies it
- * @param cells one, unless it {@link #isPaired}
- * @param forks the fresh clusters that each cell is measured on
+ * @param params the parameter values, which include a {@link #LOCATIONS location} only if the command varies it
+ * @param cells the measured cells; exactly one unless the combination {@link #isPaired}
+ * @param forks the number of fresh clusters that each cell is measured on
  */
 public record Combination(
     String benchmark, Map<String, String> params, List<Cell> cells, int forks) {
@@ -26,7 +26,9 @@ public record Combination(
 
   public static final String REPLICA_COUNTS = "replicaCounts";
 
-  /** The parameter for the flush class, of which a paired benchmark can take a list too. */
+  /**
+   * The parameter for the flush class. A paired benchmark also accepts a list of classes.
+   */
   public static final String FLUSH = "flush";
 
   /** Parameters that say where files are, and not what is measured. */
@@ -42,7 +44,9 @@ public record Combination(
     return name(benchmark);
   }
 
-  /** The same for JMH's name of a benchmark. */
+  /**
+   * Extracts the simple class name from JMH's name of a benchmark.
+   */
   public static String name(String benchmark) {
     return benchmark.replaceFirst(".*\\.(\\w+)\\.\\w+$", "$1");
   }

@@ -14,7 +14,9 @@ import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import tools.jackson.databind.JsonNode;
 
-/** Each fork's value of a latency, which comparisons resample as they do a run's repetitions. */
+/**
+ * Extracts each fork's latency. Comparisons resample these values in the same way as a run's repetitions.
+ */
 public final class ForkTimes {
   private ForkTimes() {}
 
@@ -38,7 +40,7 @@ public final class ForkTimes {
   }
 
   /**
-   * A sampling benchmark's p99 is pooled, so it has one value and, as in a run, gets no verdict.
+   * Returns a score's value in each fork. A sampling benchmark's p99 is pooled over the forks, so it has only one value and, like a pooled p99 in a run, gets no verdict.
    */
   private static DoubleStream forks(Score score) {
     JsonNode histograms = score.entry().json().at("/primaryMetric/rawDataHistogram");
@@ -49,7 +51,9 @@ public final class ForkTimes {
         .mapToDouble(fork -> fork.stream().mapToDouble(one -> one).sum() / fork.size());
   }
 
-  /** Each iteration of a sampling fork is a list of pairs: a value and its count. */
+  /**
+   * Returns the median of a sampling fork. Each of its iterations is a list of (value, count) pairs.
+   */
   private static double median(JsonNode fork) {
     List<JsonNode> pairs =
         fork.valueStream()

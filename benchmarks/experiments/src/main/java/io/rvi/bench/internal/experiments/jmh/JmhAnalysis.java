@@ -23,7 +23,9 @@ import java.util.Set;
 
 /** Judges the scores of JMH benchmarks. */
 public final class JmhAnalysis implements ExperimentAnalysis {
-  /** Not {@code jmh}, which is a command and a configuration key. */
+  /**
+   * The experiment's name. It cannot be {@code jmh}, which is already a command and a configuration key.
+   */
   public static final String NAME = "jmh-results";
 
   @Override
@@ -67,7 +69,8 @@ public final class JmhAnalysis implements ExperimentAnalysis {
         String name =
             Losses.name(Combination.directory(one.benchmark(), one.params()), cell.name());
         unplanned.remove(name);
-        // A loss that the disk-loss trial reported has its own, more exact mark.
+        // Skip a loss that the disk-loss trial reported, because that loss has its own, more
+        // specific mark.
         judged.addIf(
             losses.cells().contains(name)
                 && entries.stream().noneMatch(entry -> entry.isSet(Labels.UNEXPLAINED_LOSS)),
@@ -137,7 +140,9 @@ public final class JmhAnalysis implements ExperimentAnalysis {
     }
   }
 
-  /** {@code title} names the benchmark and its variant for readers, and {@code part} as ids do. */
+  /**
+   * Returns the verdict for one cell. {@code title} is the display name of the benchmark and its variant, and {@code part} is their name in ids.
+   */
   private static CellVerdict of(RunVerdict verdict, Cell cell, String title, String part) {
     return verdict.cell(NAME, cell.name(), cell.name() + " under " + title).part(part);
   }

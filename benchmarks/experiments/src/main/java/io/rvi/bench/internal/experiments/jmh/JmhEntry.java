@@ -20,15 +20,18 @@ import tools.jackson.databind.JsonNode;
 /**
  * One entry of JMH's JSON: the result of a combination in one mode.
  *
- * @param variant the end of its ids, which tells it from the benchmark's other entries for the same
- *     cell; may be empty
+ * @param variant the suffix of the entry's ids, which distinguishes it from the benchmark's other entries for the same cell; may be empty
  */
 record JmhEntry(Combination combination, JsonNode json, String variant) {
 
-  /** With two, Student's interval is too wide to say anything. */
+  /**
+   * The fewest forks for a confidence interval. With two forks, Student's interval is too wide to be useful.
+   */
   static final int FORKS_FOR_INTERVAL = 3;
 
-  /** Names it among a bundle's entries for one cell. */
+  /**
+   * Returns a name that identifies this entry among a bundle's entries for one cell.
+   */
   String name() {
     return combination.name() + variant;
   }
@@ -39,7 +42,9 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     return Math.max(primary.path("rawData").size(), primary.path("rawDataHistogram").size());
   }
 
-  /** With {@code -foe false}, JMH keeps the earlier iterations of a fork that failed. */
+  /**
+   * Returns the number of forks that completed all iterations. With {@code -foe false}, JMH also keeps the earlier iterations of a fork that failed.
+   */
   int completeForks() {
     JsonNode primary = json.path("primaryMetric");
     int iterations = json.path("measurementIterations").asInt(0);
@@ -51,7 +56,9 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
             .count();
   }
 
-  /** Such as {@code measured in 5 iterations of 2 s}; empty if iterations have no fixed length. */
+  /**
+   * Describes the iterations, for example {@code measured in 5 iterations of 2 s}. Returns an empty string if they have no fixed length.
+   */
   String iterations() {
     if (json.path("mode").asString("").equals("ss")) {
       return "";
@@ -139,7 +146,7 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
       Stream.concat(MainFigure.SECONDARY.stream(), ratios)
           .forEach(main -> fromSecondary(cell, main).ifPresent(scores::add));
     }
-    // A trial's primary score is only its duration.
+    // Prefer the secondary results, because the primary score of a trial is only its duration.
     return scores.isEmpty() && !combination.isPaired() ? fromPrimary() : scores;
   }
 
@@ -149,7 +156,8 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
 
   private Optional<Score> fromSecondary(Cell cell, MainFigure main) {
     if (main.equals(MainFigure.CRASHES) && isUndecided()) {
-      // The undecided trial might have tolerated fewer crashes than the others.
+      // Report no value, because the undecided trial might have tolerated fewer crashes than the
+      // others.
       Figure none = Figure.missing("kills", CrashCounts.UNDECIDED);
       return Optional.of(new Score(this, cell, main, none, List.of(), "fewest in any trial"));
     }
@@ -207,7 +215,9 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
         .toList();
   }
 
-  /** Each iteration of a sampling fork is a list of pairs: a value and its count. */
+  /**
+   * Returns the mean of a sampling fork. Each of its iterations is a list of (value, count) pairs.
+   */
   private static double meanOfSamples(JsonNode fork) {
     List<JsonNode> pairs = fork.valueStream().flatMap(JsonNode::valueStream).toList();
     return pairs.stream().mapToDouble(one -> one.path(0).asDouble() * one.path(1).asDouble()).sum()
@@ -234,7 +244,9 @@ record JmhEntry(Combination combination, JsonNode json, String variant) {
     return Optional.of(new Score(this, cell, main, marked, values, found.getValue()));
   }
 
-  /** Iterations share their fork's cluster, so only the spread across forks is an uncertainty. */
+  /**
+   * Returns the mean over the forks. Its interval uses only the spread across forks, because the iterations of one fork share a cluster.
+   */
   private static Figure mean(List<List<Double>> values, String unit, int sample) {
     double[] forks =
         values.stream()

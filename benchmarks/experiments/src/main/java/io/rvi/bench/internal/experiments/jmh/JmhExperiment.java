@@ -6,7 +6,9 @@ import io.rvi.bench.internal.engine.PlanDraft;
 import io.rvi.spi.Setting;
 import java.util.List;
 
-/** Judges and reports the bundles of {@code rvi jmh}. JMH runs the trials, so it plans none. */
+/**
+ * Judges and reports the bundles of {@code rvi jmh}. JMH runs the trials, so this experiment plans none.
+ */
 public final class JmhExperiment implements Experiment {
 
   @Override
@@ -31,6 +33,6 @@ public final class JmhExperiment implements Experiment {
 
   @Override
   public void plan(PlanDraft draft) {
-    // No configuration selects it.
+    // There is nothing to plan, because no configuration selects this experiment.
   }
 }

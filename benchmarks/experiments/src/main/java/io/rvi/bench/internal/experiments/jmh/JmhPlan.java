@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a JMH command was asked to run. A bundle stores it, so that missing results show.
+ * What a JMH command was asked to run. A bundle stores it, so that missing results can be detected.
  *
  * @param conditions the options that a citation names, such as {@code -t 4}; none in version 1
  * @param changedParameters the parameters that differ from their defaults; none in version 1
@@ -27,7 +27,9 @@ public record JmhPlan(
   /** The name of this record's file in {@code config/}, and of JMH's results in {@code raw/}. */
   public static final String FILE = "jmh.json";
 
-  /** Copies the lists, and refuses the format of a later release. */
+  /**
+   * Copies the lists, and rejects a format version that this release does not know.
+   */
   public JmhPlan {
     if (version < 1 || version > VERSION) {
       throw new IllegalArgumentException(
@@ -39,7 +41,9 @@ public record JmhPlan(
     fsyncDelay = Objects.requireNonNullElse(fsyncDelay, "");
   }
 
-  /** What every combination was measured with, although no benchmark declares it as a parameter. */
+  /**
+   * Returns the settings that apply to every combination, although no benchmark declares them as parameters.
+   */
   Map<String, String> sharedParameters() {
     return fsyncDelay.isEmpty() ? Map.of() : Map.of("fsyncDelay", fsyncDelay);
   }
@@ -53,17 +57,23 @@ public record JmhPlan(
                 .orElseGet(() -> new JmhPlan(VERSION, List.of(), List.of(), List.of(), "", false)));
   }
 
-  /** In version 1, figures have the units in which JMH printed them. */
+  /**
+   * Whether figures have fixed units. In version 1, they have the units in which JMH printed them.
+   */
   boolean fixesUnits() {
     return version > 1;
   }
 
-  /** From version 4 on, forks that are too short for a p99 of their own get a pooled one. */
+  /**
+   * Whether forks that are too short for their own p99 get a pooled p99, as they do from version 4 on.
+   */
   boolean poolsTails() {
     return version > 3;
   }
 
-  /** From version 3 on, each trial stores its findings, and JMH has every result that they give. */
+  /**
+   * Whether each trial stores its findings, and JMH's results include every value derived from them. This holds from version 3 on.
+   */
   boolean storesFindings() {
     return version > 2;
   }

@@ -42,7 +42,8 @@ final class JmhReporter implements ExperimentReport {
             .load(run -> ParameterWords.load(combination))
             .under("JMH " + combination.name())
             .with(Basis.Trait.OWN_MARKS);
-    // These precede the parameters, because a citation that is too long drops its last conditions.
+    // Add these conditions before the parameters, because a citation that is too long drops its
+    // last conditions.
     asked.conditions().forEach(how::under);
     ParameterWords.conditions(combination, asked.changedParameters()).forEach(how::under);
     if (score.main().kind().isUnderLoad()) {

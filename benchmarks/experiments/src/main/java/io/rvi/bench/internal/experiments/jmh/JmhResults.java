@@ -36,12 +36,16 @@ public final class JmhResults {
           Combination.BACKENDS,
           Combination.REPLICA_COUNTS);
 
-  /** These change what a figure means, so ids have them even if the command has one value. */
+  /**
+   * The parameters that change what a figure means. Ids include them even if the command gives only one value.
+   */
   private static final Set<String> ALWAYS_IN_IDS = Set.of("consistency", "event", "operation");
 
   private static final String SETTINGS = "settings";
 
-  /** Leaves room for the benchmark and the figure within the 100 characters of a metric. */
+  /**
+   * The length limit for a variant. It leaves room for the benchmark and figure names within a metric's 100 characters.
+   */
   private static final int VARIANT_LENGTH_MAX = 50;
 
   private final List<Combination> planned;
@@ -59,7 +63,9 @@ public final class JmhResults {
     }
   }
 
-  /** The results from which figures follow; empty for a run that JMH did not drive. */
+  /**
+   * Returns the results from which figures are derived. They are empty for a run that JMH did not drive.
+   */
   static JmhResults of(RunData run) {
     JmhPlan asked = JmhPlan.of(run);
     return run.derived(
@@ -98,7 +104,9 @@ public final class JmhResults {
     return !OF_CELLS.contains(name) && (ALWAYS_IN_IDS.contains(name) || varies(combination, name));
   }
 
-  /** What {@link #variant} says, with every value written out; may be empty. */
+  /**
+   * Describes a combination's {@link #variant} with every value written out. The result may be empty.
+   */
   String variantInWords(Combination combination) {
     return combination.params().entrySet().stream()
         .filter(one -> isInVariant(combination, one.getKey()))
@@ -120,7 +128,8 @@ public final class JmhResults {
             .toList();
     UnaryOperator<List<String>> unshared =
         own -> own.stream().filter(one -> !all.stream().allMatch(of -> of.contains(one))).toList();
-    // Rows with equal names would merge. Settings can differ in only their order, which matters.
+    // Show all settings if the unshared ones are ambiguous, because rows with equal names would
+    // merge. Two lists of settings can differ only in their order, and the order matters.
     boolean areDistinct = all.stream().map(unshared).distinct().count() == all.size();
     List<String> shown =
         areDistinct ? unshared.apply(settings(combination)) : settings(combination);
@@ -206,7 +215,9 @@ public final class JmhResults {
     return blocks;
   }
 
-  /** What the table cannot show: the parameters behind its rows, and why a value is missing. */
+  /**
+   * Returns notes on what the table cannot show: the parameters behind its rows, and why a value is missing.
+   */
   List<Block> notes(List<String> changed, List<Score> pooled) {
     Set<String> notes = new LinkedHashSet<>();
     for (Combination one : planned) {

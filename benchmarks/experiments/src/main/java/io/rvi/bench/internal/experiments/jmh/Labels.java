@@ -8,7 +8,9 @@ import java.util.Locale;
 /** The names of JMH's secondary results, for both the forks that write them and the readers. */
 public final class Labels {
 
-  /** Counts that are above 0 only if something went wrong in a trial. */
+  /**
+   * This label and the next three name counts that are above 0 only if something went wrong in a trial.
+   */
   public static final String VIOLATIONS = "violations";
 
   public static final String UNAVAILABLE = "unavailable";
@@ -18,8 +20,7 @@ public final class Labels {
   private Labels() {}
 
   /**
-   * A figure of one of the cells of a paired benchmark, such as {@code isr.n3.p50}, or {@code
-   * isr.n3.group.p50} if the cells differ in their flush class.
+   * Returns the label of a figure for one cell of a paired benchmark, such as {@code isr.n3.p50}, or {@code isr.n3.group.p50} if the cells differ in their flush class.
    */
   public static String of(Cell cell, List<Cell> all, String figure) {
     boolean hasOneClass = all.stream().allMatch(other -> other.flush() == cell.flush());
@@ -31,7 +32,9 @@ public final class Labels {
         + figure;
   }
 
-  /** The figure that is a cell's median over another backend's, named as in a run. */
+  /**
+   * Returns the name of the ratio of a cell's median to another backend's median. Runs use the same name.
+   */
   public static String against(Cell cell, Cell other) {
     return "p50.against-"
         + other.backend()
@@ -59,12 +62,16 @@ public final class Labels {
     return cell.flush().name().toLowerCase(Locale.ROOT);
   }
 
-  /** A mark on one figure. */
+  /**
+   * Returns the label of a mark on one figure.
+   */
   public static String mark(String figure, Mark mark) {
     return "mark." + figure + "." + word(mark);
   }
 
-  /** A mark on every figure. */
+  /**
+   * Returns the label of a mark that applies to every figure.
+   */
   static String mark(Mark mark) {
     return "mark." + word(mark);
   }

@@ -3,10 +3,9 @@ package io.rvi.bench.internal.experiments.jmh;
 import java.util.List;
 
 /**
- * Where forks lost acknowledged records. JMH's results cannot always show it, because they omit
- * warm-ups and the iteration that failed.
+ * Lists the cells in which forks lost acknowledged records. JMH's results cannot always show a loss, because they omit warm-ups and the iteration that failed.
  *
- * @param cells see {@link #name}
+ * @param cells the affected cells, named by {@link #name}
  */
 public record Losses(int version, List<String> cells) {
 
@@ -17,7 +16,9 @@ public record Losses(int version, List<String> cells) {
 
   static final Losses NONE = new Losses(VERSION, List.of());
 
-  /** Copies the list, and refuses the format of a later release. */
+  /**
+   * Copies the list, and rejects a format version that this release does not know.
+   */
   public Losses {
     if (version != VERSION) {
       throw new IllegalArgumentException(

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the clusters that fail differ from those whose latency is measured. */
+/**
+ * Tests how the clusters for failure trials differ from the clusters whose latency is measured.
+ */
 final class FailureRunTest {
   private static final String BALANCE = CommonSettings.LEADER_BALANCE.key();
 
