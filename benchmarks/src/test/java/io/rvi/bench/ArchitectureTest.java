@@ -163,7 +163,7 @@ final class ArchitectureTest {
           .areNotInterfaces()
           .and()
           .doNotHaveModifier(JavaModifier.ABSTRACT)
-          // JMH generates subclasses of its states.
+          // JMH's state classes are exempt, because JMH generates subclasses of them.
           .and()
           .resideOutsideOfPackage("..bench.jmh..")
           .should()
@@ -199,7 +199,7 @@ final class ArchitectureTest {
                 .collect(Collectors.joining("|", "\"/?(", ")([\"/]|, [a-z]+[\",]|\\.csv)")));
     List<String> found = new ArrayList<>();
     for (JavaClass type : all) {
-      // The table of metrics is the one place that selects figures across experiments.
+      // Metrics is exempt, because it is the one class that selects figures across experiments.
       if (type.isTopLevelClass()
           && !type.isEquivalentTo(Metrics.class)
           && !type.getPackageName()
@@ -212,7 +212,8 @@ final class ArchitectureTest {
             .forEach(name -> found.add(type.getSimpleName() + ": " + name.group(1)));
       }
     }
-    // Released step kinds, file names, JSON fields, configuration keys and JMH result labels.
+    // The allowed matches are released step kinds, file names, JSON fields, configuration keys and
+    // JMH result labels.
     assertThat(found)
         .as("let the experiment declare it")
         .containsOnly(
@@ -249,7 +250,9 @@ final class ArchitectureTest {
           .haveNameMatching(
               "io.rvi.bench.*[.$](ExperimentKind|(Outage|Slow|Rate|Durability|Crash|Loss|Fault)[A-Z].*)");
 
-  /** The two other classes only copy the number into another plan. */
+  /**
+   * {@code CellFilter} and {@code RunJson} are exempt, because they only copy the version into another plan.
+   */
   @ArchTest
   static final ArchRule ONLY_RULES_INTERPRETS_THE_RULES_VERSION =
       noClasses()
@@ -260,7 +263,9 @@ final class ArchitectureTest {
           .orShould()
           .callMethod(Rules.class, "version");
 
-  /** An analysis shares its package with the trials, so this follows everything that it uses. */
+  /**
+   * Analysis code shares its packages with trial code, so this rule follows class dependencies instead of checking packages.
+   */
   @ArchTest
   static void analysisStartsNoCluster(JavaClasses all) {
     assertThat(
@@ -276,7 +281,9 @@ final class ArchitectureTest {
         .containsOnly("Lab.backend", "Lab.backends");
   }
 
-  /** The analyses, the code that reads bundles, and every class above the lab that they reach. */
+  /**
+   * Returns the analysis classes, the classes that read bundles, and all their transitive dependencies outside the lab module.
+   */
   private static Set<JavaClass> usedByAnalysis(JavaClasses all) {
     Deque<JavaClass> open =
         all
@@ -299,7 +306,9 @@ final class ArchitectureTest {
     return reached;
   }
 
-  /** These overloads would run a trial without the hosts or the simulated disk of its run. */
+  /**
+   * Forbids the overloads that would run a trial without the run's remote hosts or simulated disk.
+   */
   @ArchTest
   static final ArchRule THE_HARNESS_PASSES_ITS_TESTBED =
       noClasses()

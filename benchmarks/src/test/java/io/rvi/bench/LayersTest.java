@@ -25,12 +25,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds each module to its layers in {@code benchmarks/README.md}. Maven orders the modules. */
+/**
+ * Checks that each module respects the layers in {@code benchmarks/README.md}. Maven enforces the dependencies between modules.
+ */
 @AnalyzeClasses(packages = "io.rvi.bench", importOptions = Sources.MainCode.class)
 final class LayersTest {
   private static final String ROOT = "io.rvi.bench.";
 
-  /** Read on first use, because Maven discovers tests in another working directory. */
+  /**
+   * The README's table of layers. It is read on first use, because Maven discovers tests in another working directory.
+   */
   private static final class Table {
     /** The rows of the table, from the bottom. */
     static final List<String> ROWS = rows();
@@ -122,7 +126,7 @@ final class LayersTest {
   }
 
   /**
-   * Entry points need no listing if they are deprecated, or in a higher module than their package.
+   * Returns the layer of code that is not listed as a facade. Code counts as an entry point without being listed if it is deprecated, or if it is in a higher module than the table gives for its package.
    */
   private static int unlisted(Code code) {
     int row = tabled(code.name());
@@ -145,7 +149,9 @@ final class LayersTest {
         .orElseThrow(() -> new AssertionError(name + " has no layer in benchmarks/README.md"));
   }
 
-  /** The name and then each enclosing one, so that the most specific entry wins. */
+  /**
+   * Returns the name followed by the names of its enclosing classes and packages, so that the most specific entry matches first.
+   */
   private static Stream<String> prefixes(String name) {
     return Stream.iterate(
         name,

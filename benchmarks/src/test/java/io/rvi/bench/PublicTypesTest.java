@@ -48,7 +48,9 @@ final class PublicTypesTest {
     assertThat(isGuarded(name)).isEqualTo(guarded);
   }
 
-  /** {@code .ci/compat} applies the same rule to the released jars. */
+  /**
+   * Whether a type is subject to the compatibility check. {@code .ci/compat} applies the same rule to the released jars.
+   */
   private static boolean isGuarded(String name) {
     return name.startsWith("io.rvi.reference.internal.")
         || !(name.contains(".internal.") || name.contains(".jmh_generated."));

@@ -11,11 +11,15 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says what to type instead of an argument that a command does not take. */
+/**
+ * Suggests a correction for an argument that a command does not accept.
+ */
 final class ArgumentHints {
   private ArgumentHints() {}
 
-  /** The end of an error message; empty if there is no advice. */
+  /**
+   * Returns the hint to append to an error message, or an empty string if there is none.
+   */
   static String of(UnmatchedArgumentException e) {
     CommandSpec command = e.getCommandLine().getCommandSpec();
     return configuration(command, e.getUnmatched())
@@ -29,7 +33,9 @@ final class ArgumentHints {
     return "; did you mean " + meant + "?";
   }
 
-  /** Compares by edit distance, because picocli's pairs of letters miss a swap in a short name. */
+  /**
+   * Suggests a subcommand by edit distance. picocli compares pairs of letters, which misses two swapped letters in a short name.
+   */
   private static Optional<String> subcommand(CommandSpec command, List<String> unmatched) {
     return unmatched.stream()
         .findFirst()
@@ -62,7 +68,9 @@ final class ArgumentHints {
     return preset.or(() -> setting(first, next).map("-P "::concat));
   }
 
-  /** The {@code key=value} in JMH's {@code -p}, Java's {@code -D}, a long option or a bare pair. */
+  /**
+   * Extracts the {@code key=value} that the user probably meant from JMH's {@code -p}, Java's {@code -D}, a long option or a plain {@code key=value} argument.
+   */
   private static Optional<String> setting(String first, Optional<String> next) {
     if (first.equals("-p") || first.equals("-D")) {
       return next.filter(text -> text.contains("=")).or(() -> Optional.of("KEY=VALUE"));
@@ -73,7 +81,7 @@ final class ArgumentHints {
     names.addYielding(
         "",
         CommonSettings.all().stream().filter(key -> !names.all().containsKey(key.key())).toList());
-    // Backends' own keys have dots, which no option has.
+    // A name with a dot is taken as a backend's key, because no option name contains a dot.
     return names
         .find(pair[0])
         .filter(match -> match.unit().isEmpty())

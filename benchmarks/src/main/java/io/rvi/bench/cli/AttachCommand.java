@@ -117,7 +117,7 @@ final class AttachCommand implements Callable<Integer> {
         return time;
       }
     } catch (IllegalArgumentException e) {
-      // Reported below.
+      // An invalid duration gets the same error message as a duration that is too short.
     }
     throw new CliException(ExitCode.USAGE, "--watch needs a time of 5s or more, such as 10m");
   }

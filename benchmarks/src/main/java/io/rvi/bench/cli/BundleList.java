@@ -20,7 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The list that {@code show} prints without an argument. */
 final class BundleList {
-  /** In the order of the list. */
+  /**
+   * The sections of the list, in display order.
+   */
   private enum Group {
     OWN("Your bundles:"),
     PUBLISHED("Published:"),
@@ -38,7 +40,9 @@ final class BundleList {
   }
 
   private record Row(Catalog.Entry entry, String standing) {
-    /** The notes on bundles that are not current leave no room for their experiments. */
+    /**
+     * Returns the row's table cells. Experiments are shown only for current bundles, because the status text of other bundles leaves no room for them.
+     */
     List<String> cells() {
       Bundle bundle = entry.bundle();
       String experiments = entry.isCurrent() ? entry.experiments() : "";
@@ -69,7 +73,7 @@ final class BundleList {
         String state = e.isDamaged() ? "damaged" : "unreadable";
         unreadable.add(directory.getFileName() + "  " + state + ": " + e.getMessage());
         node.put("damage", e.getMessage());
-        // Damage decides the code even if another bundle is only unreadable.
+        // The exit code for a damaged bundle takes precedence over the code for an unreadable one.
         if (exitCode != ExitCode.VERIFICATION) {
           exitCode = e.isDamaged() ? ExitCode.VERIFICATION : ExitCode.MACHINE;
         }
@@ -81,12 +85,16 @@ final class BundleList {
     return exitCode;
   }
 
-  /** In the order of the directories. */
+  /**
+   * Returns the list as JSON, with the bundles in the order of their directories.
+   */
   String json() {
     return Json.text(nodes);
   }
 
-  /** Each group by name. Of the bundles with one name, the one that it stands for comes first. */
+  /**
+   * Prints each group, sorted by bundle name. If several bundles share a name, the bundle that the name resolves to comes first.
+   */
   void print(Terminal terminal) {
     groups.forEach(
         (group, rows) -> {

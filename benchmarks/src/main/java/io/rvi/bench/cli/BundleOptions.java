@@ -30,7 +30,9 @@ final class BundleOptions {
   private final String home;
   private final Terminal terminal;
 
-  /** A command may name a bundle many times, and checks it once. */
+  /**
+   * The bundles that have passed their check, so that a bundle is checked only once even if a command names it many times.
+   */
   private final Map<Path, Bundle> intact = new HashMap<>();
 
   private @Nullable Catalog catalog;
@@ -62,7 +64,9 @@ final class BundleOptions {
     return new BundleShelf(root());
   }
 
-  /** A shell leaves {@code ~} alone in quotes and in {@code --option=~/path}. */
+  /**
+   * Expands a leading {@code ~}, which a shell does not do inside quotes or in {@code --option=~/path}.
+   */
   Path expand(Path typed) {
     return UserPaths.expand(typed, home);
   }
@@ -73,14 +77,15 @@ final class BundleOptions {
   }
 
   /**
-   * Finds a bundle in order to change or check it. A short name could stand for a published bundle
-   * where the user meant a damaged one of their own, so none is accepted.
+   * Finds a bundle that is to be changed or verified. Short names are not accepted, because one could resolve to a published bundle when the user meant their own damaged bundle.
    */
   Bundle findExactly(String name) throws BundleException, NoSuchBundleException {
     return shelf().find(bundleName(name));
   }
 
-  /** Where a command needs a bundle, a figure's id stands for the bundle that holds it. */
+  /**
+   * Returns the name of the bundle that an argument refers to. A figure's id refers to the bundle that contains the figure.
+   */
   private String bundleName(String typed) {
     String name = UserPaths.expand(typed, home);
     PastedId id = PastedId.parse(name);
@@ -97,7 +102,9 @@ final class BundleOptions {
     return intact(find(name));
   }
 
-  /** The same for a bundle that is already open. */
+  /**
+   * Returns a view of an already open bundle that rejects files which were modified.
+   */
   Bundle intact(Bundle bundle) throws BundleException {
     Bundle checked = intact.get(bundle.directory());
     if (checked == null) {

@@ -13,11 +13,15 @@ import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A bundle in one line, or as JSON. */
+/**
+ * Describes a bundle in one line of text, or as JSON.
+ */
 final class BundleText {
   private BundleText() {}
 
-  /** For a bundle whose files were checked, so that reading them again is not expected to fail. */
+  /**
+   * Returns the bundle's id, key and validity. The bundle's files must have been checked, so that reading them again is not expected to fail.
+   */
   static String line(Bundle bundle) {
     try {
       return bundle.id() + "  " + key(bundle) + "  " + validity(bundle);
@@ -26,17 +30,23 @@ final class BundleText {
     }
   }
 
-  /** The line with what applies to every figure: the bundle's successor, if it has one. */
+  /**
+   * Like {@link #line}, but also names the bundle's successor, if it has one, because that affects every figure.
+   */
   static String lineWithSuccessor(Bundle bundle) throws BundleException {
     return bundle.id() + "  " + key(bundle) + "  " + validityAndSuccessor(bundle);
   }
 
-  /** The line that stands for the whole bundle. */
+  /**
+   * Returns a one-line summary of the whole bundle: its id, key and {@link #standing}.
+   */
   static String summary(Bundle bundle) throws BundleException {
     return bundle.id() + "  " + key(bundle) + "  " + standing(bundle);
   }
 
-  /** Its validity, with its successor and a warning of cold JVMs where they apply. */
+  /**
+   * Returns the bundle's validity, followed by its successor and a warning about cold JVMs where those apply.
+   */
   static String standing(Bundle bundle) throws BundleException {
     return validityAndSuccessor(bundle)
         + (bundle.hasColdJvms() ? "; latencies from cold JVMs" : "");
@@ -50,7 +60,9 @@ final class BundleText {
     return bundle.isComplete() ? MeaningFiles.standing(bundle) : "INCOMPLETE";
   }
 
-  /** The prefix of the bundle's result ids, with dots for digits if the bundle is incomplete. */
+  /**
+   * Returns the prefix of the bundle's result ids. If the bundle is incomplete, dots replace the digits.
+   */
   static String key(Bundle bundle) {
     return "rvi:"
         + bundle
@@ -80,7 +92,9 @@ final class BundleText {
     }
   }
 
-  /** Refuses an invalid bundle for a use such as {@code compared}. */
+  /**
+   * Throws if the bundle is invalid. {@code use} is the verb for the error message, such as {@code compared}.
+   */
   static void requireUsable(Bundle bundle, String use) throws BundleException {
     if (bundle.validity() == Validity.INVALID) {
       String reasons = String.join("; ", bundle.reasons());

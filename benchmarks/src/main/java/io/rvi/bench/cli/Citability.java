@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 final class Citability {
   private Citability() {}
 
-  /** Why the run's times cannot be cited, however well it goes. */
+  /**
+   * Returns the reason why the run's times could not be cited even if the run succeeds, or empty if there is none.
+   */
   static Optional<String> obstacle(PlannedRun run) {
     RunConfig config = run.config();
     boolean hasOwnLoads =
@@ -39,7 +41,9 @@ final class Citability {
     return config.preset() == Preset.SMOKE ? Optional.of("its JVMs are cold") : Optional.empty();
   }
 
-  /** The texts {@code key=value} that remove the obstacle and keep the user's question. */
+  /**
+   * Returns the {@code key=value} settings that make the run's times citable while still measuring what the user asked for.
+   */
   static List<String> remedy(PlannedRun run) {
     RunConfig config = run.config();
     int needed = LoadFigures.forksNeeded(run.plan());
@@ -52,7 +56,8 @@ final class Citability {
     List<String> usual = Experiments.KEY.parse(Experiments.KEY.defaultText());
     if (List.of(Preset.SMOKE, Preset.BRIEF, Preset.QUICK).contains(config.preset())
         && usual.containsAll(config.value(Experiments.KEY))) {
-      // No preset reaches intervals sooner, and the published figures have the same load.
+      // No other preset yields confidence intervals sooner, and the published figures use the same
+      // load.
       keys.add("preset=standard");
       keys.addAll(experiments(run, given));
       String counts =
@@ -74,7 +79,9 @@ final class Citability {
     return keys;
   }
 
-  /** The experiments of the preset standard that time what a preview times, and no more. */
+  /**
+   * Returns the settings that limit the {@code standard} preset to the times that the preview measures.
+   */
   private static List<String> experiments(PlannedRun run, List<String> given) {
     RunConfig config = run.config();
     if (run.plan().cells().stream().noneMatch(Cell::crashes)) {

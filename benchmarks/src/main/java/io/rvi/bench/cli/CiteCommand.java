@@ -61,7 +61,7 @@ final class CiteCommand implements Callable<Integer> {
   @Override
   public Integer call() throws BundleException, NoSuchBundleException {
     Citation.Style chosen = style();
-    // A wrong id must end the command before it prints anything.
+    // Resolve all ids first, so that a wrong id ends the command before it prints anything.
     List<Cited> all = new ArrayList<>();
     Set<Path> verified = new HashSet<>();
     for (String name : names) {
@@ -99,7 +99,7 @@ final class CiteCommand implements Callable<Integer> {
           "Source: "
               + ConditionsText.join(
                   BundleText.key(bundle), bundle.started().orElse("").replaceFirst("T.*", ""));
-      // Above the table, because a reader may not get to the last line.
+      // The warning goes above the table, because a reader may not get as far as the last line.
       String superseded =
           bundle
               .supersededBy()
@@ -115,7 +115,9 @@ final class CiteCommand implements Callable<Integer> {
         : citation.of(chosen, figure, StoredReport.meaning(found.bundle(), figure));
   }
 
-  /** The citations as one file of their format. */
+  /**
+   * Joins the citations into one document in the chosen format.
+   */
   private static String joined(List<Cited> all, Citation.Style chosen) {
     List<String> texts = all.stream().map(Cited::text).toList();
     return switch (chosen) {
@@ -130,7 +132,9 @@ final class CiteCommand implements Callable<Integer> {
     };
   }
 
-  /** One id gives an object, and several give an array of them. */
+  /**
+   * Returns a JSON object for one id, or an array of objects for several ids.
+   */
   private String asJson(List<Cited> all) throws BundleException {
     ArrayNode nodes = Json.object().putArray("citations");
     for (Cited one : all) {

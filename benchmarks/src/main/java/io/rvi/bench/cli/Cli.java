@@ -109,7 +109,9 @@ final class Cli {
     return commandLine("");
   }
 
-  /** Building a command is slow, so if the first argument names one, the others are left out. */
+  /**
+   * Builds the parser. Building a subcommand is slow, so if the first argument names one, the others are left out.
+   */
   CommandLine commandLine(String first) {
     Terminal terminal = context.terminal();
     ErrorReporter failures = new ErrorReporter(terminal);

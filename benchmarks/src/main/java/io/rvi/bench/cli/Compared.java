@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What {@code compare} found.
+ * The result of {@code compare}.
  *
- * @param rows the figures by id, or the two that were named
- * @param counterparts empty unless they are what is matched
+ * @param rows the figures paired by id, or the two figures that the user named
+ * @param counterparts the pairs of counterpart figures; empty unless the comparison matches counterparts
  */
 record Compared(
     Bundle a,

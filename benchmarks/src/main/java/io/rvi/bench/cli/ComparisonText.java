@@ -28,15 +28,21 @@ final class ComparisonText {
 
   private static final String ORDER = "largest relative change first:";
 
-  /** A 24-line terminal, less the prompt. */
+  /**
+   * The height of a 24-line terminal, minus one line for the prompt.
+   */
   private static final int SCREEN_LINES = 23;
 
   private static final int CONDITIONS_MAX = 5;
 
-  /** Result ids do not show the workload, so these differences come first and are never cut. */
+  /**
+   * Matches differences in the workload. Result ids do not show the workload, so these differences are listed first and are never omitted.
+   */
   private static final Pattern WORKLOAD = Pattern.compile("(partitions|producers|consumers): .*");
 
-  /** The other conditions most likely to explain a change, which come next. */
+  /**
+   * Matches the other conditions that are most likely to explain a change. They are listed after the workload.
+   */
   private static final Pattern MAIN_CONDITION =
       Pattern.compile(
           "(ratePerSecond|outageRatePerSecond|failureDetection|linkDelay|topology|warmupMax"
@@ -63,7 +69,9 @@ final class ComparisonText {
     return lines;
   }
 
-  /** As many of the largest changes as fit when long lines wrap. */
+  /**
+   * Returns one screen of output, with as many of the largest changes as fit once long lines have wrapped.
+   */
   List<String> screen(int columns) {
     List<Row> ranked = ranked();
     int total = everyRow().size();
@@ -85,7 +93,9 @@ final class ComparisonText {
     }
   }
 
-  /** The ranked rows first. A figure that has a counterpart is not listed again as absent. */
+  /**
+   * Returns all rows, starting with the ranked ones. A figure that has a counterpart is not listed again as absent.
+   */
   private List<Row> everyRow() {
     Set<FigureId> paired =
         compared.counterparts().stream()
@@ -141,7 +151,9 @@ final class ComparisonText {
     };
   }
 
-  /** Single trials of two runs share an id only by chance, so they are not ranked. */
+  /**
+   * Sorts rows by the size of their change, largest first. Figures of single trials are left out, because trials of two runs share an id only by chance.
+   */
   private static List<Row> ranked(List<Row> rows) {
     return rows.stream()
         .filter(row -> !Double.isNaN(value(row.a())) && !Double.isNaN(value(row.b())))
@@ -152,8 +164,7 @@ final class ComparisonText {
   }
 
   /**
-   * Halving ranks with doubling, a change from or to zero above any ratio, and figures of unlike
-   * units last.
+   * Returns the size of a change, for ranking. Halving ranks the same as doubling, and a change from or to zero ranks above any ratio. Figures with incompatible units rank last.
    */
   private static double change(Row row) {
     OptionalDouble factor = factor(row);
@@ -165,7 +176,9 @@ final class ComparisonText {
     return from == to ? 0 : Math.abs(to - from) / (Math.abs(from) + Math.abs(to));
   }
 
-  /** From the second figure's unit to the first's; empty if there is no conversion. */
+  /**
+   * Returns the factor that converts the second figure to the unit of the first, or empty if there is no conversion.
+   */
   private static OptionalDouble factor(Row row) {
     CitedFigure a = row.a();
     CitedFigure b = row.b();
@@ -192,7 +205,9 @@ final class ComparisonText {
     return table.lines();
   }
 
-  /** The id, followed by as much of the second figure's as is needed to tell them apart. */
+  /**
+   * Returns the first figure's id, followed by as much of the second figure's id as is needed to tell them apart.
+   */
   private static String name(Row row) {
     FigureId id = row.id();
     FigureId other = secondId(row);
@@ -208,7 +223,9 @@ final class ComparisonText {
     return b == null ? row.id() : b.id();
   }
 
-  /** Such as {@code [1.152, 1.243] B is slower}; nothing without a comparison. */
+  /**
+   * Formats a verdict such as {@code [1.152, 1.243] B is slower}. Returns an empty string if there is no comparison.
+   */
   private static String verdict(@Nullable Comparison comparison) {
     return comparison == null
         ? ""

@@ -51,14 +51,18 @@ final class ConfigOptions {
 
   private @Nullable ConfigFile content;
 
-  /** A command may read its configuration several times. */
+  /**
+   * The notes that were already printed. A command may read its configuration several times, but prints each note once.
+   */
   private final Set<String> noted = new HashSet<>();
 
   RunConfig read(Context context) {
     return read(context, List.of());
   }
 
-  /** Reads the configuration with further texts {@code key=value} over all others. */
+  /**
+   * Reads the configuration with additional {@code key=value} settings that override all others.
+   */
   RunConfig read(Context context, List<String> more) {
     return read(context, more, context.terminal()::say);
   }
@@ -83,7 +87,9 @@ final class ConfigOptions {
             });
   }
 
-  /** The configuration of an interrupted run, under any options that are given again. */
+  /**
+   * Reads the configuration of an interrupted run. Options on the current command line override the stored ones.
+   */
   RunConfig read(Context context, Journal journal) {
     Path stored = journal.bundle().resolve("config/input.yaml");
     if (file == null && Files.exists(stored)) {
@@ -115,7 +121,9 @@ final class ConfigOptions {
     }
   }
 
-  /** The file as the first {@link #read} found it, for the bundle. */
+  /**
+   * Returns the configuration file as the first {@link #read} found it, so that it can be stored in the bundle.
+   */
   @Nullable ConfigFile file() {
     return content;
   }

@@ -54,7 +54,9 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
     return Secrets.inMessage(trace.toString());
   }
 
-  /** A secret that follows its key after a space, instead of an equals sign, is an argument. */
+  /**
+   * Redacts every argument that follows a secret's key. If the user types a space instead of an equals sign, the secret becomes a separate argument, which the error message may quote.
+   */
   private static String withoutSecrets(String text, String[] arguments) {
     String hidden = text;
     for (int i = 1; i < arguments.length; i++) {
@@ -65,7 +67,9 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
     return hidden;
   }
 
-  /** Converts an argument. picocli's own converter would quote the exception. */
+  /**
+   * Converts an argument to a path. picocli's own converter would quote the exception in its error message.
+   */
   static Path path(String text) {
     try {
       return Path.of(text);

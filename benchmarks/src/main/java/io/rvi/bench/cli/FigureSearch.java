@@ -22,12 +22,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the figures whose id, meaning, cell or bundle contains all of some words. */
+/**
+ * Finds the figures that match all search words in their id, meaning, cell or bundle.
+ */
 final class FigureSearch {
   /**
-   * Figures whose ids hold the words come first. Those of the summary come before the others,
-   * measurements before theory, and results with an interval before counts of trials. A shorter
-   * metric is the more general one, and three replicas are the usual deployment.
+   * Orders matches by relevance. Figures whose ids contain the search words come first. Next, figures from the summary precede other figures, measurements precede theory, and results with an interval precede trial counts. Remaining ties go to the shorter metric name, which is the more general one, and then to three replicas, which is the usual deployment.
    */
   private static final Comparator<Match> BEST_FIRST =
       Comparator.comparingLong((Match match) -> -match.wordsInId())
@@ -54,7 +54,9 @@ final class FigureSearch {
   private final List<String> typed;
   private final List<Pattern> words;
 
-  /** Each word matches the beginning of a word, in any case. */
+  /**
+   * Creates a search. Each search word must match the beginning of a word, ignoring case.
+   */
   FigureSearch(List<String> arguments) {
     this.typed =
         arguments.stream()
@@ -67,7 +69,9 @@ final class FigureSearch {
             .toList();
   }
 
-  /** Searches the bundle that each name stands for, and leaves out figures of single trials. */
+  /**
+   * Searches the current bundles, using only the preferred bundle of each name unless a search word identifies another. Figures of single trials are left out.
+   */
   List<Match> in(BundleOptions options) throws BundleException, NoSuchBundleException {
     List<Match> matches = new ArrayList<>();
     if (typed.contains(Catalog.LATEST)) {
@@ -86,7 +90,9 @@ final class FigureSearch {
     return matches;
   }
 
-  /** Adds the marks and labels that older bundles do not store, which takes time for each. */
+  /**
+   * Adds the marks and labels that older bundles do not store. Deriving them takes time for each match.
+   */
   static List<Match> withLimits(List<Match> matches) throws BundleException {
     Map<String, Match> byId = new LinkedHashMap<>();
     matches.forEach(match -> byId.put(match.id(), match));

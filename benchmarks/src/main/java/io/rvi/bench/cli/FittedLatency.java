@@ -17,14 +17,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario's latencies with the overheads that a bundle measured. {@code predict --json} prints
- * it as it stands, so the names of its components are API.
+ * A scenario's latencies, including the overheads that a bundle measured. {@code predict --json} prints this record directly, so the names of its components are part of the API.
  *
- * @param bundle {@code rvi:<hex>}
- * @param standing the bundle's validity, with what limits all its latencies
- * @param ratePerSecond at which the overheads were measured
- * @param latencies by replica count, and then from the lowest median
- * @param unmeasuredReplicas the scenario's replica counts that have no overhead in its flush class
+ * @param bundle the bundle's key, {@code rvi:<hex>}
+ * @param standing the bundle's validity, and any caveats that apply to all its latencies
+ * @param ratePerSecond the rate at which the overheads were measured
+ * @param latencies sorted by replica count, and then by ascending median
+ * @param unmeasuredReplicas the scenario's replica counts for which the bundle measured no overhead in the scenario's flush class
  */
 record FittedLatency(
     String bundle,
@@ -34,12 +33,12 @@ record FittedLatency(
     List<Integer> unmeasuredReplicas) {
 
   /**
-   * One backend at one replica count.
+   * The latency of one backend at one replica count.
    *
-   * @param p50Ms null, like {@code p99Ms}, if the rate cannot be sustained
+   * @param p50Ms the median; null, like {@code p99Ms}, if the rate cannot be sustained
    * @param atLeast see {@link Estimate#atLeast}
-   * @param cell where the overhead was measured
-   * @param marks those of the measured percentiles
+   * @param cell the cell in which the overhead was measured
+   * @param marks the marks of the measured percentiles
    */
   record Row(
       String backend,
@@ -85,7 +84,8 @@ record FittedLatency(
   }
 
   private static Row row(Overhead overhead, Scenario scenario) {
-    // The scenario says whether fetches are pipelined, and knows no limit to their number.
+    // A scenario only says whether fetches are pipelined. If they are, it sets no limit on the
+    // number in flight.
     boolean isPipelined =
         overhead.protocol() == Protocol.IN_SYNC_SET && scenario.delays().isFetchPipelined();
     Optional<Estimate> estimate =

@@ -104,9 +104,9 @@ final class ForecastText {
   private ForecastText() {}
 
   /**
-   * The model-only forecasts must come last.
+   * Returns the lines of the table and its legend. In {@code forecasts}, the model-only designs must come last.
    *
-   * @param fitted if not null, it replaces the waits of theory, so that there is one answer
+   * @param fitted if not null, these latencies replace the theoretical ones, so that the output gives only one answer
    */
   static List<String> lines(
       List<Forecast> forecasts,

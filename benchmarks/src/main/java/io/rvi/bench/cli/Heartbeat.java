@@ -4,9 +4,13 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Decides when a run without a terminal says that it is still working. Times are arguments. */
+/**
+ * Decides when a run without a terminal reports that it is still working. The caller passes in the current time.
+ */
 final class Heartbeat {
-  /** Leaves room for the polling interval within the 30 s that a run promises. */
+  /**
+   * The longest silence before a heartbeat is due. A run promises a line at least every 30 s, and this leaves room for the polling interval.
+   */
   static final Duration SILENCE_MAX = Duration.ofSeconds(25);
 
   private String activity = "preparing";

@@ -19,7 +19,9 @@ final class HelpExamples {
   /** A command line, without the program's name, and what it is for. */
   private record Example(String arguments, String purpose) {}
 
-  /** The examples of a subcommand, or of {@code rvi}. A third party's command has none. */
+  /**
+   * Returns the examples of a subcommand, or of {@code rvi} itself. Commands that third parties add have none.
+   */
   private static List<Example> of(String command) {
     return read()
         .getProperty(command, "")
@@ -29,7 +31,9 @@ final class HelpExamples {
         .toList();
   }
 
-  /** The section of the help. Its lines are never wrapped, so that they can be copied. */
+  /**
+   * Returns the examples section of a command's help. Its lines are never wrapped, so that they can be copied.
+   */
   static String section(String command) {
     List<Example> examples = of(command);
     StringBuilder text = new StringBuilder(examples.isEmpty() ? "" : "%nExamples:%n".formatted());

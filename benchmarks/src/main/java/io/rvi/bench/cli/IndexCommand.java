@@ -17,7 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes the index of a directory of bundles, and the pages of a published one. */
+/**
+ * Writes the index of a directory of bundles. If the directory has published bundles, it also writes their pages.
+ */
 @Command(description = "Rebuild the index of a results directory, or mark bundles as superseded.")
 final class IndexCommand implements Callable<Integer> {
   @Mixin private final BundleOptions options;
@@ -59,7 +61,8 @@ final class IndexCommand implements Callable<Integer> {
     }
     List<Bundle> bundles = new ArrayList<>();
     for (Path directory : options.shelf().directories()) {
-      // Writing the index without a bundle that cannot be opened would drop its mark.
+      // Fail if a bundle cannot be opened. Writing the index without that bundle would lose the
+      // record that it is superseded.
       bundles.add(Bundle.open(directory));
     }
     BundleIndex index = options.shelf().index();
@@ -77,8 +80,8 @@ final class IndexCommand implements Callable<Integer> {
     ResultsPage.write(options.root());
     bundles.forEach(bundle -> BundleText.warnIfUnusable(bundle, context.terminal()));
     context.terminal().say(bundles.stream().filter(Bundle::isComplete).count() + " bundles listed");
-    // A mark whose successor was removed is kept, because only the user knows what should replace
-    // it.
+    // If a bundle's successor was removed, the bundle stays marked as superseded, because only the
+    // user knows which bundle should replace it.
     List<String> problems = index.verify();
     problems.forEach(context.terminal()::complain);
     return problems.isEmpty() ? ExitCode.FINE : ExitCode.VERIFICATION;

@@ -22,14 +22,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.openjdk.jmh.runner.RunnerException;
 
-/** The trials that JMH drives. Its JSON and log are raw files of the cell. */
+/**
+ * The trials that JMH runs. JMH's JSON output and log are stored as raw files of the cell.
+ */
 final class JmhTrials {
   private static final String NAME = "jmh";
   private static final int FORKS = 1;
 
   private JmhTrials() {}
 
-  /** The trials of a run, followed by these. They come last because a failure ends the run. */
+  /**
+   * Returns a run's trials followed by the JMH trials. The JMH trials come last because a failure in one of them ends the run.
+   */
   static List<Trial> after(PlannedRun run) {
     List<Trial> trials = new ArrayList<>(run.trials());
     for (Cell cell : run.jmhCells()) {
@@ -39,9 +43,12 @@ final class JmhTrials {
     return trials;
   }
 
-  /** Throws a {@link CliException} if the benchmark failed, because its figures are missing. */
+  /**
+   * Runs the JMH benchmark for one cell. Throws a {@link CliException} if the benchmark failed, because its figures are then missing.
+   */
   private static String measure(TrialContext context, Shape shape, Cell cell) {
-    // JMH's lock keeps two of its runs apart on a host; ours share neither ports nor directories.
+    // JMH's lock prevents concurrent JMH runs on one host. rvi does not need it, because its runs
+    // share neither ports nor directories.
     System.setProperty("jmh.ignoreLock", "true");
     Testbed testbed = context.lab().testbed();
     Plan.Extra place = new Plan.Extra(NAME, cell, 0);
@@ -66,7 +73,9 @@ final class JmhTrials {
     }
   }
 
-  /** A fork has its own leases, and may have noticed a silent host before this process did. */
+  /**
+   * Deletes JMH's results if a host was lost, and returns whether one was. This probes the hosts, because a fork has its own leases and may have noticed a silent host before this process did.
+   */
   private static boolean discardIfHostLost(Fleet fleet, Path json) throws IOException {
     boolean isLost = fleet.probeLost().isPresent();
     if (isLost) {

@@ -26,8 +26,8 @@ public final class Main {
       KafkaOptions.apply(System.getenv(), note -> {});
     }
     if (command.equals("node") || command.equals("zookeeper")) {
-      // Servers need their own logging configuration, because the harness's hides warnings. Logback
-      // reads this property once, when the first logger is created.
+      // Servers need their own logging configuration, because the harness's configuration hides
+      // warnings. Logback reads this property once, when the first logger is created.
       System.getProperties()
           .putIfAbsent("logback.configurationFile", "io/rvi/bench/lab/server-logback.xml");
     }

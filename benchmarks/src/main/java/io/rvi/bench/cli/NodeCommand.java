@@ -38,7 +38,9 @@ final class NodeCommand implements Callable<Integer> {
     String read(Path file, String home, Consumer<String> notes);
   }
 
-  /** A process that reports an invalid spec in its one JSON line, like any failure to start. */
+  /**
+   * Creates a server process that reports an invalid spec in its single JSON line, like any other startup failure.
+   */
   static ServerProcess process(Context context, SpecKind kind) {
     Terminal terminal = context.terminal();
     String home = UserPaths.home(context.environment());

@@ -14,19 +14,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Files that a command was told to write. */
+/**
+ * Writes the output files that the user requested from a command.
+ */
 final class OutputFiles {
   private OutputFiles() {}
 
   /**
-   * Writes texts by their paths below a directory, or none if one would land in a closed bundle.
+   * Writes each text to its relative path under a directory. Nothing is written if any of the files would be inside a closed bundle.
    *
-   * @return the paths of the files that had other content before
+   * @return the paths of the existing files whose content changed
    */
   static List<String> write(Path directory, Map<String, String> texts) throws BundleException {
     Places.requireOutsideClosedBundles(directory);
     for (String path : texts.keySet()) {
-      // The file itself, or a directory on the way, may be a link.
+      // Check each path, because the file or one of its parent directories may be a symbolic link.
       Places.requireOutsideClosedBundles(directory.resolve(path));
     }
     List<String> replaced = new ArrayList<>();
@@ -39,7 +41,9 @@ final class OutputFiles {
     return replaced;
   }
 
-  /** Returns whether it replaced other content. */
+  /**
+   * Writes a file, and returns whether it replaced a file with different content.
+   */
   private static boolean write(Path file, String text) {
     try {
       Path parent = file.toAbsolutePath().getParent();

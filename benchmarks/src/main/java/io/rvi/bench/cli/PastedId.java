@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The two parts of an id, taken out of whatever it was copied with: a link, Markdown or BibTeX.
+ * The two parts of an id, extracted from pasted text such as a link, Markdown or BibTeX.
  *
  * @param bundle a bundle's name, id, digest or directory; empty if the text names no bundle
  * @param figure {@code experiment/cell/metric} as typed; empty if the text names no figure
@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
 record PastedId(String bundle, String figure) {
   private static final String KEY = "rvi:[0-9a-f]{" + ResultId.HEX_DIGITS + "}";
 
-  /** A full stop at the end belongs to the sentence around the id. */
+  /**
+   * Matches a figure's id. A trailing full stop is excluded, because it belongs to the surrounding sentence.
+   */
   private static final String FIGURE = "[\\w.=-]+/[\\w.=-]+/[\\w.=-]*[\\w=-]";
 
   private static final Pattern FULL =
@@ -30,7 +32,8 @@ record PastedId(String bundle, String figure) {
   private static final Pattern PAGE = Pattern.compile(".*\\.(html|md)(\\?.*)?");
 
   static PastedId parse(String typed) {
-    // A published report stands beside its bundle, and names the same one as the bundle's own.
+    // A published report is stored outside its bundle. Rewrite its path to that of the report
+    // inside the bundle, because both identify the same bundle.
     String text =
         PUBLISHED_REPORT
             .matcher(unwrapped(withoutBibtex(decoded(typed.strip()))))
@@ -52,7 +55,9 @@ record PastedId(String bundle, String figure) {
         : new PastedId(text, "");
   }
 
-  /** A report lies in its bundle, of which a web address or the manual tells only the id. */
+  /**
+   * Returns the bundle that a location refers to. A report's path gives the bundle's directory. For a web address or a link from the manual, only the bundle's id is usable.
+   */
   private static String bundleOf(String place) {
     Matcher report = REPORT.matcher(place);
     if (!report.matches()) {
@@ -64,7 +69,9 @@ record PastedId(String bundle, String figure) {
         : directory.replaceFirst("^file:(//)?", "");
   }
 
-  /** The manual puts an id in a link's title, and a report puts it in the link's target. */
+  /**
+   * Extracts an id from a Markdown link or from quotes. The manual puts the id in a link's title, and a report puts it in the link's target.
+   */
   private static String unwrapped(String text) {
     Matcher link = LINK.matcher(text);
     if (link.matches()) {
@@ -79,7 +86,9 @@ record PastedId(String bundle, String figure) {
     return isEncoded ? URLDecoder.decode(text.replace("+", "%2B"), UTF_8) : text;
   }
 
-  /** Undoes what a BibTeX citation does to an id, in its key and in its fields. */
+  /**
+   * Restores an id from the form that it has in the key or in a field of a BibTeX citation.
+   */
   private static String withoutBibtex(String name) {
     if (name.matches("rvi-[0-9a-f]{" + ResultId.HEX_DIGITS + "}(:.+)?")) {
       return name.replace(':', '#').replaceFirst("-", ":").replace('+', '=');

@@ -73,7 +73,7 @@ final class PlanCommand implements Callable<Integer> {
                     String.format(Locale.ROOT, "%s %.1f min", kind, time.toSeconds() / 60.0)));
     terminal.print("\n" + trials.size() + " steps, seed " + plan.seed() + ": " + shares);
     if (terminal.isInteractive() && !root.isVerbose()) {
-      // Hundreds of steps would scroll the answer off the screen.
+      // Listing hundreds of steps would scroll the summary off the screen.
       terminal.print("--verbose lists the steps, and what theory expects of them.");
       return ExitCode.FINE;
     }

@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The text of the line that a run redraws on a terminal. Each step has a share of the bar in
- * proportion to its planned time. Times are arguments.
+ * The text of the line that a run redraws on a terminal. Each step has a share of the bar in proportion to its planned time. The caller passes in the current time.
  */
 final class ProgressLine {
-  /** A step without an estimate still moves the bar. */
+  /**
+   * The minimum planned time of a step, so that a step without an estimate still moves the bar.
+   */
   private static final double STEP_MIN_S = 1;
 
-  /** The share of a step that fills at the planned pace. The rest is kept for an overrun. */
+  /**
+   * The fraction of a step's part of the bar that fills at the planned pace. The rest is reserved for an overrun.
+   */
   private static final double AT_PLANNED_PACE = 0.8;
 
   private static final int BAR_WIDTH = 10;
@@ -31,7 +34,9 @@ final class ProgressLine {
   private long stepSinceNs;
   private boolean hasStepEnded;
 
-  /** Where and when this process began its steps; a resumed run does not start at zero. */
+  /**
+   * The position and the time at which this process began its first step. A resumed run does not start at position zero.
+   */
   private double firstPositionS;
 
   private long firstStepNs;
@@ -94,7 +99,9 @@ final class ProgressLine {
     return withName.length() <= columns ? withName : text;
   }
 
-  /** Extrapolates the pace so far. Empty during an overdue step, whose end cannot be estimated. */
+  /**
+   * Estimates the remaining time from the pace so far. Returns an empty string during an overdue step, whose end cannot be estimated.
+   */
   private String timeLeft(long nowNs) {
     double position = positionS(nowNs);
     if (position <= firstPositionS || shareOfPlannedTime(nowNs) > 1) {
@@ -115,7 +122,9 @@ final class ProgressLine {
     return (nowNs - stepSinceNs) / 1e9 / plannedS.get(step);
   }
 
-  /** Follows the clock at first, and then slows down so that it never reaches 1. */
+  /**
+   * Returns the fraction of a step to show as done. It grows with the elapsed time at first, and then slows down so that it never reaches 1.
+   */
   private static double filled(double shareOfPlannedTime) {
     double beyond = shareOfPlannedTime - AT_PLANNED_PACE;
     double rest = 1 - AT_PLANNED_PACE;

@@ -78,7 +78,8 @@ final class ReportCommand implements Callable<Integer> {
     if (to == null) {
       context.terminal().out().print(files.get(printed));
       if (printed.equals(ReportFiles.MARKDOWN)) {
-        // No file stands beside standard output, so the reference sections follow.
+        // On standard output, the report cannot link to a separate reference file, so print the
+        // reference sections after it.
         context.terminal().out().print("\n" + files.get(ReportDocument.REFERENCE));
       }
     } else {
@@ -92,9 +93,11 @@ final class ReportCommand implements Callable<Integer> {
   private void renew(Bundle bundle) throws IOException {
     Renewal.of(bundle);
     BundleText.warnIfUnusable(bundle, context.terminal());
-    // A file that someone saved in report/ during the run is in the manifest, and is now gone.
+    // If someone saved a file in report/ during the run, the manifest listed it and the renewal has
+    // removed it.
     note("removed", bundle.files("").stream().filter(path -> !bundle.has(path)).toList());
-    // The bundle may be named by a path or a link outside the directory that -o names.
+    // Also update the index of the bundle's parent directory, because a path or a link can name a
+    // bundle outside the directory that -o selects.
     for (Path root : List.of(options.root(), bundle.directory().resolve(".."))) {
       if (new BundleIndex(root).exists()) {
         BundleCloser.updateIndex(root, context.terminal()::say);

@@ -26,7 +26,9 @@ import picocli.CommandLine.Option;
 final class RequirementOptions {
   private static final Pattern COUNT = Pattern.compile("(crashes|disks)=(\\d)");
 
-  /** Three decimals are refused, because 40.000 may mean forty thousand. */
+  /**
+   * Matches a rate. Three decimal places are rejected, because 40.000 may mean forty thousand.
+   */
   private static final Pattern RATE = Pattern.compile("\\d{1,10}(\\.\\d{1,2})?");
 
   private static final int RECORD_BYTES_MAX = 1 << 30;
@@ -90,7 +92,9 @@ final class RequirementOptions {
       description = "The mean size of those records, such as 200 or 4KiB (default: 1KiB).")
   private @Nullable String recordBytes;
 
-  /** The bundles' usual requirements give the zones, unless an option describes the network. */
+  /**
+   * Builds the requirements from the options. The number of zones defaults to that in {@code usual}, unless an option describes the network.
+   */
   Requirements read(Requirements usual) {
     Map<String, Integer> counts = new HashMap<>();
     Set<ZoneLoss> zoneLosses = EnumSet.of(ZoneLoss.NONE);
@@ -110,7 +114,7 @@ final class RequirementOptions {
             asked != ZoneLoss.NONE,
             scenario == null && roundTrip == null ? usual.survival().zones() : 1);
     ZoneLoss zoneLoss = failures.isEmpty() && sites > 1 ? ZoneLoss.ZONE : asked;
-    // A lost zone includes the crash of any one machine.
+    // Surviving the loss of a zone implies surviving the crash of any one machine.
     int crashes = counts.getOrDefault("crashes", zoneLoss == ZoneLoss.NONE ? 1 : 0);
     return new Requirements(
         new Survival(
@@ -193,7 +197,9 @@ final class RequirementOptions {
     };
   }
 
-  /** 0 if the option is absent. */
+  /**
+   * Parses an option's value as milliseconds, or returns 0 if the option is absent.
+   */
   private static double millis(String option, @Nullable String text) {
     if (text == null) {
       return 0;

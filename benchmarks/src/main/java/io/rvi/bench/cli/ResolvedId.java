@@ -21,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param figure null if the id names the whole bundle
  */
 record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
-  /** An error is one line, which has room for this many full ids. */
+  /**
+   * The most ids that an error message suggests. A message is one line, which has room for this many full ids.
+   */
   private static final int CHOICES_MAX = 4;
 
-  /** A current bundle that holds the figure of an id without a digest. */
+  /**
+   * A current bundle that contains the requested figure, for an id that has no digest to identify its bundle.
+   */
   private record Holder(Catalog.Entry entry, CitedFigure figure) {
     String choice() {
       return BundleText.key(entry.bundle())
@@ -33,7 +37,7 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
   }
 
   /**
-   * Resolves an id. Its bundle checks the hashes of the files that are read.
+   * Resolves an id. The returned bundle checks the hash of each file that is read from it.
    *
    * @param options where to look
    * @param typed the name of a bundle, or a figure's id in any form that {@link PastedId} reads
@@ -73,7 +77,9 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
     return bundle.figures().stream().filter(one -> one.id().toString().equals(id)).findFirst();
   }
 
-  /** Bundles list figures that they did not measure, and those must not make an id ambiguous. */
+  /**
+   * Looks for a figure in all current bundles. Bundles also list figures that they did not measure, and such entries must not make an id ambiguous.
+   */
   private static ResolvedId inAnyBundle(BundleOptions options, String id)
       throws BundleException, NoSuchBundleException {
     List<Holder> holders = new ArrayList<>();
@@ -101,7 +107,9 @@ record ResolvedId(Bundle bundle, @Nullable CitedFigure figure) {
     return new ResolvedId(bundle, StoredReport.figure(bundle, only.figure()));
   }
 
-  /** A figure without a value is suggested only if none with a value is close. */
+  /**
+   * Suggests a similar id. A figure without a value is suggested only if no figure with a value has a similar id.
+   */
   private static String advice(String id, List<CitedFigure> figures) {
     return Stream.of(figures.stream().filter(one -> one.value() != null).toList(), figures)
         .map(some -> Settings.suggestion(id, some.stream().map(one -> "" + one.id()).toList()))

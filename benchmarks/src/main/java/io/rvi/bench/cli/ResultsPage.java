@@ -23,12 +23,15 @@ final class ResultsPage {
 
   private ResultsPage() {}
 
-  /** Writes them for the current published bundles, if the directory publishes any. */
+  /**
+   * Writes the review page and the reports for the directory's current published bundles, if it has any.
+   */
   static void write(Path root) throws IOException {
     if (new BundleIndex(root).published().isEmpty()) {
       return;
     }
-    // The index has just been written or checked, so no bundle is left out with a note.
+    // Notes can be ignored: the index has just been written or checked, so the catalog will not
+    // skip any bundle.
     List<Catalog.Entry> published =
         new Catalog(root, null, note -> {})
             .current().stream().filter(Catalog.Entry::isPublished).toList();

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** How a user names an interrupted run, and the command that continues one. */
+/**
+ * Finds the interrupted run that a user names, and builds the command that resumes a run.
+ */
 final class Resumption {
   private Resumption() {}
 
@@ -35,7 +37,8 @@ final class Resumption {
         }
       }
     }
-    // The general advice would name the directory's oldest bundle, whose run has probably ended.
+    // If the user named a directory of bundles, suggest the interrupted ones. The generic error
+    // message would suggest the oldest bundle, whose run has probably finished.
     String interrupted =
         new BundleShelf(Path.of(name))
             .directories().stream()
@@ -48,7 +51,9 @@ final class Resumption {
     return new BundleShelf(Path.of(UserPaths.expand(root, home))).find(name).directory();
   }
 
-  /** A line for a POSIX shell in this process's working directory. */
+  /**
+   * Returns the command that resumes a run, for a POSIX shell in this process's working directory.
+   */
   static String command(PlannedRun run, Path bundle, boolean json) {
     List<String> words =
         new ArrayList<>(List.of("run", "--resume", bundle.toAbsolutePath().toString()));

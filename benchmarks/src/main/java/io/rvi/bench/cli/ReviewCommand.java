@@ -40,7 +40,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Sizes a cluster of each protocol for some requirements. */
+/**
+ * Sizes a cluster of each protocol for the given requirements.
+ */
 @Command(
     description = {
       "Size Raft and ISR for your requirements, and write a page for a design review.",
@@ -112,7 +114,9 @@ final class ReviewCommand implements Callable<Integer> {
     return ExitCode.FINE;
   }
 
-  /** The advice stands even if this installation cannot run it, for example without Kafka. */
+  /**
+   * Returns the estimated duration of a suggested run. If this installation cannot run it, for example because Kafka is missing, this returns the reason, because the suggestion is still valid.
+   */
   private String duration(List<String> settings) {
     try {
       RunConfig config =
@@ -138,8 +142,7 @@ final class ReviewCommand implements Callable<Integer> {
   }
 
   /**
-   * A bundle that cannot be opened ends the command, because leaving it out could change the
-   * answer.
+   * Returns the current bundles. A bundle that cannot be opened ends the command, because leaving it out could change the answer.
    */
   private List<Catalog.Entry> current() throws BundleException {
     List<Catalog.Entry> entries = new ArrayList<>();

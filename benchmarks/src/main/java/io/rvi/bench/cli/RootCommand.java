@@ -4,7 +4,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** {@code rvi} itself. */
+/**
+ * The top-level {@code rvi} command.
+ */
 @Command(
     name = "rvi",
     mixinStandardHelpOptions = true,

@@ -19,7 +19,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Plans, runs, checks and reports. */
+/**
+ * Implements {@code rvi run}, which plans and runs experiments, checks the results and writes the report.
+ */
 @Command(
     description = {
       "Run experiments and write a result bundle.",

@@ -19,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 
 /** What a run prints last: its results, their validity, and the command to run next. */
 record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file) {
-  /** Whether the user only asks if the installation works. Its cold times would mislead. */
+  /**
+   * Whether the run only checks that the installation works. The times of such a run come from cold JVMs and would be misleading.
+   */
   boolean isInstallationCheck() {
     return config.preset() == Preset.SMOKE && !config.origin(Experiments.KEY).isUsers();
   }
 
   private boolean hasResults(RunVerdict verdict) {
-    // Only problems of its times may go unmentioned, because it shows none.
+    // An installation check shows no times, so it may omit problems that affect only times. Any
+    // other problem must be shown.
     return !isInstallationCheck()
         || verdict.failure().isPresent()
         || verdict.problems().stream()
@@ -61,7 +64,9 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
     terminal.say(next().filter(unused -> hasPassed).orElse("Next, for all figures: " + show));
   }
 
-  /** A review prefers the user's VALID bundles, and fills their gaps from the published ones. */
+  /**
+   * Returns the command for a design review. A review prefers the user's VALID bundles, and takes any missing figures from the published bundles.
+   */
   private String review() {
     List<String> arguments = new ArrayList<>(List.of("review", "--to", "review"));
     if (!config.output().toAbsolutePath().equals(Path.of("results").toAbsolutePath())) {
@@ -70,7 +75,9 @@ record RunEnding(Terminal terminal, RunConfig config, @Nullable ConfigFile file)
     return ShellCommand.of(arguments);
   }
 
-  /** The run that answers what a preview leaves open. */
+  /**
+   * Suggests the next run, which measures what this preview did not.
+   */
   private Optional<String> next() {
     return Optional.ofNullable(
         switch (config.preset()) {

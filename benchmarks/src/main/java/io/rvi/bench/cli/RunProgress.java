@@ -12,14 +12,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reports progress on standard error: one line per trial, and below them a line that is redrawn
- * every second on a terminal, or else a heartbeat. Baselines are many and short, so they get a line
- * only if they fail.
+ * Reports progress on standard error, with one line per trial. On a terminal, a status line below those lines is redrawn every second. Without a terminal, a heartbeat line is printed instead. Baselines are many and short, so they get a line only if they fail.
  */
 final class RunProgress implements AutoCloseable {
   private static final String CLEAR_LINE = "\r\u001b[K";
 
-  // A line that wraps, in a window that was made narrower, could not be erased.
+  // Turns off line wrapping. If the window is made narrower, a status line that wrapped could not
+  // be erased.
   private static final String WRAP_OFF = "\u001b[?7l";
   private static final String WRAP_ON = "\u001b[?7h";
 
@@ -61,7 +60,9 @@ final class RunProgress implements AutoCloseable {
     }
   }
 
-  /** Takes all trials of the run, including those that a resumed run has finished. */
+  /**
+   * Sets the run's trials. For a resumed run, the list includes the trials that have already finished.
+   */
   void expect(List<Trial> trials) {
     line.expect(trials.stream().map(RunProgress::plannedTime).toList());
   }
@@ -70,7 +71,9 @@ final class RunProgress implements AutoCloseable {
     return PlannedRun.times(List.of(trial)).values().stream().reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** Names what the run does from now on, outside its trials. */
+  /**
+   * Sets the name of the current activity, for work outside the trials.
+   */
   void doing(String activity) {
     heartbeat.began(activity, System.nanoTime());
     line.phase(activity);
@@ -105,7 +108,8 @@ final class RunProgress implements AutoCloseable {
   void ended(Trial trial, String summary, boolean hasFailed) {
     line.ended();
     String prefix = position(trial) + ": ";
-    // A trial without a step may have no table, so its line is never cut.
+    // The results of a trial without a step may not appear in any table, so its line is never
+    // shortened.
     if (trial.step() == null || hasFailed) {
       say(prefix + summary);
     } else if (!(trial.step() instanceof Step.FloorStep)) {

@@ -207,7 +207,7 @@ final class RunSession {
   }
 
   /**
-   * Marks the bundle incomplete. If that fails too, the error is added to the first as suppressed.
+   * Marks the bundle incomplete after a failure. If that fails too, the new error is added to the original failure as a suppressed exception.
    */
   private static void abandonAfter(Throwable failure, BundleWriter writer) {
     try {
@@ -249,8 +249,9 @@ final class RunSession {
                     runner, testbed.fleet(), progress, plan, journal, !ending.isInstallationCheck())
                 .run(trials);
       } catch (CliException e) {
-        // Resuming would run the benchmark again and hide its lost records. Any other failure is
-        // recorded as the cause of the interruption.
+        // After a safety violation, delete the journal, because resuming would run the benchmark
+        // again and hide the lost records. Any other failure is recorded as the cause of the
+        // interruption.
         if (e.exitCode() == ExitCode.SAFETY && !ShutdownHandler.isProcessEnding()) {
           journal.delete();
         }

@@ -110,7 +110,8 @@ final class SensitivityCommand implements Callable<Integer> {
     }
     RunConfig config = options.read(context, keys);
     if (config.preset() == Preset.QUICK && !config.origin(CommonSettings.FLUSH).isUsers()) {
-      // The default preset adds a second flush class at three replicas.
+      // Keep only the main flush class, because the default preset adds a second one at three
+      // replicas.
       keys.add("flush=" + CommonSettings.FLUSH.type().writer().apply(config.grid().mainFlush()));
       config = options.read(context, keys);
     }
@@ -200,7 +201,9 @@ final class SensitivityCommand implements Callable<Integer> {
       return new Ratio(name, exitCode, rows.get(0), rows.get(1), bundle.id());
     }
 
-    /** The second backend's p50 divided by the first's. */
+    /**
+     * The p50 of the second backend divided by the p50 of the first.
+     */
     @Nullable Double p50() {
       return of(one.load().p50(), other.load().p50());
     }

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes commands of rvi that work when they are pasted into a POSIX shell. */
+/**
+ * Formats rvi commands so that they work when they are pasted into a POSIX shell.
+ */
 final class ShellCommand {
   private ShellCommand() {}
 
@@ -24,8 +26,7 @@ final class ShellCommand {
   }
 
   /**
-   * A run with the user's settings. It names even the default preset, because the user's file or
-   * environment may name another.
+   * Returns the command for a run with the user's settings. It always names the preset, even the default one, because the user's file or environment may select another.
    */
   static String run(Preset preset, RunConfig config, @Nullable ConfigFile file) {
     List<String> words = new ArrayList<>(List.of("run", "--preset", preset.label()));
@@ -42,7 +43,9 @@ final class ShellCommand {
     return of(words);
   }
 
-  /** The line for readers on other machines, which does not say where rvi is installed. */
+  /**
+   * Returns a command line for readers on other machines. It omits the path at which rvi is installed.
+   */
   static String portable(List<String> arguments) {
     return line(List.of("rvi"), arguments);
   }
@@ -53,7 +56,9 @@ final class ShellCommand {
         .collect(Collectors.joining(" "));
   }
 
-  /** The launcher as it was called, because {@code rvi} is often not on the path. */
+  /**
+   * Returns the launcher as the user invoked it, because {@code rvi} is often not on the PATH.
+   */
   private static List<String> program() {
     String launcher = System.getProperty("rvi.launcher", "");
     if (!launcher.isEmpty()) {

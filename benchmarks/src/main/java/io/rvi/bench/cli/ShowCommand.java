@@ -38,7 +38,9 @@ final class ShowCommand implements Callable<Integer> {
 
   private static final int RAW_FILES_MAX = 3;
 
-  /** At two lines each, these fit on one screen. */
+  /**
+   * The most search results to show. At two lines each, this many fit on one screen.
+   */
   private static final int MATCHES_MAX = 10;
 
   @Mixin private final BundleOptions options;
@@ -78,7 +80,7 @@ final class ShowCommand implements Callable<Integer> {
     try {
       found = ResolvedId.of(options, names.get(0));
     } catch (NoSuchBundleException e) {
-      // Only a word, or a part of an id, is worth a search.
+      // Fall back to a search only if the argument looks like a word or a part of an id.
       if (!names.get(0).matches("\\w[\\w ./=-]*") || Files.exists(Path.of(names.get(0)))) {
         throw e;
       }
@@ -95,7 +97,8 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   private int list() throws BundleException {
-    // Programs renew or delete what they list, so they must see no other directory's bundles.
+    // Scripts may renew or delete the bundles that they list, so JSON output must not include
+    // bundles from another directory.
     boolean isOneDirectory = json || options.isRootGiven();
     BundleList list =
         new BundleList(
@@ -203,7 +206,8 @@ final class ShowCommand implements Callable<Integer> {
       context.terminal().out().print(Json.text(node));
       return;
     }
-    // The tables read raw files, and a damaged one must end the command before it prints anything.
+    // Build the tables first. They read raw files, and a damaged file must end the command before
+    // it prints anything.
     List<Block> tables =
         bundle.isComplete() && bundle.has(RunJson.TABLE_PATH)
             ? blocks(all ? StoredReport.data(bundle) : StoredReport.summary(bundle))

@@ -14,8 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * Runs the trials that a journal lacks, and records and reports each. The early table gives the
- * failure results before the loads, which take much longer.
+ * Runs the trials that are not yet in the journal, and records and reports each one. An early table shows the results of the failure trials before the load trials run, because those take much longer.
  */
 record TrialLoop(
     TrialRunner runner,
@@ -39,13 +38,14 @@ record TrialLoop(
       }
       progress.began(trial, i + 1, trials.size());
       String summary = runner.run(plan.seed(), trial, progress::phase);
-      // A silent host looks like a crashed node, so nothing of this trial counts.
+      // A lost host looks like a crashed node, so the whole trial is discarded.
       if (fleet.lost().isPresent()) {
         progress.say("a host was lost, so the whole step is discarded and the run ends");
         write(() -> journal.discardUnfinished(note -> progress.say("note: " + note)));
         return before;
       }
-      // The shutdown hooks kill the nodes, and that must not be kept as the trial's result.
+      // The shutdown hooks kill the nodes, and the resulting failures must not be recorded as the
+      // trial's result.
       if (ShutdownHandler.isProcessEnding()) {
         return before;
       }

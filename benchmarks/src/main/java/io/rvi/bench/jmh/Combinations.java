@@ -19,7 +19,9 @@ import java.util.function.UnaryOperator;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Defaults;
 
-/** Crosses the parameters of the selected benchmarks, as JMH will. */
+/**
+ * Computes all combinations of the selected benchmarks' parameters, as JMH will.
+ */
 final class Combinations {
 
   private Combinations() {}
@@ -28,7 +30,9 @@ final class Combinations {
     return selection.entries().stream().flatMap(entry -> of(options, entry).stream()).toList();
   }
 
-  /** The parameters that have another value than their benchmark declares. */
+  /**
+   * Returns the names of the parameters whose values differ from the benchmark's defaults.
+   */
   static List<String> changedParameters(JmhOptions options, Selection selection) {
     Set<String> changed = new TreeSet<>();
     for (BenchmarkListEntry entry : selection.entries()) {
@@ -106,9 +110,7 @@ final class Combinations {
   }
 
   /**
-   * The settings for one of a fork's replica counts. As in Kafka, min ISR is limited to the count,
-   * so that a comparison of counts can start at one replica. A min ISR that not even the largest
-   * count reaches is kept, and thus refused.
+   * Returns the settings for one of a fork's replica counts. As in Kafka, min ISR is capped at the replica count, so that a comparison of counts can start at one replica. A min ISR above even the largest count is left unchanged, so that it is rejected.
    */
   static Map<String, String> fitted(Map<String, String> settings, int count, int largestCount) {
     Map<String, String> fitted = new TreeMap<>(settings);

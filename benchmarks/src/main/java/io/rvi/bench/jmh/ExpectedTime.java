@@ -23,23 +23,30 @@ import org.openjdk.jmh.runner.options.TimeValue;
 /** How long a JMH command is likely to take on an idle two-core machine. */
 final class ExpectedTime {
 
-  /** Starting and ending a fork's JVM. */
+  /**
+   * The time to start and stop a fork's JVM.
+   */
   private static final double FORK_S = 2;
 
-  /** Settling, a trial without a fault, one event, and the restart of the node that it hit. */
+  /**
+   * The time for one event: settling, a trial without a fault, the event itself, and the restart of the affected node.
+   */
   private static final double EVENT_S = 7;
 
-  /** The baseline before and after the cluster, and the cluster itself. */
+  /**
+   * The number of loads in a baseline comparison: one on the cluster, and one on the baseline both before and after it.
+   */
   private static final int LOADS_AROUND_BASELINE = 3;
 
-  /** With fewer nodes in crash trials, a class archive takes longer to make than it saves. */
+  /**
+   * The minimum number of nodes in crash trials for a class archive. With fewer, the archive takes longer to build than it saves.
+   */
   private static final int NODES_FOR_ARCHIVE = 10;
 
   private ExpectedTime() {}
 
   /**
-   * Whether to archive the servers' classes first, because crash trials spend most of their time
-   * starting servers. Another JVM could not use the archive.
+   * Whether to archive the servers' classes first, because crash trials spend most of their time starting servers. This is false with {@code -jvm}, because a different JVM could not use the archive.
    */
   static boolean sharesClasses(JmhOptions options, Selection selection) {
     int nodes = 0;
@@ -66,7 +73,9 @@ final class ExpectedTime {
     return Duration.ofSeconds(Math.round(seconds));
   }
 
-  /** A combination's forks in all modes, including those that only warm up. */
+  /**
+   * Returns the number of forks of a combination over all benchmark modes, including warm-up forks.
+   */
   static int forks(JmhOptions options, Combination one) {
     Collection<Mode> modes = options.getBenchModes();
     int runs = modes.contains(Mode.All) ? Mode.values().length - 1 : Math.max(1, modes.size());

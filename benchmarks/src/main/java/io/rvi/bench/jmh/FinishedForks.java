@@ -19,8 +19,7 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 
 /**
- * Passes on JMH's output, and collects from it the results of the forks that have finished. JMH
- * itself returns results only if the whole command ends well.
+ * Forwards JMH's output, and collects the results of each fork that finishes. JMH itself returns results only if the whole command succeeds.
  */
 final class FinishedForks implements OutputFormat, AutoCloseable {
   private final Thread runner = Thread.currentThread();
@@ -35,7 +34,9 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
 
   private volatile boolean isStopped;
 
-  /** Takes over the log's stream and the progress. Call it from the thread that will run JMH. */
+  /**
+   * Takes ownership of the log stream and the progress display. Call it from the thread that will run JMH.
+   */
   FinishedForks(JmhOptions options, PrintStream log, JmhProgress progress) {
     this.progress = progress;
     stream = log;
@@ -73,7 +74,9 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
     format.iteration(benchmark, kind, number);
   }
 
-  /** A fork's last iteration includes its teardown, and therefore the check of its records. */
+  /**
+   * Records an iteration's result. A fork's last iteration includes its teardown, and therefore the check of its records.
+   */
   @Override
   public synchronized void iterationResult(
       BenchmarkParams benchmark, IterationParams kind, int number, IterationResult result) {
@@ -92,7 +95,9 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
     format.iterationResult(benchmark, kind, number, result);
   }
 
-  /** JMH prints a line before each fork, and offers no other way to keep it from starting one. */
+  /**
+   * Prints a line, or throws to cancel the run if it was stopped. JMH prints a line before each fork, and offers no other way to prevent the next fork from starting.
+   */
   @Override
   public void println(String line) {
     if (!isStopped) {
@@ -145,7 +150,8 @@ final class FinishedForks implements OutputFormat, AutoCloseable {
   @Override
   public void close() {
     format.flush();
-    // Each fork calls this too when it ends, through the thread that serves its connection.
+    // Close only on the runner thread. JMH also calls this method whenever a fork ends, from the
+    // thread that serves that fork's connection.
     if (Thread.currentThread().equals(runner)) {
       stream.close();
       progress.close();

@@ -25,14 +25,14 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 
 /**
- * Tells a fork where the list of SSH hosts, the bundle, the class archive and the list of losses
- * are. These paths differ between equal commands, so they cannot be parameters, by which tools name
- * a series. JMH passes a profiler's options to forks and keeps them out of its results.
+ * Tells a fork the paths of the list of SSH hosts, the bundle, the class archive and the list of losses. These paths differ between runs of the same command, so they cannot be JMH parameters, which tools use to identify a series of results. They are passed as a profiler's options instead, because JMH sends those to forks but keeps them out of its results.
  */
 public final class ForkFiles implements InternalProfiler {
   private static final String SEPARATOR = "\n";
 
-  /** Those of the running iteration; static for the same reason as in {@link TrialFigures}. */
+  /**
+   * The paths for the running iteration. The field is static for the same reason as in {@link TrialFigures}.
+   */
   private static volatile Places current = Places.NONE;
 
   /** The {@link Combination#directory} of the running iteration. */
@@ -41,7 +41,7 @@ public final class ForkFiles implements InternalProfiler {
   private final Places places;
 
   /**
-   * Each path is empty if there is no such file. JMH serializes the options that hold this.
+   * The paths that a fork needs. A path is empty if there is no such file. This record is serializable because JMH serializes the options that contain it.
    *
    * @param raw the bundle's directory for raw files
    * @param losses see {@link #noteLoss}
@@ -100,7 +100,9 @@ public final class ForkFiles implements InternalProfiler {
     return lab;
   }
 
-  /** Copies a trial's raw files to the next free {@code f<NN>/<name>} of the bundle, if any. */
+  /**
+   * Copies a trial's raw files to the next free {@code f<NN>/<name>} of the bundle. Does nothing if there is no bundle.
+   */
   static void keep(Path trial, String name) throws IOException {
     if (current.raw().isEmpty()) {
       return;
@@ -166,7 +168,7 @@ public final class ForkFiles implements InternalProfiler {
   @Override
   public Collection<? extends Result<?>> afterIteration(
       BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
-    // With -f 0, this JVM outlives the bundle.
+    // Clear the paths, because with -f 0 this JVM keeps running after the bundle is closed.
     publish(Places.NONE, "");
     return List.of();
   }

@@ -8,12 +8,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The JVM that {@code -jvm} names. It runs the forks, and the nodes that they start here. */
+/**
+ * The JVM that {@code -jvm} names. It runs the forks, and the nodes that the forks start on this machine.
+ */
 record ForkJvm(String name, String version, String vendor) {
   private static final int RELEASE_MIN = 17;
   private static final int ANSWER_MAX_S = 60;
 
-  /** Asks the program what it is. Throws a {@link ConfigException} if it cannot run the forks. */
+  /**
+   * Runs the program to find its name, version and vendor. Throws a {@link ConfigException} if it cannot run the forks.
+   */
   static ForkJvm of(String program) throws InterruptedException {
     List<String> lines = ask(program);
     String release = property(lines, "java.specification.version");
@@ -31,7 +35,9 @@ record ForkJvm(String name, String version, String vendor) {
         property(lines, "java.vm.vendor"));
   }
 
-  /** For a citation, in which a path would say nothing. */
+  /**
+   * Describes the JVM for a citation, where its path would mean nothing to the reader.
+   */
   String inWords() {
     return "Java " + version + " by " + vendor;
   }

@@ -20,18 +20,25 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.util.Optional;
 
 /**
- * The JMH options that a bundle records. It leaves out only those that select benchmarks, set
- * parameters or direct output; {@link JmhSettings} records the first two kinds.
+ * The JMH options that a bundle records. The only options left out are those that select benchmarks, set parameters or redirect output. {@link JmhSettings} records the selected benchmarks and the parameters.
  */
 final class GivenOptions {
 
-  /** Where an option is named. Each level includes those before it. */
+  /**
+   * Where rvi reports an option. Each level includes the levels before it.
+   */
   private enum Reach {
-    /** It changes no figure, but belongs in the command that repeats the run. */
+    /**
+     * The option changes no figure, but belongs in the command that repeats the run.
+     */
     REPEATED,
-    /** It sets the amount of measurement, so {@code compare} shows a difference. */
+    /**
+     * The option sets the amount of measurement, so {@code compare} shows a difference in it.
+     */
     COMPARED,
-    /** It changes what is measured, so citations name it. */
+    /**
+     * The option changes what is measured, so citations name it.
+     */
     CITED
   }
 
@@ -46,7 +53,9 @@ final class GivenOptions {
   private final List<Option> given = new ArrayList<>();
   private final String home;
 
-  /** {@code jvm} is null if the forks use this JVM. */
+  /**
+   * Collects the options. {@code jvm} is null if the forks use this JVM.
+   */
   GivenOptions(JmhOptions options, @Nullable ForkJvm jvm) {
     home = options.home();
     if (jvm != null) {
@@ -109,7 +118,9 @@ final class GivenOptions {
     }
   }
 
-  /** Bundles are shared, and a home directory names a person. */
+  /**
+   * Replaces the home directory with {@code ~}, because bundles are shared and that path identifies a person.
+   */
   private String withoutHome(String text) {
     return home.length() > 1
         ? text.replaceAll("(?<![\\w./~-])" + Pattern.quote(home + "/"), "~/")
@@ -124,7 +135,9 @@ final class GivenOptions {
     return time.toString().replace(" ", "");
   }
 
-  /** JMH prints "min" and "hr", but {@code -tu} takes neither. */
+  /**
+   * Formats a unit for {@code -tu}. JMH prints "min" and "hr", but {@code -tu} accepts neither.
+   */
   private static String unit(TimeUnit unit) {
     return switch (unit) {
       case MINUTES -> "m";
@@ -133,7 +146,9 @@ final class GivenOptions {
     };
   }
 
-  /** JMH splits the value at spaces outside double quotes. */
+  /**
+   * Joins JVM flags into one option value, which JMH splits at spaces outside double quotes.
+   */
   private static String flags(Collection<String> flags) {
     return flags.stream()
         .map(GivenOptions::withoutSecret)
@@ -141,7 +156,9 @@ final class GivenOptions {
         .collect(Collectors.joining(" "));
   }
 
-  /** The value of a secret system property must not be published with a bundle's citations. */
+  /**
+   * Redacts the value of a secret system property, which must not be published with a bundle's citations.
+   */
   private static String withoutSecret(String flag) {
     int equals = flag.indexOf('=');
     return flag.startsWith("-D") && equals >= 0 && Secrets.isKey(flag.substring(2, equals))

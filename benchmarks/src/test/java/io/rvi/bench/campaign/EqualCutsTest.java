@@ -22,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same cuts, once by proxies and once by routes between network namespaces. */
+/**
+ * Runs the same network cuts twice: once through proxies, and once through routes between network namespaces.
+ */
 @Tag("clusters")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class EqualCutsTest {

@@ -31,7 +31,9 @@ public final class FaultCampaign {
 
   private FaultCampaign() {}
 
-  /** Takes the arguments above. */
+  /**
+   * Runs the campaign with the arguments that the class comment describes.
+   */
   public static void main(String[] arguments) throws Exception {
     String backend = arguments[0];
     long first = Long.parseLong(arguments[1]);

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Many kills in a row, at random. */
+/**
+ * Tests a long series of random kills.
+ */
 final class KillCampaignTest {
   private static final long SEED = 4;
 

@@ -30,7 +30,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** Unambiguous input has its one meaning. In these fixtures, " / " starts a new line. */
+/**
+ * Checks that unambiguous input is accepted and read as intended. In these fixtures, " / " starts a new line.
+ */
 @Tag("slow")
 final class AcceptedInputTest {
   @TempDir private Path temp;

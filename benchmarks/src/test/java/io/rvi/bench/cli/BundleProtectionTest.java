@@ -22,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What commands do with an edited, unfinished or closed bundle. */
+/**
+ * Tests how commands treat an edited, unfinished or closed bundle.
+ */
 final class BundleProtectionTest {
   private static final String ID = "20261220T125532Z-5922653b";
   private static final String KEY = "rvi:338679cd5bb8";
@@ -121,7 +123,8 @@ final class BundleProtectionTest {
     rvi(ExitCode.FINE, "export --format csv " + ID);
     rvi(ExitCode.FINE, "compare ../results/" + ID + " " + ID);
     rvi(ExitCode.FINE, "show " + FIGURE);
-    // This bundle stores no meanings, and the p90 is derived again from the operations.
+    // This bundle does not store the meanings of its figures, so the p90 is derived again from the
+    // operations file.
     String p90 = FIGURE.replace("p50", "p90");
     for (String command : List.of("show " + p90, "export --format hgrm --to ~/out " + ID)) {
       assertThat(rvi(ExitCode.VERIFICATION, command)).as(command).isEmpty();
@@ -251,7 +254,9 @@ final class BundleProtectionTest {
     assertThat(shell.errors()).contains("is INVALID");
   }
 
-  /** Keeps the file well-formed, so that only its hash shows the edit. */
+  /**
+   * Edits a file but keeps it well-formed, so that only its hash reveals the edit.
+   */
   private void replace(String path, String pattern, String replacement) throws IOException {
     Path file = bundle.resolve(path);
     Files.writeString(file, Files.readString(file).replaceFirst(pattern, replacement));

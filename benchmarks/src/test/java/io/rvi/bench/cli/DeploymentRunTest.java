@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
-/** The deployment experiment and the preset three-zones, through the command line. */
+/**
+ * Tests the deployment experiment and the {@code three-zones} preset through the command line.
+ */
 @Tag("slow")
 final class DeploymentRunTest {
   private final Shell shell = new Shell();
@@ -161,7 +163,7 @@ final class DeploymentRunTest {
                 + " -P failureDetection=2s -P resumeMax=30s -P linkDelay=10ms");
     assertThat(bundle.read("report/report.html")).contains(Conditions.LINK_OVERHEAD);
 
-    // Lower bounds that follow from the protocols, whatever the machine's speed.
+    // Assert only lower bounds that follow from the protocols, whatever the machine's speed.
     JsonNode found = Json.parse(bundle.read("raw/" + cell + "/f00/deployment.json"));
     assertThat(found.at("/load/serviceP50Ns").asLong()).isGreaterThanOrEqualTo(20_000_000);
     assertThat(value(bundle, cell, "cross-zone.servers")).isGreaterThan(1);

@@ -31,7 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the preset designs measures, and the keys that it needs. */
+/**
+ * Tests what the {@code designs} preset measures, and the keys that it needs.
+ */
 final class DesignsPlanTest {
   private static final List<String> OWN =
       List.of(
@@ -39,7 +41,9 @@ final class DesignsPlanTest {
   private static final List<String> ALL =
       Stream.concat(OWN.stream(), Stream.of("kafka-n3-m2-none-1024")).toList();
 
-  /** Naming the event keeps it in the plan on a machine without loop devices. */
+  /**
+   * Plans the preset. The durability events are named explicitly, which keeps them in the plan on a machine without loop devices.
+   */
   private static PlannedRun designs(String... properties) {
     List<String> all =
         Stream.concat(

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The detection sweep, from its keys to a bundle. */
+/**
+ * Tests the detection sweep, from its configuration keys to the bundle.
+ */
 final class DetectionRunTest {
   private final Shell shell = new Shell();
 
@@ -63,7 +65,7 @@ final class DetectionRunTest {
 
     Bundle bundle = Bundle.open(new BundleShelf(temp.resolve("out")).directories().get(0));
     assertThat(new Rederivation(bundle).verify()).isEmpty();
-    // After the cell: victim, detection, pause, pauses, failovers and evictions.
+    // The columns after the cell are victim, detection, pause, pauses, failovers and evictions.
     assertThat(bundle.read("derived/detection.csv"))
         .contains(
             "isr-n3-none-1024,leader,300,900,1,1,",

@@ -29,7 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever the user set and a run does not honour gets a note, and a place in the bundle. */
+/**
+ * Checks that every user setting that a run does not honour produces a note and is recorded in the bundle.
+ */
 final class DeviationsTest {
   @TempDir private Path temp;
 

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The distance experiment and its presets, through the command line. */
+/**
+ * Tests the distance experiment and its presets through the command line.
+ */
 final class DistanceRunTest {
   private final Shell shell = new Shell();
 
@@ -111,7 +113,7 @@ final class DistanceRunTest {
     rvi(0, "verify -o " + results);
     Bundle bundle = Bundle.open(new BundleShelf(results).directories().get(0));
 
-    // Lower bounds that follow from the delays, whatever the machine's speed.
+    // Assert only lower bounds that follow from the delays, whatever the machine's speed.
     assertThat(DistanceFigures.of(run(bundle)))
         .satisfiesExactly(
             near -> assertMedianAbove(0.3, near, bundle),
@@ -147,7 +149,9 @@ final class DistanceRunTest {
         bundle.directory());
   }
 
-  /** A stall of the machine can saturate a load, which withholds its figure but not its times. */
+  /**
+   * Asserts a lower bound on the median. If a machine stall saturates a load, its figure is withheld, but its recorded times are still available.
+   */
   private static void assertMedianAbove(double ms, DistanceFigures row, Bundle bundle)
       throws Exception {
     LoadFinding load = row.byFork().values().iterator().next();

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The help is complete, and the commands in it and in the manual are accepted. Nothing is measured.
+ * Checks that the help is complete, and that the commands in the help and in the manual are accepted. Nothing is measured.
  */
 final class DocumentedUsageTest {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
@@ -94,7 +94,8 @@ final class DocumentedUsageTest {
       return;
     }
     if (subcommand.getCommandSpec().userObject() == null) {
-      // A backend's command cannot parse without running, so its help stands in for the parser.
+      // A backend's command cannot parse its arguments without running, so check the options
+      // against its help text instead.
       assertThat(cli.run(List.of(command.name(), "--help"))).isZero();
       String usage = output.toString(UTF_8).replace(HelpExamples.section(command.name()), "");
       assertThat(usage.split("[^\\w-]+", -1))

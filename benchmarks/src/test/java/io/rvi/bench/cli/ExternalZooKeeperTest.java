@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A ZooKeeper server that the lab did not start, addressed with a chroot that does not exist yet.
+ * Tests runs against a ZooKeeper server that the lab did not start, addressed with a chroot that does not exist yet.
  */
 @Tag("slow")
 final class ExternalZooKeeperTest {

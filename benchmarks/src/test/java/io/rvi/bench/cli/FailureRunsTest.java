@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Machine failures and power losses, from their keys to the report. */
+/**
+ * Tests machine failures and power losses, from their configuration keys to the report.
+ */
 final class FailureRunsTest {
   private static final String ISR = "/isr-n3-none-1024/";
 
@@ -174,8 +176,9 @@ final class FailureRunsTest {
     durability("run", "none", "2s").expect(ExitCode.FINE, "Kafka");
 
     Bundle bundle = verified();
-    // The first 200 records precede the write-back. Figure all.acked would omit the records that
-    // were acknowledged while the power was being cut, although they count as lost.
+    // The first 200 records are written before the write-back, so they survive. Use the trial's own
+    // count, because the figure all.acked omits the records that were acknowledged while the power
+    // was being cut, although those count as lost.
     DurabilityFinding.Trial trial =
         Objects.requireNonNull(
             RunJson.findings(bundle.read(RunJson.FINDINGS_PATH)).durability().get(0).trial());

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Names, ids and searches in a directory of three published bundles, one of them superseded. */
+/**
+ * Tests names, ids and searches in a directory of three published bundles, one of which is superseded.
+ */
 final class FindingFiguresTest {
   private static final String SHARED = "outage/isr-n3-none-1024/leader-kill.p50";
   private static final String LOOPBACK = "latency/raft-n3-group-1024/append.response.p99";

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A simulated disk, from its key to citations. Load can only raise the times that are checked. */
+/**
+ * Tests a simulated disk, from its configuration key to citations. The tests check only lower bounds on times, so a busy machine cannot make them fail.
+ */
 final class FsyncDelayTest {
   private static final String WORDS = "simulated disk (fsync delayed by 40ms)";
 
@@ -56,7 +58,7 @@ final class FsyncDelayTest {
             "backend=" + backend,
             "fsyncDelay=40ms",
             "flush=each",
-            // An append of Kafka takes three delays, so a higher rate would saturate it.
+            // A Kafka append takes three fsync delays, so a higher rate would saturate Kafka.
             "ratePerSecond=5",
             "duration=12s")
         .expect(ExitCode.FINE, "simulated disk");

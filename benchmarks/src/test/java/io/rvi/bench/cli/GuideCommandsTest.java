@@ -24,7 +24,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the guide's quick commands. {@link DocumentedUsageTest} plans those that start clusters. */
+/**
+ * Runs the guide's quick commands. For commands that start clusters, {@link DocumentedUsageTest} checks the plan instead.
+ */
 @Tag("slow")
 @Isolated("sets a system property")
 final class GuideCommandsTest {
@@ -35,7 +37,9 @@ final class GuideCommandsTest {
 
   @TempDir Path temp;
 
-  /** As for a new user, the published bundles are the only ones. */
+  /**
+   * Makes the published bundles the only bundles, as they are for a new user.
+   */
   @BeforeEach
   void pointAtThePublishedBundles() {
     System.setProperty(BundleOptions.PUBLISHED_PROPERTY, Page.ROOT.resolve("results").toString());
@@ -57,7 +61,9 @@ final class GuideCommandsTest {
         .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
   }
 
-  /** {@code .ci/install readme} checks the sample that needs clusters. */
+  /**
+   * Checks the README's sample output. {@code .ci/install readme} checks the sample that needs clusters.
+   */
   @Test
   void shouldPrintWhatTheReadmeShows() throws IOException {
     String readme = Files.readString(Page.ROOT.resolve("README.md"));
@@ -91,7 +97,8 @@ final class GuideCommandsTest {
   @MethodSource("otherCommands")
   void shouldRunAQuickCommand(DocumentedCommand command) {
     if (command.options().contains(Catalog.LATEST)) {
-      // The guide has its reader make a run first, for which a published one stands in here.
+      // The guide assumes that the reader has just made a run. Use a published bundle in place of
+      // that run.
       List<String> arguments =
           command.arguments().stream()
               .map(word -> word.equals(Catalog.LATEST) ? "ratis" : word)

@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every way of asking for help works. {@link DocumentedUsageTest} parses the examples. */
+/**
+ * Checks that every way of asking for help works. {@link DocumentedUsageTest} parses the examples.
+ */
 final class HelpTest {
   static Set<String> commands() {
     Context context = new Context(Terminal.ofProcess("", ""), Map.of(), Lab.backends());

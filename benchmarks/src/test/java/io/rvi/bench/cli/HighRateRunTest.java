@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole run at two rates, from its plan to a citation. */
+/**
+ * Tests a whole run at two rates, from its plan to a citation.
+ */
 @Tag("slow")
 final class HighRateRunTest {
   private static final String CELL = "memory-n3-none-1024";
@@ -28,7 +30,7 @@ final class HighRateRunTest {
   void shouldReadBackVerifyExportAndCiteTheHighRate() throws IOException {
     Shell shell = new Shell();
     Path out = temp.resolve("out");
-    // Two partitions spare the run its baselines.
+    // With two partitions, the run skips its baselines.
     Path config =
         Files.writeString(
             temp.resolve("run.yaml"),

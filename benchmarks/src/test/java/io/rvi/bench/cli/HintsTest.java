@@ -14,7 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Input that is meant for another option, or another tool, is answered with what to type. */
+/**
+ * Checks that input meant for another option or another tool gets a hint about what to type instead.
+ */
 final class HintsTest {
   @TempDir private Path temp;
 

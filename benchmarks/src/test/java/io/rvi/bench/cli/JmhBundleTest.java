@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** {@code rvi jmh} on embedded nodes, and the commands that read its bundle. */
+/**
+ * Tests {@code rvi jmh} on embedded nodes, and the commands that read its bundle.
+ */
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class JmhBundleTest {
@@ -203,7 +205,8 @@ final class JmhBundleTest {
 
   @Test
   void shouldNameTheJvmAndTheOptionsThatMeasured() throws IOException {
-    // A machine may have only one JDK, so this one runs under another vendor's name.
+    // The machine may have only one JDK, so a wrapper script makes the current JDK report another
+    // vendor.
     String java = ProcessHandle.current().info().command().orElseThrow();
     Path other =
         Files.writeString(

@@ -29,7 +29,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code verify} on JMH bundles that were changed and sealed again, so that all hashes hold. */
+/**
+ * Tests {@code verify} on JMH bundles that were changed and then sealed again, so that all their hashes match.
+ */
 @Tag("slow")
 final class JmhVerifyTest {
   private static final String FAILURES = "20261230T135159Z-61d5a8ac";
@@ -105,7 +107,9 @@ final class JmhVerifyTest {
         .contains("lacks a planned fork");
   }
 
-  /** Raises the first value of some results, and expects complaints about exactly those. */
+  /**
+   * Increases the first value of each named result, and asserts that {@code verify} reports exactly those results.
+   */
   private void assertRefusesRaised(Path bundle, String... labels) throws IOException {
     BundleWriter copy = copy(bundle);
     JsonNode results = Json.parse(Files.readString(copy.raw("jmh.json")));

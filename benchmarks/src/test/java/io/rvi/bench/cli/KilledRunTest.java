@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole runs in processes of their own, killed at random moments. */
+/**
+ * Tests whole runs that are started in separate processes and killed at random moments.
+ */
 final class KilledRunTest {
   private static final int KILLS = 20;
 

@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A list of record sizes is a sweep, and the refusal of another list says how to compare. */
+/**
+ * Checks that a list of record sizes is planned as a sweep. For a list that cannot be run, the error must say what to do instead, such as how to compare the values.
+ */
 final class ListsTest {
   @ParameterizedTest
   @ValueSource(

@@ -21,7 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The user's settings win over a preset, and the plan says what the run will be good for. */
+/**
+ * Checks that the user's settings override a preset, and that the plan says what the run's results can be used for.
+ */
 final class OwnQuestionTest {
   private static final String MINE = "-c src/main/resources/examples/mine.yaml";
 

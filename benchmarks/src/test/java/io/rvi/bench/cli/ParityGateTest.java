@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Backends that differ in a parity item are rejected, or every output that compares them says so.
+ * Checks that backends which differ in a parity item are either rejected, or flagged in every output that compares them.
  */
 @Tag("slow")
 final class ParityGateTest {
@@ -106,7 +106,7 @@ final class ParityGateTest {
   }
 
   /**
-   * A product's own defaults differ from the other backend's, and the preset allows that by name.
+   * These presets use a product's own defaults, which differ from the other backend's settings. Each preset must allow exactly those differences.
    */
   @ParameterizedTest
   @CsvSource(
@@ -145,7 +145,7 @@ final class ParityGateTest {
     assertThat(sheet.rows())
         .contains(new ParitySheet.Row("replicationWindow", Map.of("isr", isr, "raft", raft), true));
     assertThat(sheet.differences()).isEmpty();
-    // Derived values are read back from what the nodes are given.
+    // Derived values are read back from the settings that the nodes receive.
     assertThat(rvi(Map.of(), "config", "-P", property)).isEqualTo(ExitCode.FINE);
     assertThat(out.toString(UTF_8))
         .contains(

@@ -23,20 +23,21 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the parts of each preset's plan that decide its result ids, one a line, as in {@code
- * standard outage isr-n3-none-1024 leader-kill}. Numbers of trials and their order are left out.
- *
- * <p>{@code .ci/compat} also compiles this file alone against every release. It therefore reads
- * only the JSON of {@code rvi plan} and {@code rvi config}, which a release cannot change either.
+ * Lists the parts of each preset's plan that determine its result ids, one per line, as in {@code standard outage isr-n3-none-1024 leader-kill}. Numbers of trials and their order are left out.
+ * <p>{@code .ci/compat} also compiles this file alone against every release. It therefore reads only the JSON of {@code rvi plan} and {@code rvi config}, which a release cannot change either.
  */
 final class PlannedWork {
   /** Stands for a run without a preset. */
   private static final String DEFAULT = "default";
 
-  /** The appends that a p99 needs. */
+  /**
+   * The minimum number of appends for a p99.
+   */
   private static final int P99_APPENDS = 2_990;
 
-  /** From these rules on, loads are paired, and five repetitions give a verdict instead of ten. */
+  /**
+   * From this rules version on, loads are paired, and a verdict needs five repetitions instead of ten.
+   */
   private static final int PAIRED_RULES = 7;
 
   private final Set<String> lines = new TreeSet<>();
@@ -58,7 +59,9 @@ final class PlannedWork {
     plan = json("plan", options);
   }
 
-  /** Takes the file to write. */
+  /**
+   * Writes the list to the file that the first argument names.
+   */
   public static void main(String[] arguments) throws IOException {
     Files.write(Path.of(arguments[0]), all());
   }
@@ -82,7 +85,9 @@ final class PlannedWork {
     return lines;
   }
 
-  /** A cell has a row of the decision table, and thus ids, even where nothing is measured. */
+  /**
+   * Adds the lines for one cell. Every cell has a row in the decision table, and therefore result ids, even if nothing is measured in it.
+   */
   private void gridCell(JsonNode cell) {
     String name = name(cell);
     add("table", name, "row");
@@ -113,14 +118,17 @@ final class PlannedWork {
     }
     if (repetitions >= (plan.path("rules").asInt(1) >= PAIRED_RULES ? 5 : 10)) {
       add("verdict", cell, "p50");
-      // Releases with rules 10 or later write these ids for a pooled p99 too, without a value.
+      // From rules version 10 on, releases also write these ids for a pooled p99, although without
+      // a value.
       if (appends >= P99_APPENDS || plan.path("rules").asInt(1) >= 10) {
         add("verdict", cell, "p99");
       }
     }
   }
 
-  /** Only the steps say which of a plan's events and levels apply to a cell. */
+  /**
+   * Adds the lines for one step. Only the steps say which of a plan's events and levels apply to a cell.
+   */
   private void step(JsonNode step) {
     if (step.has("spec")) {
       JsonNode spec = step.required("spec");
@@ -144,7 +152,9 @@ final class PlannedWork {
     }
   }
 
-  /** The plan lists only the cells of these trials; the configuration says what they measure. */
+  /**
+   * Adds the lines for an extra trial. The plan lists only the cells of such trials, so what they measure is taken from the configuration.
+   */
   private void extra(JsonNode extra) {
     String experiment = extra.required("experiment").asString();
     String cell = name(extra.required("cell"));

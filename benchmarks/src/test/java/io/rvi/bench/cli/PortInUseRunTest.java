@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs in which another process takes a node's port between its selection and its use. */
+/**
+ * Tests runs in which another process takes a node's port after it was selected but before it is used.
+ */
 @Tag("slow")
 final class PortInUseRunTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();

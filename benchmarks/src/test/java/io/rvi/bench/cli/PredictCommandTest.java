@@ -83,7 +83,7 @@ final class PredictCommandTest {
   void shouldNotLetAnAssumedCapacityLimitTheLoad(String rate) throws Exception {
     JsonNode answer = Json.parse(predict("replicas: 3, " + rate, "--json"));
 
-    // Raft waits for the client's 0.2 ms and a link's 0.5 ms.
+    // Raft's latency is the client's round trip of 0.2 ms plus one link's round trip of 0.5 ms.
     assertThat(answer.at("/designs/2/latency/p50Ms").asDouble()).isCloseTo(0.7, within(0.02));
     assertThat(answer.at("/designs/2/latency/rateMax").isNumber()).isTrue();
     assertThat(answer.path("assumedLimits")).contains(answer.at("/designs/2/latency/tightest"));
@@ -227,7 +227,8 @@ final class PredictCommandTest {
         predict(
             "replicas: 5, ratePerSecond: 10, leaderService: 50us, linkRtt: {p50: 1ms, p99: 10ms}");
 
-    // The slowest of four followers needs a link's p99.75, and the second fastest its p39.
+    // The p99 of the slowest of four followers depends on a link's p99.75, and the median of the
+    // second fastest depends on a link's p39. Both lie outside the given quantiles.
     assertThat(text)
         .containsPattern("isr m=1 dedicated +8 +[\\d.]+ +>[\\d.]+ +20000")
         .containsPattern("raft +5 +<[\\d.]+ +[\\d.]+ +20000")

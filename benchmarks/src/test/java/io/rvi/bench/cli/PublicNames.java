@@ -29,8 +29,7 @@ import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the names that users' scripts depend on, one a line. {@code .ci/compat} runs it in a
- * scratch directory with copies of the released bundles, and compares the list with the release's.
+ * Lists the names that users' scripts depend on, one per line. {@code .ci/compat} runs it in a scratch directory with copies of the released bundles, and compares the list with the list from the release.
  */
 final class PublicNames {
   private static final String BUNDLE = "rvi:338679cd5bb8";
@@ -177,7 +176,7 @@ final class PublicNames {
     fields("run ", Json.parse(run("run -c run.yaml -o new --json", 0, 5)));
     for (Path file : jsonFiles(Path.of("new"))) {
       names.add("file " + file.getFileName());
-      // The keys of resolved.json are those of "config".
+      // Skip resolved.json, because its keys are already listed for the "config" command.
       if (!file.endsWith("resolved.json")) {
         fields(file);
       }
@@ -209,7 +208,8 @@ final class PublicNames {
       node.forEach(element -> fields(path + "[]", element));
     }
     for (var field : node.properties()) {
-      // Other keys are data: file names, library coordinates, prose.
+      // Keys that do not look like field names are data, such as file names, library coordinates or
+      // prose.
       String key = field.getKey().matches("[A-Za-z][\\w.-]*") ? field.getKey() : "*";
       names.add("json " + path + "." + key);
       fields(path + "." + key, field.getValue());

@@ -39,7 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plans with the reference backends. Nothing here needs their programs. */
+/**
+ * Tests plans with the reference backends. The backends' programs need not be installed.
+ */
 final class ReferencePlanTest {
   private final Shell shell = new Shell();
 

@@ -69,7 +69,8 @@ final class RejectedInputTest {
   @ParameterizedTest
   @ValueSource(strings = {"show", "cite", "verify", "report", "plan -c", "predict"})
   void shouldRejectANameThatTheLocaleCannotEncode(String command) {
-    // No charset encodes a lone surrogate, so this fails like an accent under an ASCII locale.
+    // No charset can encode a lone surrogate, so this fails in the same way as an accented letter
+    // under an ASCII locale.
     Typed outcome = rvi((command + " caf\uD800").split(" ", -1));
 
     assertThat(outcome.code()).as(outcome.err()).isEqualTo(2);
@@ -150,7 +151,8 @@ final class RejectedInputTest {
           -p settings=min.insync.replicas=4    | 4 exceeds replicas 3
           """)
   void shouldRejectJmhOptionsBeforeAnyFork(String line, String cause) {
-    // Should a check regress, the missing JVM keeps JMH from starting a cluster.
+    // The JVM path is invalid, so that JMH cannot start a cluster even if an input check stops
+    // working.
     assertThat(rvi(("jmh -jvm /dev/null/java " + line).split(" ", -1)).errors(2))
         .singleElement()
         .asString()

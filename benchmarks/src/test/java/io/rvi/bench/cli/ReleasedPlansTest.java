@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every preset still plans what it planned in each release, so its result ids remain. */
+/**
+ * Checks that every preset still plans what it planned in each release, so that its result ids stay the same.
+ */
 final class ReleasedPlansTest {
   private static final Set<String> PLANNED = PlannedWork.all();
 

@@ -39,7 +39,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One run, in processes that are killed and resumed. */
+/**
+ * Tests a run that is killed and then resumed in a new process.
+ */
 @Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class ResumeTest {
@@ -113,7 +115,9 @@ final class ResumeTest {
         .startsWith(MeaningFiles.PROBLEMS);
   }
 
-  /** Losing a host closes the bundle in the same way. */
+  /**
+   * A run that loses a host closes its bundle in the same way as this test does.
+   */
   @Test
   void shouldContinueAClosedBundleInACopyAfterCtrlC() throws Exception {
     Process first = start(newRun());
@@ -178,7 +182,9 @@ final class ResumeTest {
     shell.run(ExitCode.FINE, "verify", bundle);
   }
 
-  /** Version 1 has no places, so its paths are compared as text. */
+  /**
+   * Checks that a version 1 journal opens. That version does not store where paths resolve to, so its paths are compared as text.
+   */
   private void assertOpensAsVersion1(Path bundle) throws IOException {
     String journal = Files.readString(journalFile());
     Files.writeString(

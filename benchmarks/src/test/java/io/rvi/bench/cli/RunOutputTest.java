@@ -38,7 +38,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What a run prints, and how marks reach its validity and the other commands. */
+/**
+ * Tests what a run prints, and how marks affect its validity and the output of other commands.
+ */
 final class RunOutputTest {
   private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
   private final PrintStream stream = new PrintStream(screen, true, UTF_8);

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code rvi node} and {@code rvi zookeeper} tell their operator, through the launcher. */
+/**
+ * Tests the messages that {@code rvi node} and {@code rvi zookeeper} print when they are started through the launcher.
+ */
 @Tag("slow")
 final class ServerCommandsTest {
   private static final int HEAP_MIB = 48;
@@ -72,7 +74,8 @@ final class ServerCommandsTest {
   void shouldExitWhenTheHeapRunsOut(String command) throws Exception {
     Process server = start(command, command.equals("node") ? node() : zooKeeper());
 
-    // A request line as long as the heap fills it, whatever the server does to limit its log.
+    // Exhaust the heap by sending a request line of the heap's size. This works however the server
+    // limits its log.
     assertThatIOException()
         .isThrownBy(() -> server.getOutputStream().write(new byte[HEAP_MIB << 20]));
 

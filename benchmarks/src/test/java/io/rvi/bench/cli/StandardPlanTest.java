@@ -24,7 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the published presets measure. */
+/**
+ * Tests what the published presets measure.
+ */
 final class StandardPlanTest {
   private static final List<String> DESIGNS =
       List.of("isr-n3-none-1024", "isr-n3-m2-none-1024", "raft-n3-none-1024");
@@ -126,7 +128,7 @@ final class StandardPlanTest {
 
   @Test
   void shouldSkipPowerLossWithoutLoopDevicesUnlessItWasAskedFor() {
-    // Not even root can make a disk image there.
+    // Not even root can create a disk image under /proc.
     String work = "work=/proc/rvi";
     PlannedRun preset = run("preset=standard", work);
 

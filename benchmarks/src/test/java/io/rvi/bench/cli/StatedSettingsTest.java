@@ -27,7 +27,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** No key of a run can change a figure without the table saying so. */
+/**
+ * Checks that the table states every configuration key that can change a figure.
+ */
 final class StatedSettingsTest {
   /** A published run with latencies and stalls, whose settings these tests replace. */
   private static final String DESIGNS = "20261230T062655Z-fd431d2f";
@@ -81,12 +83,14 @@ final class StatedSettingsTest {
           "jmh=true");
 
   /**
-   * Tables take these from the trials and cells, which {@link #shouldStateTheLoadAsMeasured} shows.
+   * Keys whose values the tables take from the trials and cells instead of the configuration. {@link #shouldStateTheLoadAsMeasured} covers them.
    */
   private static final Set<String> AS_MEASURED =
       Set.of("recordBytes", "ratePerSecond", "outageRatePerSecond", "isr.min.insync.replicas");
 
-  /** These act only through other keys, or permit what those do. */
+  /**
+   * Keys that act only by setting other keys, or by permitting values of other keys.
+   */
   private static final Set<String> INDIRECT = Set.of("preset", "allow");
 
   @Test
@@ -105,7 +109,8 @@ final class StatedSettingsTest {
       }
     }
 
-    // A path says where the machine and its disk are, which the conditions describe instead.
+    // Path keys only locate the machine and its disk. The stated conditions describe the machine
+    // and the disk themselves instead.
     assertThat(silent)
         .filteredOn(key -> !RunKeys.isPath(key) && !key.equals("topology"))
         .filteredOn(key -> !AS_MEASURED.contains(key) && !INDIRECT.contains(key))

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cold bundle and a warmed one, both superseded by a third. */
+/**
+ * Tests two bundles, one from cold JVMs and one from warm JVMs, that a third bundle supersedes.
+ */
 final class SupersededBundleTest {
   private static final String LATENCY = "latency/isr-n3-none-1024/append.response.p50";
   private static final String CRASHES = "tolerance/isr-n3-none-1024/writes-resume.measured";

@@ -21,7 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Adding a backend to the README's file changes nothing else, or rvi says what it changes. */
+/**
+ * Checks that adding a backend to the README's configuration file either changes nothing else, or makes rvi report what changes.
+ */
 final class SwappedBackendTest {
   private static final Path MINE = Path.of("src/main/resources/examples/mine.yaml");
 
@@ -127,7 +129,9 @@ final class SwappedBackendTest {
         .hasMessageContainingAll("min.insync.replicas", complaint);
   }
 
-  /** A later property overrides an earlier one. */
+  /**
+   * Plans a run with these properties. A later property overrides an earlier one.
+   */
   private static PlannedRun plan(String... properties) {
     List<String> all = new ArrayList<>(List.of("preset=brief", "backend=isr,raft,kafka"));
     all.addAll(List.of(properties));

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Work directories that cannot hold a run. */
+/**
+ * Tests work directories that are unfit for a run.
+ */
 final class WorkDirectoryTest {
   @TempDir Path temp;
 
@@ -85,7 +87,7 @@ final class WorkDirectoryTest {
   @Tag("slow")
   void shouldLeaveNoFileOpenOnceTheLabIsClosed() throws IOException, StartException {
     try (SmallDisk disk = SmallDisk.in(temp)) {
-      // Repeated, because ZooKeeper closes its log on another thread.
+      // Repeat the check, because ZooKeeper closes its log on another thread.
       for (int i = 0; i < 5; i++) {
         try (Lab lab = Lab.open(disk.volume().mountPoint().resolve("w"))) {
           lab.start(ClusterSpec.of("isr", 1, Topology.EMBEDDED));
@@ -100,7 +102,7 @@ final class WorkDirectoryTest {
   @Tag("slow")
   void shouldFailTheCellThatFillsTheDisk() throws IOException {
     try (SmallDisk disk = SmallDisk.in(temp)) {
-      // Leaves just enough to start, so that a slow machine fills it too.
+      // Leave just enough space to start, so that even a slow machine fills the disk.
       Path mount = disk.volume().mountPoint();
       long spare = Files.getFileStore(mount).getUsableSpace() - (19 << 20);
       Files.write(mount.resolve("other"), new byte[Math.toIntExact(spare)]);

@@ -31,7 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Partitions, producers and consumers, from the command line to a citation. */
+/**
+ * Tests the settings for partitions, producers and consumers, from the command line to a citation.
+ */
 @Tag("slow")
 final class WorkloadRunTest {
   private static final String CELL = "memory-n3-none-1024";
@@ -156,7 +158,7 @@ final class WorkloadRunTest {
     assertThat(shell.errors()).contains("do not apply to tolerance:", "no baseline");
     assertThat(clusters(both + "producers=2")).hasSize(1);
     assertThat(clusters(both + "partitions=1")).hasSize(1);
-    // These keys repeat two of COMMON.
+    // The only notes are for the two keys that override values in COMMON.
     assertThat(shell.errors().lines())
         .hasSize(2)
         .allMatch(note -> note.contains("overridden by a later option"));

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a configuration with hosts plans and refuses. Nothing here connects to one. */
+/**
+ * Tests which configurations with hosts are planned and which are rejected. No test connects to a host.
+ */
 final class HostKeysTest {
   private final List<String> notes = new ArrayList<>();
 

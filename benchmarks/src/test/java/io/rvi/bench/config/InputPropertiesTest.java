@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever a file holds, it is planned or rejected with a {@link ConfigException}. */
+/**
+ * Checks that a file with any content is either planned or rejected with a {@link ConfigException}.
+ */
 @Tag("slow")
 final class InputPropertiesTest {
   private static final List<String> EXTREMES =

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A command that extraction misses or shortens would escape the checks unnoticed. */
+/**
+ * Tests the extraction of commands from pages. A command that is missed or truncated would silently escape the documentation checks.
+ */
 final class DocumentedCommandTest {
   @Test
   void shouldSplitCommandsAsAShellDoes() {

@@ -18,7 +18,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Checks what common clusters require, but the single node of {@code .ci/kubernetes} does not. */
+/**
+ * Checks requirements that are common in real Kubernetes clusters, but that the single-node cluster of {@code .ci/kubernetes} does not have.
+ */
 final class KubernetesManifestsTest {
   @ParameterizedTest
   @ValueSource(strings = {"client.yaml", "hosts.yaml"})
@@ -55,7 +57,7 @@ final class KubernetesManifestsTest {
   }
 
   /**
-   * Each letter is a node, and names its zone. The guide asks for "aabc" and, for five, "aabbcc".
+   * In {@code zones}, each letter stands for one node and names its zone. The guide asks for "aabc", and for "aabbcc" with five hosts.
    */
   @ParameterizedTest
   @CsvSource({"3, aabc", "3, aaabc", "3, aabbc", "3, aabbcc", "5, aabbcc"})

@@ -63,7 +63,9 @@ record Scheduler(String zones, Map<Integer, JsonNode> placed) {
             .allMatch(rule -> isSpread(rule, pod, node));
   }
 
-  /** The anti-affinity of a running pod also binds the pods that come later. */
+  /**
+   * Whether a running pod's anti-affinity keeps a new pod off a node. Such a rule also applies to pods that are scheduled later.
+   */
   private boolean repels(JsonNode running, int its, JsonNode pod, int node) {
     return rules(running, "podAntiAffinity").stream()
         .anyMatch(rule -> selects(rule, pod) && domain(rule, its) == domain(rule, node));

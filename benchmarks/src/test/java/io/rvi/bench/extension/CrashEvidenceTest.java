@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole runs of {@code tolerance} on two replicas, of which theory tolerates one crash. */
+/**
+ * Tests whole runs of {@code tolerance} on two replicas, where theory predicts that one crash is tolerated.
+ */
 @Tag("slow")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 final class CrashEvidenceTest {
@@ -43,7 +45,9 @@ final class CrashEvidenceTest {
     }
   }
 
-  /** The runs mostly wait, so they wait together. */
+  /**
+   * Starts all runs at once, because they spend most of their time waiting.
+   */
   @BeforeAll
   static void startRuns(@TempDir Path temp) throws IOException {
     start(temp, "sluggish", 0, "-P sluggish.memory.replication=in-sync -P resumeMax=3s");

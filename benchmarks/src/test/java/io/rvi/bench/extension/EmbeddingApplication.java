@@ -37,7 +37,9 @@ import java.util.logging.Logger;
 final class EmbeddingApplication {
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
-  /** Timeouts that a healthy cluster never needs. */
+  /**
+   * The timeouts that this test makes infinite. They never expire in a healthy cluster.
+   */
   private static final Set<String> ENDLESS =
       Set.of(
           "start.timeout",

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One package and one registration add an experiment to every command. */
+/**
+ * Checks that one package and one registration are enough to make an experiment available in every command.
+ */
 @Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class NewExperimentTest {
@@ -50,7 +52,8 @@ final class NewExperimentTest {
         .contains("7 records", "1 trial on 1 cluster", "3 replicas", "one append at a time");
     assertThat(rvi.run(0, "show " + id + "#" + FIGURE)).contains("Records in a fresh topic");
     rvi.run(0, "verify " + id);
-    // The checksums still match, so this fails only because verify recomputes the figure.
+    // Without the experiment on the class path, verify cannot recompute the figure. That is the
+    // only reason for this failure, because the checksums still match.
     assertThat(new Rvi(temp, List.of()).run(8, "verify " + id)).contains("derived/curves.json");
   }
 }

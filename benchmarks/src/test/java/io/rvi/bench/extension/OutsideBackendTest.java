@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Backends that reach the harness, its nodes and JMH only through {@code backendPath}. */
+/**
+ * Tests backends that the harness, its nodes and JMH can load only through {@code backendPath}.
+ */
 @Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class OutsideBackendTest {
@@ -119,7 +121,8 @@ final class OutsideBackendTest {
   void shouldRefuseASensitivityRunThatCannotCompareBoth() throws Exception {
     String command = "sensitivity -P backendPath=lib -P backend=declared,undeclared -P replicas=3";
 
-    // The invalid last variation keeps clusters from starting if a refusal is missed.
+    // The last variation is invalid, so that no cluster starts even if the expected rejection does
+    // not happen.
     assertThat(rvi.run(3, command + " --vary experiment=rate --vary replicas=0"))
         .containsSubsequence(
             "experiment=rate: ", "declared cannot run rate: its client is throttled");

@@ -29,7 +29,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** In-memory backends that declare an in-sync set, and each depart from it in one way. */
+/**
+ * In-memory backends that declare ISR replication. Each deviates from that protocol in one way.
+ */
 public final class RecoveringBackends {
   static final Duration RECOVERY = Duration.ofSeconds(10);
 
@@ -56,7 +58,9 @@ public final class RecoveringBackends {
     }
   }
 
-  /** Keeps the in-memory backend's default, a majority, and so tolerates less than it declares. */
+  /**
+   * Keeps the in-memory backend's default of majority replication, and so tolerates fewer crashes than it declares.
+   */
   public static final class Boastful extends InMemory {
     @Override
     public String name() {
@@ -64,7 +68,9 @@ public final class RecoveringBackends {
     }
   }
 
-  /** Acknowledges every fiftieth append like the one before it, and does not store it. */
+  /**
+   * Drops every fiftieth append, and acknowledges it with the result of the previous append.
+   */
   public static final class Forgetful extends InMemory {
     @Override
     public String name() {

@@ -62,7 +62,9 @@ record Rvi(Path directory, List<Path> extraClassPath) {
     return Bundle.open(new BundleShelf(directory.resolve("results")).directories().get(0));
   }
 
-  /** Packs providers, with the classes nested beside them, and registers them for a service. */
+  /**
+   * Builds a jar that registers the providers for a service. The jar contains all classes that share their top-level class with the providers.
+   */
   static Path jar(Path file, Class<?> service, Class<?>... providers) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
       zip.putNextEntry(new ZipEntry("META-INF/services/" + service.getName()));

@@ -27,7 +27,9 @@ record NodeProcess(long pid) {
     return ProcessHandle.of(pid).orElseThrow().info().totalCpuDuration().orElseThrow();
   }
 
-  /** Its resident memory in MiB: heap, direct buffers, code, stacks and the JVM's own. */
+  /**
+   * Returns the process's resident memory in MiB: heap, direct buffers, code, stacks and the JVM's internal data.
+   */
   long residentMiB() throws IOException {
     for (String line : Files.readAllLines(proc("status"))) {
       if (line.startsWith(RESIDENT)) {
@@ -37,7 +39,9 @@ record NodeProcess(long pid) {
     throw new IOException("the kernel does not say how much memory process " + pid + " holds");
   }
 
-  /** Has its JVM collect all garbage, and returns the size of the objects that remain. */
+  /**
+   * Runs a full garbage collection in the node's JVM, and returns the size of the objects that remain.
+   */
   long liveHeapBytes() throws IOException, InterruptedException {
     Process jcmd =
         new ProcessBuilder(
@@ -55,7 +59,9 @@ record NodeProcess(long pid) {
     return Long.parseLong(total.group(1));
   }
 
-  /** How many sockets it has open. */
+  /**
+   * Returns the number of sockets that the process has open.
+   */
   long sockets() throws IOException {
     try (Stream<Path> files = Files.list(proc("fd"))) {
       List<Path> open = files.toList();
@@ -67,7 +73,7 @@ record NodeProcess(long pid) {
     try {
       return Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
     } catch (IOException e) {
-      return false; // Closed since it was listed.
+      return false; // The descriptor was closed after it was listed.
     }
   }
 

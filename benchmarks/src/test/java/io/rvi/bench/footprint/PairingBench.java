@@ -38,19 +38,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the paired method on real clusters of processes, at 100 appends a second. It prints ratios
- * with their intervals, and exits with 1 if one misses its aim.
+ * Checks the paired method on real clusters of processes, at 100 appends a second. It prints ratios with their intervals, and exits with 1 if any ratio misses its target.
  *
  * <ul>
- *   <li>{@code itself BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: two fresh clusters of three
- *       nodes per repetition. Their ratio should contain 1, and exceed it once the client holds
- *       back each acknowledgement by 15% of its latency.
- *   <li>{@code neighbour BACKEND,NEIGHBOUR... BLOCKS WARM_UP_MAX_S DIRECTORY}: five nodes of each,
- *       with topics of one to five replicas. Each block measures every cluster beside idle and
- *       beside stopped neighbours. The effect should be under 5%.
- *   <li>{@code thresholds BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: like {@code itself}, but
- *       the second cluster has a quarter of the JIT thresholds. The ratio should be within 10% of
- *       1.
+ * <li>{@code itself BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: two fresh clusters of three nodes per repetition. The interval of their ratio should contain 1, and lie above 1 once the client holds back each acknowledgement by 15% of its latency.
+ * <li>{@code neighbour BACKEND,NEIGHBOUR... BLOCKS WARM_UP_MAX_S DIRECTORY}: five nodes of each backend, with topics of one to five replicas. Each block measures every cluster twice: while the other clusters are idle, and while they are paused. The effect should be under 5%.
+ * <li>{@code thresholds BACKEND REPETITIONS WARM_UP_MAX_S DIRECTORY}: like {@code itself}, but the second cluster has a quarter of the JIT thresholds. The ratio should be within 10% of 1.
  * </ul>
  */
 public final class PairingBench {
@@ -63,7 +56,9 @@ public final class PairingBench {
           1_000,
           DEADLINE);
 
-  /** Shorter than failure detection: an election would leave the neighbours busy compiling. */
+  /**
+   * The load that runs while the neighbours are paused. It is shorter than the failure detection time, because an election would leave the neighbours busy compiling.
+   */
   private static final OpenLoopPlan BRIEF_SLICE =
       new OpenLoopPlan(
           SLICE.arrivals(), Duration.ofMillis(20), Duration.ofMillis(80), 1_000, DEADLINE);
@@ -75,7 +70,9 @@ public final class PairingBench {
   private static final double THRESHOLDS = 0.25;
   private static final double EQUIVALENT_WITHIN = 0.1;
 
-  /** For the heartbeats that a stop has delayed. */
+  /**
+   * The wait before each brief slice, which lets resumed nodes catch up on the heartbeats that the pause delayed.
+   */
   private static final Duration SETTLING = Duration.ofMillis(200);
 
   private final Lab lab;
@@ -87,7 +84,9 @@ public final class PairingBench {
     this.limits = limits;
   }
 
-  /** Takes the arguments above. */
+  /**
+   * Runs the benchmark with the arguments that the class comment describes.
+   */
   public static void main(String[] args) throws Exception {
     boolean holds;
     try (Lab lab = Lab.open(Path.of(args[4]))) {
@@ -125,7 +124,9 @@ public final class PairingBench {
     return ratio.low() >= 1 - EQUIVALENT_WITHIN && ratio.high() <= 1 + EQUIVALENT_WITHIN;
   }
 
-  /** The slices of a cluster of default JVMs, of a second one, and of the second slowed down. */
+  /**
+   * The slices of three series: a cluster with default JVMs, a second cluster, and that second cluster with delayed acknowledgements.
+   */
   private record Pairs(List<Series> first, List<Series> second, List<Series> slowed) {}
 
   private Pairs pairs(String backend, int repetitions, JvmSpec secondJvm) throws Exception {
@@ -248,7 +249,9 @@ public final class PairingBench {
     return interval;
   }
 
-  /** A cluster with a topic of each replica count, loaded on the widest. */
+  /**
+   * A cluster with one topic for each replica count. The load goes to the topic with the most replicas.
+   */
   private final class Warm implements PairedGroup.Member {
     private final String backend;
     private final int nodes;

@@ -32,8 +32,7 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * What many partitions cost on three nodes, with 1 KiB records appended round robin.
- *
+ * Measures the cost of many partitions on three nodes, with 1 KiB records appended round robin.
  * <p>Arguments: {@code throughput|failover BACKEND PARTITIONS WARMUP_S DIRECTORY [key=value...]}.
  */
 final class PartitionsBench {
@@ -73,7 +72,9 @@ final class PartitionsBench {
     }
   }
 
-  /** Each node leads one of the partitions, so all compile the leader's code. */
+  /**
+   * Warms up the nodes. Each node leads one partition, so that all of them compile the leader's code.
+   */
   private void warmUp() throws Exception {
     List<ReplicatedLog> topic = create("warm", NODES);
     for (long startNanos = System.nanoTime(); secondsSince(startNanos) < warmUp.toSeconds(); ) {
@@ -113,7 +114,9 @@ final class PartitionsBench {
     }
   }
 
-  /** The baseline comes first, because the large topic's heartbeats would lower it. */
+  /**
+   * Compares the throughput of many partitions with that of one. The single partition is measured first, because the large topic's heartbeats would lower its throughput.
+   */
   private void throughput(int partitions) throws Exception {
     warmUp();
     double one = medianThroughput(create("one", 1));
@@ -134,7 +137,7 @@ final class PartitionsBench {
     load(topic, IN_FLIGHT, WINDOW.multipliedBy(2));
     double[] rates = new double[ROUNDS];
     for (int round = 0; round < ROUNDS; round++) {
-      // Write-back left by the last window would throttle this one.
+      // Flush dirty pages, because write-back from the previous window would throttle this one.
       new ProcessBuilder("sync").start().waitFor(1, TimeUnit.MINUTES);
       ClosedLoop.Result result = load(topic, IN_FLIGHT, WINDOW);
       rates[round] = result.committedPerSecond();
@@ -187,7 +190,7 @@ final class PartitionsBench {
   }
 
   private void printIdleCpu() throws InterruptedException, IOException {
-    TimeUnit.SECONDS.sleep(WINDOW.toSeconds()); // Timers and fsyncs of the load end first.
+    TimeUnit.SECONDS.sleep(WINDOW.toSeconds()); // Let the timers and fsyncs of the previous load finish first.
     long beforeNanos = cpuNanos();
     long compilerNanos = compilerNanos();
     long startNanos = System.nanoTime();

@@ -26,9 +26,9 @@ record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
   private static final int IN_FLIGHT = 512;
 
   /**
-   * Starts a cluster, which ends with the lab.
+   * Starts a cluster, which stops when the lab is closed.
    *
-   * @param name {@code BACKEND[,key=value]...}; its settings win over {@code defaults}
+   * @param name {@code BACKEND[,key=value]...}; its settings override {@code defaults}
    */
   static RetainingCluster start(
       Lab lab, String name, int nodes, String retention, Map<String, String> defaults)
@@ -86,7 +86,9 @@ record RetainingCluster(String name, Cluster cluster, ReplicatedLog log) {
         : Arrays.stream(children).mapToLong(RetainingCluster::size).sum();
   }
 
-  /** The live heap of the fullest node. Each node pauses for a full collection. */
+  /**
+   * Returns the largest live heap of any node. Each node pauses for a full collection.
+   */
   long liveHeapBytes() throws Exception {
     long most = 0;
     for (NodeId node : cluster.nodes()) {

@@ -47,12 +47,16 @@ final class SideBySideBench {
   private static final WarmUpLimits WARM_UP =
       new WarmUpLimits(Duration.ZERO, Duration.ofMinutes(5));
 
-  /** Another load reaches new code, which is compiled in these rounds. */
+  /**
+   * The number of initial rounds that are not counted. A different load reaches new code, which is compiled during these rounds.
+   */
   private static final int UNCOUNTED_ROUNDS = 3;
 
   private static final Payloads RECORDS = new Payloads(1_024, 1);
 
-  /** One cluster, with a topic on all its nodes and one on that topic's leader alone. */
+  /**
+   * One cluster with two topics. One topic is replicated on all three nodes, and the other has a single replica on the first topic's leader.
+   */
   private record Subject(String name, LogClient client, Operation three, Operation one) {}
 
   /** One measurement of one cluster. */
@@ -103,7 +107,7 @@ final class SideBySideBench {
     // Long enough that a saturated machine causes no failover.
     Map<String, String> settings =
         new HashMap<>(Map.of("flush", "none", "failureDetection", "3s", "request.deadline", "60s"));
-    // Another leader would run code that is not compiled yet.
+    // Disable leader balancing, because a new leader would run code that is not compiled yet.
     settings.put("leader.imbalance.check.interval", "0ms");
     List<String> flags = new ArrayList<>(JvmSpec.DEFAULT.flags());
     for (String word : List.of(words).subList(1, words.length)) {
@@ -162,7 +166,9 @@ final class SideBySideBench {
     return perSecond;
   }
 
-  /** Write-back left by one cluster would throttle the next. */
+  /**
+   * Flushes dirty pages, because write-back from one cluster would throttle the next.
+   */
   private static void sync() throws Exception {
     new ProcessBuilder("sync").start().waitFor(1, TimeUnit.MINUTES);
   }

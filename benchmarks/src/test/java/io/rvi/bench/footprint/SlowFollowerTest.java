@@ -73,7 +73,7 @@ class SlowFollowerTest {
    * @param failures the number of appends that failed
    * @param behindMiB the payload that the follower lacked when the load ended
    * @param firstHalfMiB the peak memory of the leader's process in the first half
-   * @param lastHalfMiB the same in the second half
+   * @param lastHalfMiB the peak memory of the leader's process in the second half
    */
   private record Result(
       long perSecond, long failures, long behindMiB, long firstHalfMiB, long lastHalfMiB) {}

@@ -21,15 +21,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Shows whether heap, disk and latency stay level under retention. Each backend gets three node
- * processes with the default heap and, at the same time as the others, an open loop of 10,000
- * records of 100 bytes a second without fsync. Heap and disk are those of the fullest node.
- *
- * <p>Arguments: {@code DIRECTORY LENGTH PERIOD RETENTION BACKEND[,key=value]...}, such as {@code
- * soak.tmp 30min 5min 64MiB isr raft}. The exit code is 1 if a check fails.
- *
- * <p>Measuring a heap takes a full collection. Appends that overlap one, or follow it closely, are
- * counted but not timed.
+ * Shows whether heap use, disk use and latency stay level under retention. All backends run at the same time, each on three node processes with the default heap. Each gets an open loop of 10,000 records a second, with 100-byte records and without fsync. Heap and disk use are the maximum over the nodes.
+ * <p>Arguments: {@code DIRECTORY LENGTH PERIOD RETENTION BACKEND[,key=value]...}, such as {@code soak.tmp 30min 5min 64MiB isr raft}. The exit code is 1 if a check fails.
+ * <p>Measuring a heap takes a full collection. Appends that overlap one, or follow it closely, are counted but not timed.
  */
 final class SoakBench {
   private static final int NODES = 3;
@@ -40,13 +34,19 @@ final class SoakBench {
   private static final long HEAP_EVERY_MIN_NS = TimeUnit.SECONDS.toNanos(15);
   private static final long DISK_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** Sent in a closed loop, because cold JVMs would fall behind the rate and refuse appends. */
+  /**
+   * The number of warm-up records. They are sent in a closed loop, because cold JVMs would fall behind a fixed rate and refuse appends.
+   */
   private static final int WARM_UP_RECORDS = 100_000;
 
-  /** For the backlog that a collection leaves. */
+  /**
+   * How long appends stay untimed after a full collection, so that its backlog can drain.
+   */
   private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A collection causes no failover, and no other leader runs code that is not compiled yet. */
+  /**
+   * Settings that keep the leader in place. A full collection must not cause a failover, and a new leader would run code that is not compiled yet.
+   */
   private static final Map<String, String> CALM =
       Map.of("failureDetection", "3s", "leader.imbalance.check.interval", "0ms");
 
@@ -57,7 +57,9 @@ final class SoakBench {
   private final int periods;
   private final long startNs = System.nanoTime();
 
-  /** An append is timed if it was due at this time or later. It is in the future while sampling. */
+  /**
+   * An append is timed only if it was due at this time or later. While heaps are being sampled, this time is in the future.
+   */
   private volatile long undisturbedFromNs;
 
   private boolean hasLostNode;
@@ -137,7 +139,9 @@ final class SoakBench {
     return periods * periodNs / INTERVAL_NS;
   }
 
-  /** An {@code OpenLoop} keeps the times of every append, which limits it to a few minutes here. */
+  /**
+   * Sends appends at a fixed rate. This does not use {@code OpenLoop}, which keeps the times of every append and could therefore run for only a few minutes at this rate.
+   */
   private void send(Subject subject) {
     AtomicBoolean hasFailed = new AtomicBoolean();
     Semaphore room = new Semaphore(IN_FLIGHT_MAX);
@@ -165,7 +169,7 @@ final class SoakBench {
                     room.release();
                   });
     }
-    room.acquireUninterruptibly(IN_FLIGHT_MAX); // Every append ends by its deadline.
+    room.acquireUninterruptibly(IN_FLIGHT_MAX); // This wait is bounded, because every append ends by its deadline.
   }
 
   private void sampleDisks() {
@@ -176,7 +180,9 @@ final class SoakBench {
     }
   }
 
-  /** Each sample falls at random within its share of the period, so no sawtooth keeps step. */
+  /**
+   * Samples the heaps during one period. Each sample is taken at a random time within its part of the period, so that the samples cannot stay in phase with a sawtooth in heap use.
+   */
   private void sampleHeaps(int period, SplittableRandom random) throws Exception {
     long samples = Math.max(1, Math.min(HEAP_SAMPLES_MAX, periodNs / HEAP_EVERY_MIN_NS));
     long shareNs = periodNs / samples;
@@ -187,7 +193,7 @@ final class SoakBench {
         try {
           subject.periods().get(period).heap(subject.under().liveHeapBytes());
         } catch (IOException | NoSuchElementException e) {
-          // The other clusters go on.
+          // Report the failure, and continue with the other clusters.
           System.out.println(
               "FAILED  a node of " + subject.under().name() + " is gone or hung: " + e);
           hasLostNode = true;
@@ -197,7 +203,9 @@ final class SoakBench {
     }
   }
 
-  /** Returns false if the thread is interrupted. */
+  /**
+   * Waits until the given time, and returns false if the thread is interrupted.
+   */
   private boolean awaitTime(long dueNs) {
     while (elapsedNs() < dueNs && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(dueNs - elapsedNs());

@@ -70,12 +70,16 @@ final class SoakPeriod {
         failed);
   }
 
-  /** The heap has too few samples to catch the peak of its sawtooth, so its level is their mean. */
+  /**
+   * Returns the mean heap use. There are too few samples to catch the peak of the heap's sawtooth pattern.
+   */
   private synchronized double heapMiB() {
     return heap.getAverage() / MIB;
   }
 
-  /** A period spans few of the disk's teeth, so their mean depends on where it begins. */
+  /**
+   * Returns the peak disk use. A period covers only a few cycles of the disk's sawtooth pattern, so the mean would depend on where the period begins.
+   */
   private synchronized double diskMiB() {
     return disk.getMax() / MIB;
   }
@@ -95,7 +99,7 @@ final class SoakPeriod {
   }
 
   /**
-   * Compares the periods after the second with the second. The first fills the log and warms up.
+   * Compares the later periods with the second period. The first period is ignored, because it fills the log and warms up the JVMs.
    *
    * @param due the number of appends that were due in all periods
    */

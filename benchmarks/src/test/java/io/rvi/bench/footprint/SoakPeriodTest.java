@@ -7,7 +7,9 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The checks with which a soak ends. */
+/**
+ * Tests the checks that run at the end of a soak.
+ */
 final class SoakPeriodTest {
   @ParameterizedTest
   @CsvSource({

@@ -33,7 +33,8 @@ public final class ClosedLoop {
   private final Recorder service = new Recorder(DIGITS);
   private final Map<Outcome, LongAdder> counts = new ConcurrentHashMap<>();
   private final AtomicLong started = new AtomicLong();
-  // If several operations fail at the same time, any of them may count as the first.
+  // The first error. If several operations fail at the same time, any of them may count as the
+  // first.
   private volatile @Nullable Throwable firstError;
   private volatile boolean isChained;
   private volatile long fromNs;

@@ -151,7 +151,9 @@ public final class IntervalLog {
     return bounds.stream().mapToLong(Long::longValue).toArray();
   }
 
-  /** Returns the length of the interval that starts here, cut off where short intervals begin. */
+  /**
+   * Returns the length of the interval that starts at the given time. A normal interval ends early if the short intervals around an event begin within it.
+   */
   private long lengthNs(long fromNs) {
     long lengthNs = INTERVAL_NS;
     for (long event : eventsNs) {

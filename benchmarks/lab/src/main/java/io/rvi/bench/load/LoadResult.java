@@ -17,13 +17,19 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   /** A percentile is flagged if the sender's lateness accounts for more than this fraction. */
   public static final double LATE_ABOVE = 0.10;
 
-  /** The maximum factor by which the medians of a load's thirds may rise or fall as a trend. */
+  /**
+   * The maximum factor between the medians of a load's first and last thirds, if the three medians form a trend.
+   */
   public static final double STEADY_WITHIN = 1.25;
 
-  /** The maximum factor without a trend. Even warm medians vary on a shared machine. */
+  /**
+   * The maximum factor between the medians of a load's thirds if they form no trend. On a shared machine, medians vary even after the warm-up.
+   */
   private static final double SCATTER_WITHIN = 2;
 
-  /** The middle third may overshoot by this factor, so that a drop to a plateau is a trend too. */
+  /**
+   * The median of the middle third may lie outside the range of the other two by this factor and still form a trend. A drop to a plateau therefore counts as a trend too.
+   */
   private static final double TREND_SLACK = 1.1;
 
   /** The response time assigned to a failed operation, so that it ranks last. */

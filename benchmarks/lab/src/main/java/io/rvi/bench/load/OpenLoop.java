@@ -33,10 +33,11 @@ public final class OpenLoop {
   private final AtomicInteger inFlight = new AtomicInteger();
   // The latest send time of any committed operation. It never decreases.
   private final AtomicLong latestCommittedSendNs = new AtomicLong(Long.MIN_VALUE);
-  // If several operations fail at the same time, any of them may count as the first.
+  // The first error. If several operations fail at the same time, any of them may count as the
+  // first.
   private volatile @Nullable Throwable firstError;
   private final CountDownLatch begun = new CountDownLatch(1);
-  // Set once, before the latch opens.
+  // The start time of the load. It is set once, before the latch opens.
   private volatile long startNs;
   private volatile boolean stopped;
 

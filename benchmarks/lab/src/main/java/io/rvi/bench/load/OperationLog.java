@@ -16,7 +16,7 @@ public final class OperationLog {
   private final long[] intendedNs;
   private final long[] sentNs;
   private final Outcome[] outcome;
-  // This is written last, so an entry with an end has all its other fields.
+  // The end times. An end time is written last, so all other fields of an ended entry are visible.
   private final AtomicLongArray endedNs;
   // 0 <= size <= intendedNs.length. It is volatile because it publishes each entry's start.
   private volatile int size;

@@ -19,13 +19,17 @@ final class PromptThread implements LoadClock.Promptness {
   private static final int PR_SET_TIMERSLACK = 29;
   private static final long LEAST_SLACK = 1;
 
-  /** Restores the thread's initial slack. */
+  /**
+   * The value that restores the thread's initial timer slack.
+   */
   private static final long DEFAULT_SLACK = 0;
 
   private static final int CALLING_THREAD = 0;
   private static final int SCHED_OTHER = 0;
 
-  /** Threads that a client starts from an append must not inherit the priority. */
+  /**
+   * Keeps threads that a client starts during an append from inheriting the real-time priority.
+   */
   private static final int SCHED_RESET_ON_FORK = 0x40000000;
 
   private static final int SCHED_FIFO = 1;
@@ -48,7 +52,9 @@ final class PromptThread implements LoadClock.Promptness {
     return Linux.call("prctl", PR_SET_TIMERSLACK, ns, 0L, 0L, 0L);
   }
 
-  /** Returns whether the call succeeded. */
+  /**
+   * Sets the calling thread's scheduling policy and priority, and returns whether that succeeded.
+   */
   private static boolean schedule(int policy, int priority) {
     return Linux.call("sched_setscheduler", CALLING_THREAD, policy, new int[] {priority});
   }

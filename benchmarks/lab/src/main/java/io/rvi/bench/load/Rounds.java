@@ -12,12 +12,13 @@ import java.util.stream.IntStream;
  */
 public record Rounds(List<LoadResult> results) {
   /**
-   * The maximum length of a short round, and the most time that the saturation check may ignore. It
-   * equals the 5% by which a 12 s load may miss its rate.
+   * The maximum length of a short round, which is also the most time that the saturation check may ignore. The value is 5% of 12 s, because a 12 s load may miss its rate by 5%.
    */
   private static final Duration SHORT_ROUND = Duration.ofMillis(600);
 
-  /** With many short rounds, at most one in this many is ignored. */
+  /**
+   * If there are many short rounds, the saturation check ignores at most one in this many.
+   */
   private static final int IGNORED_PART = 5;
 
   public Rounds {
@@ -70,7 +71,9 @@ public record Rounds(List<LoadResult> results) {
     return results.stream().mapToDouble(LoadResult::achievedPerSecond).average().orElseThrow();
   }
 
-  /** Whether the rounds together missed the rate, beyond what their short length explains. */
+  /**
+   * Whether the rounds together missed the target rate by more than their short length can explain.
+   */
   public boolean saturated() {
     OpenLoopPlan plan = results.get(0).plan();
     double intended = results.stream().mapToLong(LoadResult::intended).average().orElseThrow();
@@ -111,7 +114,9 @@ public record Rounds(List<LoadResult> results) {
     return Math.min(1, (double) fastestNs / results.get(0).plan().measured().toNanos());
   }
 
-  /** Whether no queue grew. A growing queue would make every round end slower than it began. */
+  /**
+   * Whether no queue built up. With a growing queue, every round would have higher response times at its end than at its start.
+   */
   private boolean keptUp() {
     return results.size() > 1
         && results.stream()

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  * after an empty one.
  */
 public final class Tail implements AutoCloseable {
-  /** Without a pause the consumer alone would keep a core busy. */
+  /**
+   * The pause after an empty read. Without it, the consumer alone would keep a core busy.
+   */
   static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final int BYTES_MAX = 1 << 20;
@@ -32,7 +34,8 @@ public final class Tail implements AutoCloseable {
   private final Thread thread = new Thread(this::follow, "load-tail");
   // The next offset to read. It never decreases.
   private volatile long next;
-  // The latest skip. It is set before next passes the skipped records.
+  // The latest skip over deleted records. It is set before {@code next} advances past those
+  // records.
   private volatile @Nullable Skip skip;
 
   /** The consumer found that the records below {@code start} were deleted. */

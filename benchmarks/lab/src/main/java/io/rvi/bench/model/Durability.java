@@ -20,7 +20,7 @@ public final class Durability {
     double sum = 0;
     double toNext = 0;
     for (int lost = 0; lost < copies; lost++) {
-      // The mean time until one more copy is lost, allowing for repairs that happen first.
+      // Compute the mean time until one more copy is lost, allowing for repairs that happen first.
       double further = (copies - lost) * lossRate;
       double repaired = lost * repairRate;
       toNext = (1 + repaired * toNext) / further;

@@ -79,7 +79,7 @@ public final class Bootstrap {
    * Estimates the ratio of two medians of trials, which are resampled independently.
    *
    * @param numerator as for {@link #medianOfTrials}
-   * @param denominator likewise, with positive values
+   * @param denominator as for {@link #medianOfTrials}, with positive values
    */
   public Interval ratioOfTrials(double[][] numerator, double[][] denominator) {
     return ratioOf(new Medians(numerator), new Medians(denominator), true);
@@ -160,7 +160,9 @@ public final class Bootstrap {
     return new Interval(resampled[low], estimate, resampled[RESAMPLES - 1 - low]);
   }
 
-  /** Uses compensated summation. Changing that would change the intervals in stored results. */
+  /**
+   * Returns the mean of one resample. It uses compensated summation, and any other method would change the intervals in stored results.
+   */
   private static double resampledMean(double[] values, SplittableRandom random) {
     requireForks(values);
     DoubleSummaryStatistics drawn = new DoubleSummaryStatistics();
@@ -200,7 +202,9 @@ public final class Bootstrap {
       return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
-    /** Stored intervals depend on the exact sequence of calls to {@code random}. */
+    /**
+     * Draws one resample and returns its median. Stored intervals depend on the exact sequence of calls to {@code random}.
+     */
     double draw(SplittableRandom random, boolean drawsClusters) {
       Arrays.fill(counts, 0);
       int size = 0;

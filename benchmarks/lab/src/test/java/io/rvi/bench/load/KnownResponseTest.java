@@ -107,7 +107,9 @@ final class KnownResponseTest {
     assertThat(closed.getMaxValue() / 1e6).isCloseTo(1_001, ONE_PERCENT);
   }
 
-  /** HdrHistogram's example: 100 s of 1 ms responses, then 100 s without a response. */
+  /**
+   * Reproduces HdrHistogram's example: 100 s of 1 ms responses, then 100 s without a response.
+   */
   @Test
   void shouldHaveHalfOfTheOperationsWaitForHalfOfTheTime() throws Exception {
     LoadResult open = open(100, 200, stalling(200 * ONE_S_NS, 100 * ONE_S_NS));
@@ -131,7 +133,7 @@ final class KnownResponseTest {
 
     LoadResult result = open(1_000, 50, log);
 
-    // then nine tenths succeeded, so the overall median is their 5/9 quantile
+    // then nine tenths succeeded, so the overall median is the 5/9 quantile of the successes
     assertThat(result.counts().of(Outcome.NOT_COMMITTED)).isEqualTo(5_000);
     assertThat(result.response(Outcome.COMMITTED).getTotalCount()).isEqualTo(45_000);
     assertThat(ms(result, 0.5)).isCloseTo(truth.quantile(5.0 / 9), ONE_PERCENT);

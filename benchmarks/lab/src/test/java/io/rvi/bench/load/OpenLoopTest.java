@@ -180,7 +180,7 @@ class OpenLoopTest {
               return future;
             });
 
-    // then 2 % of the operations are 300 us late, and the median response is the log's
+    // then 2 % of the operations are 300 us late, and the median is still the log's response time
     assertThat(result.latenessNs(0.5)).isZero();
     assertThat(result.latenessNs(0.99)).isEqualTo(300_000);
     assertThat(result.percentile(0.5).valueNs()).isEqualTo(responseNs);

@@ -23,7 +23,9 @@ final class WarmUpTest {
   private int window = -1;
   private long operationsPerWindow = 30_000;
 
-  /** Closed-loop medians of real clusters, in ms per 10 s. The last value continues. */
+  /**
+   * The curves are closed-loop medians of real clusters in ms, one per 10 s. The last value repeats indefinitely.
+   */
   @ParameterizedTest
   @CsvSource({
     "isr on 3 nodes, 2, 0.35 0.20 0.16 0.17",
@@ -188,7 +190,9 @@ final class WarmUpTest {
     return new WarmUp(limits, () -> compilationMs.applyAsLong(window), clock);
   }
 
-  /** A median of 0 stands for a window without a success. */
+  /**
+   * Returns a load with scripted medians. A median of 0 stands for a window in which no operation succeeded.
+   */
   private WarmUpLoad load(int windowSeconds, IntToDoubleFunction medianMs) {
     return new WarmUpLoad(
         "replay",

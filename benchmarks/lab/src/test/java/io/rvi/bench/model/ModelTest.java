@@ -348,8 +348,9 @@ class ModelTest {
 
     Detection.Simulated simulated = Detection.ofRatisLoop(loop, 200_000, 42);
 
-    // The published means have an error of 1 ms. Those under load also assume that the last message
-    // came shortly before the crash rather than at the same instant.
+    // The published means are accurate to 1 ms. The published means under load also assume that the
+    // last message arrived shortly before the crash, whereas the simulation has it arrive at the
+    // same instant.
     assertThat(simulated.meanMs()).isCloseTo(meanMs, within(2.0));
     assertThat(simulated.p99Ms()).isCloseTo(p99Ms, within(5.0));
   }

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks complete predictions against the test vectors of single formulas, and each other. */
+/**
+ * Checks complete predictions against the test vectors of the individual formulas, and against each other.
+ */
 final class OutlookTest {
   private static final double HOUR = 3_600;
   private static final double NEXT_TO_NOTHING = 1e-9;

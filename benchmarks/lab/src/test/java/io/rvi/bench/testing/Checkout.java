@@ -7,7 +7,9 @@ import java.nio.file.Path;
 public final class Checkout {
   public static final Path ROOT = findRoot();
 
-  /** The published bundles. A user's runs are stored here too, so open a bundle by its id. */
+  /**
+   * The directory of the published bundles. A user's own runs are stored there too, so tests must open a bundle by its id.
+   */
   public static final Path RESULTS = ROOT.resolve("results");
 
   private Checkout() {}

@@ -61,7 +61,9 @@ public final class ExitCode {
     return Collections.max(codes, Comparator.comparingInt(ExitCode::gravity));
   }
 
-  /** Any code that is not the verdict of a run ranks above all that are. */
+  /**
+   * Ranks an exit code by severity. A code that is not a run's verdict ranks above all verdicts.
+   */
   private static int gravity(int code) {
     int known = OF_RUNS.indexOf(code);
     return known < 0 ? OF_RUNS.size() : known;

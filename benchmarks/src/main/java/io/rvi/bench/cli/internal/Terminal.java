@@ -55,7 +55,9 @@ public record Terminal(
     return exitCode == ExitCode.FINE ? ExitCode.MACHINE : exitCode;
   }
 
-  /** A reader such as {@code head} closes its pipe once it has enough, which is not an error. */
+  /**
+   * Whether standard output is a pipe. A reader such as {@code head} closes its pipe once it has read enough, which is not an error.
+   */
   private boolean isPipe() {
     try {
       int type = (int) Files.getAttribute(Path.of("/dev/fd/1"), "unix:mode") & S_IFMT;

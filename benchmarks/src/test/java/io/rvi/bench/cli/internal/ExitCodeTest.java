@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which exit code wins when several apply. */
+/**
+ * Tests which exit code takes precedence when several apply.
+ */
 final class ExitCodeTest {
   @Test
   void shouldNotHideABrokenPromiseBehindARunThatFailed() {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * One connection through a link. It consists of the channel from the dialer and, once that is
  * established, the link's own channel to the target.
  */
-// A failed write closes its channel, a close cannot fail, and timers are never canceled.
+// Futures can be ignored: a failed write closes its channel, a close cannot fail, and timers are
+// never canceled.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Connection {
   private final Link link;
@@ -45,7 +46,9 @@ final class Connection {
     pump();
   }
 
-  /** Pumps both directions, as is needed after their lanes have changed. */
+  /**
+   * Forwards the bytes that are due in both directions. Call it after a lane has changed.
+   */
   void pump() {
     if (forward != null && backward != null) {
       forward.pump();
@@ -75,7 +78,9 @@ final class Connection {
     }
   }
 
-  /** The handler for one channel. It feeds its reads into one flow and is the other's sink. */
+  /**
+   * The handler for one channel. The channel is the source of the outgoing flow and the sink of the incoming flow.
+   */
   private class End extends ChannelInboundHandlerAdapter {
     private final Flow out;
     private final Flow in;

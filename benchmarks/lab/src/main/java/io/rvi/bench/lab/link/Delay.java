@@ -66,7 +66,9 @@ public sealed interface Delay {
    * @param sigma the standard deviation of the logarithm, 0 to {@value #SIGMA_MAX}
    */
   record Lognormal(long medianNs, double sigma) implements Delay {
-    /** Above this, the mean is thousands of times the median and no experiment would finish. */
+    /**
+     * The maximum sigma. With a larger one, the mean is thousands of times the median and no experiment would finish.
+     */
     static final double SIGMA_MAX = 4;
 
     public Lognormal {
@@ -89,13 +91,17 @@ public sealed interface Delay {
 
   /** A delay that follows a recorded histogram. */
   final class Recorded implements Delay {
-    /** Enough quantiles to reproduce p99.9. */
+    /**
+     * The number of stored quantiles, which is enough to reproduce p99.9.
+     */
     private static final int QUANTILES = 10_000;
 
     @JsonProperty private final String name;
     @JsonProperty private final long[] quantilesNs;
 
-    /** Deserializes the copy that a remote host's proxies use. */
+    /**
+     * Deserializes a delay that was sent to the proxies on a remote host.
+     */
     @JsonCreator
     private Recorded(String name, long[] quantilesNs) {
       this.name = name;

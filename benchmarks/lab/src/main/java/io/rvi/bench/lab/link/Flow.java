@@ -14,10 +14,13 @@ import java.util.ArrayDeque;
  * because the source is not read while more than {@link #QUEUED_BYTES_MAX} bytes are queued or the
  * sink is unwritable, so TCP applies backpressure to the sender.
  */
-// A failed write closes its channel, a close cannot fail, and timers are never canceled.
+// Futures can be ignored: a failed write closes its channel, a close cannot fail, and timers are
+// never canceled.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Flow {
-  /** Exceeds the bandwidth-delay product of any reasonable experiment on loopback. */
+  /**
+   * The queue limit. It exceeds the bandwidth-delay product of any reasonable experiment on loopback.
+   */
   private static final long QUEUED_BYTES_MAX = 16 << 20;
 
   private final Transport transport;

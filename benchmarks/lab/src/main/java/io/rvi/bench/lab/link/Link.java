@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * A TCP proxy between one dialer and one target. It is thread-safe, and each call takes effect
  * before it returns.
  */
-// A failed write closes its channel, a close cannot fail, and timers are never canceled.
+// Futures can be ignored: a failed write closes its channel, a close cannot fail, and timers are
+// never canceled.
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class Link implements AutoCloseable {
   /** An event loop that does not run a task within this time is stuck. */

@@ -23,7 +23,9 @@ import java.util.concurrent.TimeUnit;
  * order, draw the same delays.
  */
 public final class Network implements AutoCloseable {
-  /** One loop could handle the traffic, but then a busy link would delay all the others. */
+  /**
+   * The number of event loops. One could handle the traffic, but then a busy link would delay all the others.
+   */
   private static final int LOOPS = 2;
 
   private static final long STOP_WAIT_SECONDS = 5;

@@ -25,7 +25,9 @@ final class BaselineChain implements AutoCloseable {
 
   private static final long PAYLOAD_SEED = 1;
 
-  /** A node allocates almost nothing. These thresholds get C2 to compile it by 1,500 records. */
+  /**
+   * The nodes' JVM flags. A node allocates almost nothing, so a small heap is enough. With these thresholds, C2 compiles a node's code within 1,500 records.
+   */
   private static final List<String> JVM_FLAGS =
       List.of(
           "-XX:+UseSerialGC",
@@ -34,7 +36,7 @@ final class BaselineChain implements AutoCloseable {
           "-XX:Tier4InvocationThreshold=1000",
           "-XX:Tier4CompileThreshold=1000");
 
-  // The followers, then the leader.
+  // The followers' processes, followed by the leader's.
   private final List<Child> processes = new ArrayList<>();
   private final SimulatedDisk disk;
   private final Payloads payloads;
@@ -129,7 +131,9 @@ final class BaselineChain implements AutoCloseable {
     return List.copyOf(processes.subList(0, processes.size() - 1));
   }
 
-  /** Waits, up to a limit, until no node uses CPU time: without load, only JIT compilation does. */
+  /**
+   * Waits, up to a limit, until no node uses CPU time. Without load, only JIT compilation uses CPU time.
+   */
   void awaitIdle() throws InterruptedException {
     for (int poll = 0; poll < IDLE_POLLS_MAX; poll++) {
       long before = cpuTimeNs();
@@ -191,7 +195,9 @@ final class BaselineChain implements AutoCloseable {
     }
   }
 
-  /** Also closes the socket, as an unreachable host can neither kill nodes nor close its end. */
+  /**
+   * Kills the processes and also closes the socket, because an unreachable host can neither kill its nodes nor close its end of the connection.
+   */
   private void abort() {
     try {
       close();
@@ -200,7 +206,9 @@ final class BaselineChain implements AutoCloseable {
     }
   }
 
-  /** Makes the leader wait for this many fewer followers than its spec says, from now on. */
+  /**
+   * From now on, makes the leader wait for this many fewer followers than its spec requires.
+   */
   void spare(int followers) {
     spared = (byte) followers;
   }

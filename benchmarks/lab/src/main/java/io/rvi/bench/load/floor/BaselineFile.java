@@ -50,7 +50,9 @@ final class BaselineFile implements AutoCloseable {
     }
   }
 
-  /** Does nothing unless the file was opened with {@code sync}. */
+  /**
+   * Fsyncs the file if it was opened with {@code sync}, and otherwise does nothing.
+   */
   void sync() throws IOException {
     if (sync) {
       channel.force(false);

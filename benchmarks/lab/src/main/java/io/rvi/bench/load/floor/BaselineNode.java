@@ -10,10 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Receives records, forwards them to its followers, writes them, and acknowledges each once enough
- * followers have. That number is the only difference between the two acknowledgement rules. It
- * never blocks on a socket, so neither a round trip nor a stalled follower holds up the next
- * record.
+ * Receives records, forwards them to its followers, writes them, and acknowledges each once enough followers have acknowledged it. The required number of followers is the only difference between the two acknowledgement rules. The node never blocks on a socket, so neither a round trip nor a stalled follower holds up the next record.
  */
 final class BaselineNode {
   /** Bounds a group commit, so that a continuous stream of records is still acknowledged. */
@@ -53,7 +50,8 @@ final class BaselineNode {
         poll(selector, upstream);
       }
     } catch (EOFException e) {
-      return; // The run is over, or the client sees its connection close.
+      return; // A peer has disconnected. Either the run is over, or the client detects the failure when its
+      // connection closes.
     }
   }
 
@@ -115,7 +113,9 @@ final class BaselineNode {
     private long sent;
     private long received;
 
-    /** How many fewer acknowledgements the sender requested in its latest message. */
+    /**
+     * By how much the sender's latest message lowers the number of required acknowledgements.
+     */
     private int spared;
 
     Peer(SelectionKey key, ByteBuffer in, ByteBuffer body) {
@@ -126,7 +126,9 @@ final class BaselineNode {
       this.out = new ByteBuffer[] {header, body};
     }
 
-    /** Returns whether this read completed a message. */
+    /**
+     * Reads the available bytes, and returns whether they completed a message.
+     */
     boolean receive() throws IOException {
       if (channel.read(in.hasRemaining() ? in : in.clear()) < 0) {
         throw new EOFException("a peer disconnected");

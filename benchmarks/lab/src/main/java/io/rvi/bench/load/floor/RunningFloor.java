@@ -30,10 +30,14 @@ public final class RunningFloor implements AutoCloseable {
 
   private static final int DIGITS = 3;
 
-  /** Covers the highest configurable rate over the longest configurable round trip. */
+  /**
+   * The limit on appends in flight. It is enough for the highest configurable rate over the longest configurable round trip.
+   */
   private static final int IN_FLIGHT_MAX = 1 << 19;
 
-  /** Exceeds the nodes' C2 threshold (see {@link BaselineChain}), even if fsync limits the rate. */
+  /**
+   * The minimum number of warm-up operations. It exceeds the nodes' C2 threshold (see {@link BaselineChain}), so their code is compiled even if fsync limits the rate.
+   */
   private static final int WARM_OPERATIONS = 2_000;
 
   private static final Duration WARM_EXTENSION_MAX = Duration.ofSeconds(5);
@@ -43,7 +47,7 @@ public final class RunningFloor implements AutoCloseable {
   private final BaselineChain chain;
   private final int acksMax;
   private final Thread receiver = new Thread(this::receive, "floor-receiver");
-  // Bounded by the open loop's IN_FLIGHT_MAX.
+  // The appends that await an acknowledgement. The open loop limits them to IN_FLIGHT_MAX.
   private final Queue<CompletableFuture<Void>> inFlight = new ConcurrentLinkedQueue<>();
   private volatile @Nullable IOException failure;
 
@@ -79,7 +83,9 @@ public final class RunningFloor implements AutoCloseable {
 
   /** Runs in the calling thread during an open loop, for example to inject faults. */
   public interface Meanwhile {
-    /** Must return by the end of the load. */
+    /**
+     * Runs the action, which must return by the end of the load.
+     */
     void run() throws InterruptedException;
   }
 
@@ -166,7 +172,8 @@ public final class RunningFloor implements AutoCloseable {
     CompletableFuture<Void> ack = new CompletableFuture<>();
     inFlight.add(ack);
     try {
-      // Read after the add, so that this thread or the failing receiver completes the future.
+      // Check for a failure only after queueing the future, so that either this thread or the
+      // failing receiver completes it.
       IOException earlier = failure;
       if (earlier == null) {
         chain.send();

@@ -28,7 +28,9 @@ public final class SaturatedFloor {
     return perSecond(spec, underWay, places, warmUp, measured);
   }
 
-  /** The same at given places, to which nodes are assigned round-robin from the leader on. */
+  /**
+   * Returns the payloads acknowledged per second when the nodes run at the given places. Nodes are assigned to the places round-robin, starting with the leader.
+   */
   public static double perSecond(
       FloorSpec spec, int underWay, List<Place> places, Duration warmUp, Duration measured)
       throws IOException {

@@ -44,7 +44,9 @@ final class DiscreteDistribution {
     this.cumulated = Arrays.copyOf(shares, count);
   }
 
-  /** Stably merge-sorts both arrays by the first. A sum has too many points to box them. */
+  /**
+   * Sorts both arrays by the values of the first, with a stable merge sort. The sum of two distributions has too many points to sort as boxed objects.
+   */
   private static void sort(double[] points, double[] shares, int from, int to) {
     int ascending = from + 1;
     while (ascending < to && points[ascending - 1] <= points[ascending]) {

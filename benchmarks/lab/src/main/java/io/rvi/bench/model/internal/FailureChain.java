@@ -12,20 +12,17 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A continuously written log whose machines fail and are repaired independently, as a Markov chain.
- * Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause
- * failures.
- *
- * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold
- * prefixes of the log, so that record is the first to be lost. Under ISR, its holders are the
- * electable replicas.
+ * A continuously written log whose machines fail and are repaired independently, as a Markov chain. Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause failures.
+ * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it are the ones that can be elected.
  *
  * @param machines all machines, in their healthy state
  * @param write running replicas that writes need: the write quorum, or {@code min.insync.replicas}
  * @param election running replicas that an election needs; 1 under ISR
  */
 record FailureChain(List<Machine> machines, int write, int election) {
-  /** Sorting the machines merges states that differ only in which machine is which. */
+  /**
+   * A state of the chain. The machines are sorted, so that states which differ only in the order of the machines are equal.
+   */
   private record State(List<Machine> machines, boolean hasLeader) {
     State {
       machines = machines.stream().sorted(Machine.ORDER).toList();
@@ -35,7 +32,9 @@ record FailureChain(List<Machine> machines, int write, int election) {
       return (int) machines.stream().filter(test).count();
     }
 
-    /** A witness holds only the end of the log, so it cannot replace the last full copy. */
+    /**
+     * Whether an acknowledged record is lost. A witness holds only the end of the log, so it cannot replace the last full copy.
+     */
     boolean hasLostRecords() {
       return count(Machine::hasNewestRecord) == 0
           || count(m -> m.role() == Role.FULL && m.condition() != Condition.REBUILDING) == 0;
@@ -64,8 +63,7 @@ record FailureChain(List<Machine> machines, int write, int election) {
   }
 
   /**
-   * Models ISR with replicas on the first machines and ZooKeeper on the last, so that they share
-   * machines only if there are too few. Zero servers model a ZooKeeper that never fails.
+   * Models ISR with replicas on the first machines and ZooKeeper servers on the last ones, so that they share machines only if there are too few. A server count of zero models a ZooKeeper that never fails.
    */
   static FailureChain ofIsr(int machines, int replicas, int minInSync, int servers) {
     return new FailureChain(
@@ -82,7 +80,9 @@ record FailureChain(List<Machine> machines, int write, int election) {
     return mean(rates(failures, 0), state -> isWritable(state) ? 0 : 1);
   }
 
-  /** Returns the reciprocal of the mean time from health to the loss of an acknowledged record. */
+  /**
+   * Returns the reciprocal of the mean time from a healthy cluster to the loss of an acknowledged record.
+   */
   double lossRate(Failures failures) {
     Rates rates = rates(failures, (1 - failures.commonShare()) / failures.diskMttf());
     return mean(
@@ -149,7 +149,8 @@ record FailureChain(List<Machine> machines, int write, int election) {
       }
     }
     if (state.lacksZooKeeper()) {
-      // A restarted replica cannot register again, so even a brief crash stops writes.
+      // Without ZooKeeper, a restarted replica cannot register again, so even a brief crash stops
+      // writes.
       double restarts = state.count(Machine::isInSync) * rates.restart();
       out.add(new Transition(new State(state.machines(), false), restarts));
     }

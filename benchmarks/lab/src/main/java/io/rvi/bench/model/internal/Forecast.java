@@ -40,7 +40,9 @@ public record Forecast(
     @Nullable Bounds bounds) {
   private static final double SECONDS_PER_YEAR = 365.25 * 86_400;
 
-  /** Above this, disk losses with co-located servers need up to 5,000 states and take seconds. */
+  /**
+   * The largest replica count that is solved exactly. With more replicas and co-located ZooKeeper servers, the chain for disk losses has up to 5,000 states and takes seconds to solve.
+   */
   private static final int EXACT_REPLICAS_MAX = 7;
 
   /** The protocol and, for ISR, where ZooKeeper runs. */
@@ -84,7 +86,9 @@ public record Forecast(
             new Bounds(null, outlook.durability().yearlyLossAtAck())));
   }
 
-  /** Forecasts a model-only design. As in Raft, its leader pushes records, also to witnesses. */
+  /**
+   * Forecasts a model-only design. As in Raft, its leader pushes records to all followers, including witnesses.
+   */
   public static Forecast of(Scenario scenario, Quorums quorums) {
     Outlook.Latency latency = pushed(scenario.load(), scenario.delays(), quorums);
     return quorums(Design.CUSTOM_QUORUMS, scenario, quorums, latency, null);
@@ -143,17 +147,19 @@ public record Forecast(
     boolean isColocated = design == Design.ISR_COLOCATED;
     Sizing shared = new Sizing(Protocol.IN_SYNC_SET, replicas, minInSync, syncs(scenario), servers);
     int machines = isColocated ? shared.machines() : replicas + servers;
-    // Writes stop once ZooKeeper's quorum and a replica are both lost. One co-located machine can
-    // count towards both.
+    // Writes stop once ZooKeeper has lost its quorum and a replica has failed too. With co-located
+    // servers, one machine failure can contribute to both.
     int tolerated =
         isColocated ? shared.machineFailures() : Math.min(replicas - minInSync, spareServers + 1);
     FailureChain exact = FailureChain.ofIsr(machines, replicas, minInSync, servers);
     FailureChain forLoss = exact;
     if (!isColocated) {
-      // Dedicated servers rarely fail together with disks, and would multiply the states.
+      // Leave dedicated ZooKeeper servers out of the loss model. They rarely fail at the same time
+      // as disks, and they would multiply the number of states.
       forLoss = FailureChain.ofIsr(replicas, replicas, minInSync, 0);
     } else if (replicas > Math.max(servers, EXACT_REPLICAS_MAX)) {
-      // Approximate by the main effect: the ISR shrinks only while ZooKeeper has a quorum.
+      // The exact chain is too large, so model only ZooKeeper's main effect: the ISR can shrink
+      // only while ZooKeeper has a quorum.
       int floor = Math.max(minInSync, servers - spareServers);
       forLoss = FailureChain.ofIsr(replicas, replicas, floor, 0);
     }

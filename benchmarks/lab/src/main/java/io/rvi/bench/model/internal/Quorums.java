@@ -29,7 +29,9 @@ public record Quorums(int replicas, int witnesses, int write, int election) {
     return Math.min(write + election - replicas, fullReplicas()) - 1;
   }
 
-  /** The crashes may include the leader, and only full replicas hold old records. */
+  /**
+   * Returns the number of failures that these quorums tolerate. The crashes may include the leader, and only full replicas hold old records.
+   */
   Tolerance tolerance() {
     int spareCopies = fullReplicas() - 1;
     return new Tolerance(

@@ -30,18 +30,22 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
           least(
               keepsMajority.and(
                   n -> Tolerance.ofMajority(n).permanentLoss() >= wanted.destroyed(n)));
-      // A voter that forgets what it acknowledged can elect a leader that lacks those records.
+      // A majority protocol always needs fsync, because a voter that forgets what it acknowledged
+      // can help to elect a leader that lacks those records.
       return Optional.of(new Sizing(protocol, replicas, replicas / 2 + 1, true, 0));
     }
     int replicas = least(n -> n - wanted.down(n) > wanted.destroyed(n));
-    // One power loss requires fsync, as Kafka can elect that replica if all others were down.
+    // Even a power loss on one replica requires fsync, because Kafka can elect that replica if all
+    // the others were down.
     boolean fsync = wanted.powerLoss() != Survival.PowerLoss.NONE;
     return Optional.of(
         new Sizing(
             protocol, replicas, wanted.destroyed(replicas) + 1, fsync, least(keepsMajority)));
   }
 
-  /** Finds the smallest sufficient count. It exists as a zone's share tends to a third or less. */
+  /**
+   * Finds the smallest sufficient server count. One always exists, because the fraction of servers in any one zone tends to a third or less as the count grows.
+   */
   private static int least(IntPredicate isEnough) {
     return IntStream.iterate(1, n -> n + 1).filter(isEnough).findFirst().orElseThrow();
   }
@@ -53,19 +57,25 @@ public record Sizing(Protocol protocol, int replicas, int copies, boolean fsync,
         .toList();
   }
 
-  /** Each machine runs at most one replica and one coordinator. */
+  /**
+   * Returns the number of machines. Each runs at most one replica and one coordinator.
+   */
   public int machines() {
     return Math.max(replicas, coordinators);
   }
 
-  /** Whether writes continue after the loss of the fullest of this many zones. */
+  /**
+   * Whether writes continue after the loss of the zone with the most servers, given the number of zones.
+   */
   public boolean keepsWritingWithoutZone(int zones) {
     int voters = protocol == Protocol.MAJORITY ? replicas : coordinators;
     return replicas - placement(replicas, zones).get(0) >= copies
         && placement(voters, zones).get(0) <= Tolerance.ofMajority(voters).writesResume();
   }
 
-  /** Whether every acknowledged record has a copy outside the fullest of this many zones. */
+  /**
+   * Whether every acknowledged record has a copy outside the zone with the most replicas, given the number of zones.
+   */
   public boolean keepsRecordsWithoutZone(int zones) {
     return copies > placement(replicas, zones).get(0);
   }

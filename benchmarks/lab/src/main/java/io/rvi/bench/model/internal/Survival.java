@@ -8,7 +8,9 @@ package io.rvi.bench.model.internal;
  * @param zones the number of zones that the machines are spread over
  */
 public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, PowerLoss powerLoss) {
-  /** A lost zone must neither stop writes nor take the only copies of a record with it. */
+  /**
+   * The zone failure that a cluster must survive. The loss of a zone must neither stop writes nor destroy all copies of a record.
+   */
   public enum ZoneLoss {
     NONE,
     ZONE,
@@ -24,7 +26,9 @@ public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, Pow
     ALL
   }
 
-  /** One crash or one disk loss, on one site. */
+  /**
+   * The default requirement: survive one crash or one disk loss, in a single zone.
+   */
   public static final Survival USUAL = new Survival(1, 1, 1, ZoneLoss.NONE, PowerLoss.NONE);
 
   public Survival {
@@ -38,12 +42,16 @@ public record Survival(int crashes, int disks, int zones, ZoneLoss zoneLoss, Pow
     return zoneLoss != ZoneLoss.NONE;
   }
 
-  /** Returns how many of this many evenly spread servers can be down at once. */
+  /**
+   * Returns how many servers can be down at once, out of the given number spread evenly over the zones.
+   */
   int down(int servers) {
     return Math.max(crashes, inLostZone(servers) + (zoneLoss == ZoneLoss.ZONE_AND_CRASH ? 1 : 0));
   }
 
-  /** Returns how many of this many evenly spread replicas can be destroyed at once. */
+  /**
+   * Returns how many replicas can be destroyed at once, out of the given number spread evenly over the zones.
+   */
   int destroyed(int replicas) {
     return Math.max(disks, inLostZone(replicas));
   }

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The baseline's open loop, against real processes. */
+/**
+ * Tests the baseline's open loop against real processes.
+ */
 final class RunningFloorTest {
   private static final Duration SHORT = Duration.ofMillis(200);
   private static final Arrivals ARRIVALS = new Arrivals.Constant(1_000);
@@ -91,7 +93,7 @@ final class RunningFloorTest {
 
       baseline.waitFor(2);
       faults.delay(1, new Delay.Constant(delay.toNanos()));
-      // The injected delay is a lower bound on any machine.
+      // The latency cannot be below the injected delay, whatever the machine's speed.
       assertThat(baseline.paced(ARRIVALS, SHORT, () -> {}).percentile(0.5).valueNs())
           .isGreaterThan(delay.toNanos());
     }

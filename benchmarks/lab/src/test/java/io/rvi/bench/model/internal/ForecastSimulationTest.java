@@ -20,14 +20,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Forecasts against seeded Monte Carlo runs, at failure rates high enough to sample. */
+/**
+ * Compares forecasts with seeded Monte Carlo runs, at failure rates that are high enough to sample.
+ */
 final class ForecastSimulationTest {
   private static final int EVENTS = 400_000;
   private static final int LOSSES = 10_000;
 
   private final SplittableRandom random = new SplittableRandom(1);
 
-  /** A machine is down a quarter of the time, and crashes briefly twice for each such failure. */
+  /**
+   * Returns failure rates at which a machine is down a quarter of the time, and has two brief crashes for each long failure.
+   */
   private static Failures frequent(int servers) {
     return new Failures(3 * YEAR, YEAR, 0, HOUR, YEAR, 1, 1, servers, 3 * YEAR, 2 * YEAR, 30);
   }
@@ -153,7 +157,8 @@ final class ForecastSimulationTest {
 
   private double downtime(SimulatedCluster cluster, Failures failures) {
     double[] rates = {1 / failures.mttf(), 1 / failures.mttr(), restarts(cluster, failures), 0, 0};
-    // Events come at a constant total rate, so the share of events is the share of time.
+    // Events occur at a constant total rate, so the fraction of events that find the log down
+    // equals the fraction of time that it is down.
     int down = 0;
     for (int i = 0; i < EVENTS; i++) {
       step(cluster, random.nextInt(cluster.machines), rates);
@@ -179,7 +184,9 @@ final class ForecastSimulationTest {
     return timeToLoss(cluster, failing, failures, 1e6 * YEAR);
   }
 
-  /** Only the first {@code failing} machines fail. */
+  /**
+   * Simulates the time until a record is lost. Only the first {@code failing} machines can fail.
+   */
   private double timeToLoss(
       SimulatedCluster cluster, int failing, Failures failures, double limit) {
     double share = 1 - failures.commonShare();
@@ -222,7 +229,9 @@ final class ForecastSimulationTest {
     }
   }
 
-  /** Brief crashes of quorum replicas count only as failovers, which are not simulated. */
+  /**
+   * Returns the rate of brief crashes. It is zero for a quorum protocol, where they only cause failovers, which are not simulated.
+   */
   private static double restarts(SimulatedCluster cluster, Failures failures) {
     double rate = 1 / failures.crashInterval() - 1 / failures.mttf();
     return cluster.hasZooKeeper() ? Math.max(0, rate) : 0;

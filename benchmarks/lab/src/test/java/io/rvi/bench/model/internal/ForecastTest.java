@@ -28,7 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Forecasts against exhaustive enumeration, and against closed forms in their special cases. */
+/**
+ * Compares forecasts with exhaustive enumeration, and with closed-form results for special cases.
+ */
 final class ForecastTest {
   private static final Percentage EXACT = withPercentage(1e-6);
 
@@ -75,9 +77,10 @@ final class ForecastTest {
   void shouldLoseLittleToOutagesOfADedicatedZooKeeper() {
     double x = new Availability(0.99e-3, 1).nodeDown();
     double crashesPerRepair = 3 * (0.99e-3 + 1 / 720.0 - 1e-3);
-    // An outage of two servers lasts half a repair time, and so does its remainder after a crash.
+    // An outage of two ZooKeeper servers lasts half a repair time on average. If a replica crashes
+    // during it, the mean remaining time is the same.
     double stalled = 3 * x * x * crashesPerRepair / 2;
-    // A replica that is the last to fail must be the first to return.
+    // Once all replicas are down, the log is offline until the replica that failed last returns.
     double offline = 3 * x * x * x;
 
     assertThat(isr(usual(3), 3, 1, false).availability().independent())
@@ -120,7 +123,8 @@ final class ForecastTest {
             .toArray();
 
     assertThat(losses[0]).isCloseTo(0.0196, withPercentage(0.1));
-    // Either replica is alone for 0.1 % of the time, and its disk fails 0.0198 times a year.
+    // Each of the two replicas holds the only copy for 0.1 % of the time, and its disk fails 0.0198
+    // times a year.
     assertThat(losses[1]).isCloseTo(2 * (0.99e-3 + 0.0198 * 6 / 8_766) * 0.0198, withPercentage(1));
     for (int i = 1; i < losses.length; i++) {
       assertThat(losses[i]).isPositive().isLessThan(losses[i - 1] / 100);
@@ -138,7 +142,8 @@ final class ForecastTest {
         assertThat(forecast.availability().minutesPerYear())
             .as("n=%d m=%d", n, m)
             .isLessThanOrEqualTo(Objects.requireNonNull(bounds.minutesPerYear()) * (1 + 1e-9));
-        // The bound rebuilds a disk even while its source is down, which shows only at m = n.
+        // The bound assumes that a disk can be rebuilt even while the replica to copy from is down.
+        // The forecast therefore exceeds the bound slightly, but only at m = n.
         assertThat(forecast.durability().yearlyLoss())
             .as("n=%d m=%d", n, m)
             .isLessThanOrEqualTo(bounds.yearlyLoss() * (m == n ? 1.0001 : 1));

@@ -10,7 +10,9 @@ import io.rvi.bench.model.Scenario.Load;
 import io.rvi.bench.model.Scenario.Persistence;
 import java.util.Optional;
 
-/** Forecasts for tests of the failure figures. */
+/**
+ * Builds forecasts for the tests of availability and durability.
+ */
 final class Scenarios {
   static final double HOUR = 3_600;
   static final double YEAR = 8_766 * HOUR;
@@ -23,7 +25,9 @@ final class Scenarios {
         1_000 * HOUR, HOUR, 0.01, HOUR, 720 * HOUR, 0.6, 0.1, servers, 50 * YEAR, 6 * HOUR, 30);
   }
 
-  /** The load saturates the leader, which skips the costly latency calculation. */
+  /**
+   * Returns a scenario whose load saturates the leader, so that the costly latency calculation is skipped.
+   */
   static Scenario with(Failures failures, int minInSync) {
     Delay delay = u -> 1e-3;
     return new Scenario(

@@ -4,9 +4,7 @@ import static java.lang.Integer.bitCount;
 import static java.lang.Integer.numberOfTrailingZeros;
 
 /**
- * An oracle for the model, built differently on purpose: it has named machines, a named leader, log
- * offsets and explicit ISR and eligible sets, where the model counts holders of the newest record.
- * Sets of machines are bit masks.
+ * A test oracle for the model, deliberately built in a different way. The model only counts the replicas that have the newest record. This class tracks individual machines, the leader, log offsets, the ISR and the set of eligible replicas. Sets of machines are bit masks.
  */
 final class SimulatedCluster {
   private static final int NOBODY = -1;
@@ -79,7 +77,9 @@ final class SimulatedCluster {
     restartReplica(machine);
   }
 
-  /** The replica's process dies and starts again at once; ZooKeeper's keeps running. */
+  /**
+   * Kills a replica's process and restarts it at once. A ZooKeeper server on the same machine keeps running.
+   */
   void restartReplica(int machine) {
     unregistered |= 1 << machine;
     leader = leader == machine ? NOBODY : leader;
@@ -94,7 +94,7 @@ final class SimulatedCluster {
 
   void repair(int machine) {
     if (isWiped(machine) && (up & full) == 0) {
-      return; // There is nothing to copy from.
+      return; // No full replica is running, so the wiped disk cannot be rebuilt.
     }
     wiped &= ~(1 << machine);
     up |= 1 << machine;
@@ -116,7 +116,8 @@ final class SimulatedCluster {
       }
       accepted = leader != NOBODY && (isr & unregistered) == 0 && bitCount(isr) >= write;
     }
-    // A majority leader steps down without a quorum; one with a smaller write quorum does not.
+    // Without a quorum, the leader of a majority protocol steps down. A leader whose write quorum
+    // is smaller than its election quorum does not.
     if (isCoordinated
         && leader != NOBODY
         && bitCount(running) >= (write < election ? 0 : election)) {

@@ -13,7 +13,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Compares the arithmetic with a search in which a set of servers is a bit mask. */
+/**
+ * Compares the sizing formulas with an exhaustive search, which represents sets of servers as bit masks.
+ */
 final class SizingTest {
   /** No randomly generated requirement needs more servers than this. */
   private static final int SERVERS_MAX = 9;
@@ -85,7 +87,9 @@ final class SizingTest {
         List.of(PowerLoss.values()).get(random.nextInt(3)));
   }
 
-  /** The fewest replicas, copies and coordinators. */
+  /**
+   * Searches for the smallest sufficient numbers of replicas, copies and coordinators.
+   */
   private static Optional<List<Integer>> search(Protocol protocol, Survival wanted) {
     boolean isRaft = protocol == Protocol.MAJORITY;
     Optional<Integer> coordinators =

@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * full-speed loads write depends on the machine's speed.
  */
 final class DiskCheck {
-  /** For logs, metadata and unpacked native libraries. */
+  /**
+   * The space reserved for logs, metadata and unpacked native libraries.
+   */
   private static final long RESERVE_BYTES = 16L << 20;
 
   private final RunConfig config;
@@ -61,7 +63,9 @@ final class DiskCheck {
     }
   }
 
-  /** What a host needs for the one replica that it has of each topic. */
+  /**
+   * Returns the disk space that one host needs, given that it holds one replica of each topic.
+   */
   long bytesPerHost() {
     return needed(cell -> 1);
   }
@@ -136,7 +140,8 @@ final class DiskCheck {
     if (policy.ageMs() > 0) {
       millis = Math.min(millis, policy.ageMs());
     }
-    // Retention may delete the records of a lower rate, so the highest one gives a lower bound.
+    // Count only the highest rate. Retention may delete the records of the lower rates, so this
+    // gives a lower bound.
     double rate = Collections.max(LoadLevel.of(plan)).shape(plan).ratePerSecond();
     double bytes = rate * millis / 1e3 * cell.recordBytes();
     return policy.bytes() > 0
@@ -144,7 +149,9 @@ final class DiskCheck {
         : bytes;
   }
 
-  /** Null if the backend has no such key. */
+  /**
+   * Returns the value of a backend's setting, or null if the backend has no such key.
+   */
   private @Nullable Object value(String backend, String key) {
     return Lab.backend(backend).settings().stream()
         .filter(setting -> setting.key().equals(key))

@@ -58,7 +58,9 @@ record HostChecks(RunConfig config, Fleet fleet, MemoryCheck memory) {
     return results;
   }
 
-  /** Why hosts in these zones cannot represent three zones; empty if they can. */
+  /**
+   * Returns the reason why hosts in these zones cannot represent a three-zone deployment, or empty if they can.
+   */
   static Optional<String> zones(List<String> zones) {
     if (FleetRecord.sharesZone(zones)) {
       return Optional.of(

@@ -35,7 +35,9 @@ import java.util.stream.Stream;
 public record LogGrowthCheck(PlannedRun run) {
   private static final String LOAD_KEYS = "ratePerSecond, duration or warmup";
 
-  /** The warnings for this machine. The disks of other hosts are unknown here. */
+  /**
+   * Returns the warnings for this machine. The disks of other hosts are not checked, because their sizes are unknown here.
+   */
   public List<Result> results() {
     List<Result> results = new ArrayList<>();
     heap(Runtime.getRuntime().maxMemory()).ifPresent(results::add);
@@ -46,7 +48,9 @@ public record LogGrowthCheck(PlannedRun run) {
     return results;
   }
 
-  /** Empty if every load fits. Embedded nodes share {@code ownHeapBytes}. */
+  /**
+   * Returns a warning if a load would exhaust a node's heap, or empty if every load fits. Embedded nodes share {@code ownHeapBytes}.
+   */
   Optional<Result> heap(long ownHeapBytes) {
     return loads()
         .map(
@@ -66,7 +70,9 @@ public record LogGrowthCheck(PlannedRun run) {
         .map(LogGrowthCheck::warning);
   }
 
-  /** Empty if every load fits. Each cluster is deleted before the next step starts. */
+  /**
+   * Returns a warning if a load would fill the disk, or empty if every load fits. Loads are checked separately, because each cluster is deleted before the next step starts.
+   */
   Optional<Result> disk(long freeBytes) {
     return loads()
         .filter(load -> diskNeeded(load) > freeBytes)
@@ -105,12 +111,14 @@ public record LogGrowthCheck(PlannedRun run) {
     if (trial.step() != null || Experiments.of(trial).replacedKeys().containsKey("duration")) {
       return Stream.empty();
     }
-    // A trial that ends with its events is shorter than a long duration.
+    // A trial that ends after its last event may be shorter than the configured duration.
     double seconds = Math.min(duration, trial.task().seconds());
     return trial.cells().stream().map(cell -> atRunRate(List.of(cell), seconds, false));
   }
 
-  /** The topics of shared JVMs take turns during the warm-up. */
+  /**
+   * Plans a load at the run's rate. Topics that share JVMs take turns during the warm-up, so each gets only a part of the warm-up time.
+   */
   private PlannedLoad atRunRate(List<Cell> cells, double seconds, boolean isInOneJvm) {
     Cell widest = cells.get(0);
     double warmUp = Estimates.warmUp(run.plan().shape(), widest) / cells.size();

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks memory for one cluster, which a run needs, and for paired sets, which it prefers. */
+/**
+ * Checks that there is enough memory for one cluster, which a run requires, and for each set of paired clusters, which is preferable but optional.
+ */
 public record MemoryCheck(PlannedRun run) {
   /** The memory for a host's agent and a coordinator. */
   private static final long BESIDE_NODE_BYTES = 400L << 20;
@@ -40,7 +42,9 @@ public record MemoryCheck(PlannedRun run) {
     return new Result("memory", Grade.FINE, paired > needed ? text + pairing : text);
   }
 
-  /** The cause and remedy if a host cannot hold a node. */
+  /**
+   * Returns the cause and the remedy if a host has too little memory for a node.
+   */
   Optional<String> lackOfHost(long totalBytes) {
     return CellFilter.cells(run.plan())
         .max(Comparator.comparingLong(this::nodeBytes))
@@ -53,7 +57,9 @@ public record MemoryCheck(PlannedRun run) {
                     + keys(cell));
   }
 
-  /** Empty if every paired set fits. */
+  /**
+   * Returns a warning if a set of paired clusters does not fit in memory, or empty if every set fits.
+   */
   public Optional<Result> pairing(MemoryBudget memory) {
     List<List<MemoryBudget.Need>> tooLarge =
         pairedSets().stream().filter(set -> !memory.fit(set)).toList();
@@ -86,7 +92,9 @@ public record MemoryCheck(PlannedRun run) {
                 + " MiB per host, paired clusters may be measured apart; rvi doctor checks that");
   }
 
-  /** Machines whose memory is unknown. */
+  /**
+   * Returns a budget for this many machines whose memory size is unknown.
+   */
   private static MemoryBudget machines(int count) {
     return new MemoryBudget(
         IntStream.range(0, count).mapToObj(i -> new Host.Kernel("" + i, 1, 0)).toList(), 0);
@@ -110,7 +118,9 @@ public record MemoryCheck(PlannedRun run) {
     return PlannedRun.tune(run.config(), CellCluster.spec(cell));
   }
 
-  /** One more JVM stands for ZooKeeper, a controller or the client. */
+  /**
+   * Returns the memory that a cluster needs. It includes one extra JVM for ZooKeeper, a controller or the client.
+   */
   private long clusterBytes(Cell cell) {
     return jvmBytes()
         + (cell.topology() == Topology.EMBEDDED ? 0 : cell.replicas() * nodeBytes(cell));

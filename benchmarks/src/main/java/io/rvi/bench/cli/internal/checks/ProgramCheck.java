@@ -9,13 +9,17 @@ import io.rvi.spi.server.Installation;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that the programs of a run's backends are installed, and fetches those that rvi can. */
+/**
+ * Checks that the programs which a run's backends need are installed, and downloads missing ones where rvi can.
+ */
 final class ProgramCheck {
   private static final String NAME = "programs";
 
   private ProgramCheck() {}
 
-  /** Empty if the run needs no other program. */
+  /**
+   * Returns the result of the check, or empty if the run needs no external program.
+   */
   static Optional<Result> result(RunConfig config) {
     try {
       List<String> products =

@@ -27,7 +27,9 @@ final class QuietCheck {
         system.getSystemLoadAverage(), system.getAvailableProcessors(), () -> sample(system));
   }
 
-  /** {@code othersShare} is sampled only if the load is high, and is empty if unknown. */
+  /**
+   * Grades the machine's load. {@code othersShare} supplies the fraction of CPU time that other processes use, or empty if that is unknown. It is called only if the load average is high.
+   */
   static Result result(double load, int processors, Supplier<OptionalDouble> othersShare) {
     String text = String.format(Locale.ROOT, "load average %.2f", load);
     if (load <= processors / 2.0) {
@@ -45,7 +47,9 @@ final class QuietCheck {
     return span.total() <= 0 ? OptionalDouble.empty() : OptionalDouble.of(others / span.total());
   }
 
-  /** This JVM is still compiling, so its own CPU time is measured too. */
+  /**
+   * Samples the CPU use of other processes. This JVM is still compiling, so its own CPU time is measured and subtracted.
+   */
   private static OptionalDouble sample(OperatingSystemMXBean system) {
     try {
       CpuTicks before = CpuTicks.now();

@@ -42,7 +42,9 @@ final class StartChecks {
         .orElseGet(() -> new Result("temporary files", Grade.FINE, directory + " is writable"));
   }
 
-  /** {@code unpacked} is an existing directory, below which nodes unpack their native libraries. */
+  /**
+   * Checks that the native libraries load. {@code unpacked} is an existing directory, below which nodes unpack their native libraries.
+   */
   static Result nativeLibraries(Path unpacked) {
     String remedy = "; " + TemporaryDirectory.REMEDY;
     Optional<String> failure = NativeLibraries.failure();
@@ -56,7 +58,7 @@ final class StartChecks {
               + remedy
               + " to a directory that is writable and not mounted noexec");
     }
-    // The disk check reports a work directory that cannot be written.
+    // An unwritable work directory is not reported here, because the disk check reports it.
     if (!Linux.isAvailable() || !Files.isDirectory(unpacked) || !Files.isWritable(unpacked)) {
       return new Result(LIBRARIES, Grade.FINE, "JNA loads");
     }

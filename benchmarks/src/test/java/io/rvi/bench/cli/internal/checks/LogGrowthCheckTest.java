@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Warnings of Raft loads that outgrow the heap or the disk. */
+/**
+ * Tests the warnings about Raft loads that outgrow the heap or the disk.
+ */
 final class LogGrowthCheckTest {
   private static final long GIB = 1L << 30;
 
@@ -30,7 +32,9 @@ final class LogGrowthCheckTest {
 
   @TempDir private Path temp;
 
-  /** A million entries of 440 bytes are two thirds of 629.4 MiB. */
+  /**
+   * A million entries of 440 bytes each fill two thirds of a heap of 629.4 MiB.
+   */
   @ParameterizedTest
   @CsvSource({
     "nodeHeap=629MiB, '1,000,000', 630",
@@ -61,7 +65,9 @@ final class LogGrowthCheckTest {
     assertThat(check.disk(GIB / 4)).isEmpty();
   }
 
-  /** 900 MiB and a segment of 16 MiB are 937,984 records. */
+  /**
+   * The retained 900 MiB plus one segment of 16 MiB hold 937,984 records.
+   */
   @Test
   void shouldNameTheRetentionKey() {
     LogGrowthCheck check = check(MILLION + " log.retention.bytes=900MiB");
@@ -94,7 +100,8 @@ final class LogGrowthCheckTest {
 
   @Test
   void shouldAddUpTheRatesOfASweep() {
-    // 500 s with the warm-up, at 500 a second and three times at 1,000.
+    // Each step lasts 500 s including its warm-up. One step runs at 500 appends a second, and three
+    // run at 1,000.
     LogGrowthCheck check =
         check("preset=smoke backend=raft experiment=rate rates=500;1000 rateTime=499s");
 
@@ -128,7 +135,9 @@ final class LogGrowthCheckTest {
         .expect(ExitCode.FINE, "raft would exhaust the heap", "raise nodeHeap");
   }
 
-  /** Lists use semicolons, and a later value of a key replaces an earlier one. */
+  /**
+   * Creates a check from the given keys. Lists use semicolons, and a later value of a key replaces an earlier one.
+   */
   private static LogGrowthCheck check(String keys) {
     Map<String, String> byKey = new LinkedHashMap<>();
     for (String key : keys.replace(';', ',').split(" ", -1)) {

@@ -31,7 +31,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** What {@code doctor} and {@code plan} say of machines. {@code .ci/hosts} sets up real ones. */
+/**
+ * Tests what {@code doctor} and {@code plan} report about machines. {@code .ci/hosts} sets up real hosts.
+ */
 final class PreflightChecksTest {
   private static final long GIB = 1L << 30;
 
@@ -155,7 +157,8 @@ final class PreflightChecksTest {
     String run = "backend=isr,raft replicas=3 experiment=distance roundTrips=";
     String thirty = IntStream.rangeClosed(1, 30).mapToObj(ms -> ms + "ms").collect(joining(","));
 
-    // Six nodes of 712 MiB, ZooKeeper's 300 MiB and 192 MiB a baseline take 80% of the memory.
+    // Six nodes need 712 MiB each, ZooKeeper needs 300 MiB, and each baseline needs 192 MiB.
+    // Together they may take 80% of the memory.
     assertThat(memory(run + "1ms").local(8 * GIB).text()).contains("5955 MiB");
     assertThat(memory(run + thirty).local(8 * GIB).text()).contains("12915 MiB");
     assertThat(memory(run + "1ms").pairing(room(8))).isEmpty();
@@ -164,7 +167,8 @@ final class PreflightChecksTest {
 
   @Test
   void shouldWarnOfPairsInDoctorAndPlan() {
-    // Two clusters of one such node exceed the usable share of any machine.
+    // With this heap size, two single-node clusters exceed the usable share of any machine's
+    // memory.
     long heapMiB = (MemoryBudget.of(Fleet.NONE).kernels().get(0).memoryBytes() >> 20) * 2 / 5;
     for (String command : List.of("doctor", "plan")) {
       assertThat(

@@ -26,9 +26,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * A user of {@code rvi attach}. Each command has a JVM of its own, so that a test sees whatever any
- * library prints. Its output, bundles and journals all go to one directory, and its inputs to
- * another.
+ * Runs {@code rvi attach} as a user would. Each command runs in a new JVM, so that a test sees everything that any library prints. Output, bundles and journals all go to one directory, and inputs go to another.
  */
 final class Attach {
   final Path inputs;
@@ -71,7 +69,8 @@ final class Attach {
             ProcessHandle.current().info().command().orElse("java"),
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
-            // Suggested commands would otherwise put the names of all jars into the output.
+            // Without a launcher name, the commands that rvi suggests would list every jar in the
+            // output.
             "-Drvi.launcher=rvi",
             "-cp",
             classPath,

@@ -45,11 +45,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Fails three real brokers through the commands of a targets file. */
+/**
+ * Injects failures into three real brokers through the commands of a targets file.
+ */
 @Tag("clusters")
 @SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the cluster.
 final class AttachFaultsTest {
-  /** A fault that waits for the test, which acts in its place. It ends with its directory. */
+  /**
+   * A fault command that only waits, so that the test can inject the fault itself. The command also exits if its directory is deleted.
+   */
   private static final String HANDED_OVER =
       "touch began; while [ -e began ] && [ ! -e ended ]; do sleep 0.1; done";
 
@@ -167,7 +171,7 @@ final class AttachFaultsTest {
         LoadedTopic topic = LoadedTopic.create(site, journal);
         DisturbedLoad load = new DisturbedLoad(topic, line -> {})) {
       assertThat(load.awaitControl()).isEmpty();
-      timeouts.set(50); // At four requests a second, these outlast the failover.
+      timeouts.set(50); // At four placement requests a second, these timeouts outlast the failover.
 
       Disturbance.Commands outcome =
           load.inject(Objects.requireNonNull(target.commands()), journal, step -> {});

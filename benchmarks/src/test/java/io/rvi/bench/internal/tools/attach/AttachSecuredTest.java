@@ -29,11 +29,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Attaches to clusters with TLS, logins and ACLs. Every test also searches for the passwords. */
+/**
+ * Attaches to clusters with TLS, logins and ACLs. Every test also checks that no password was revealed.
+ */
 @Tag("clusters")
 @SuppressWarnings("NullAway.Init") // JUnit's static set-up assigns the clusters.
 final class AttachSecuredTest {
-  /** It has rvi's prefix, so the ACL does not protect it. */
+  /**
+   * A topic that this run did not create. Its name has rvi's prefix, so the ACL does not protect it from rvi.
+   */
   private static final String FOREIGN = "rvi-0123456789abcdef0123-old-1";
 
   private static final String ONE = "replicas: 1\ntargets: {old: {client: old.properties}}";
@@ -92,8 +96,8 @@ final class AttachSecuredTest {
           new: {driver: driver.yaml, protocol: raft}
         """);
 
-    // The comparison needs both clusters to hold the rate. In the preset's two seconds, a cold
-    // broker or one short stall of a shared machine is enough to miss it.
+    // The comparison needs both clusters to sustain the rate. In the preset's two seconds, a cold
+    // broker or one short stall of a shared machine is enough to miss the rate.
     String output = rvi.smoke(ExitCode.FINE, "-P producers=2 -P warmup=5s -P duration=20s");
 
     assertThat(output)
@@ -347,7 +351,7 @@ final class AttachSecuredTest {
   void shouldGiveOneClearError(String complaint, int exitCode, String properties) throws Exception {
     rvi.write("old.properties", properties);
 
-    // Only a missing right to read needs a topic to show, and so the user's consent.
+    // Only the missing read permission needs --yes, because rvi must create a topic to detect it.
     String consent = properties.equals(first.login("writer")) ? " --yes" : "";
     assertThat(rvi.run(exitCode, "attach ../in/targets.yaml --preset smoke --verbose" + consent))
         .containsOnlyOnce("error: ")

@@ -16,7 +16,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
-/** Finds pods, and where they run. */
+/**
+ * Finds pods, and the nodes and zones in which they run.
+ */
 public final class Pods {
   private static final String ZONE = "topology.kubernetes.io/zone";
 
@@ -61,7 +63,9 @@ public final class Pods {
         read(kubectl, list, node -> zones.computeIfAbsent(node, one -> zone(kubectl, one, notes))));
   }
 
-  /** Finds the pod that rvi runs in, if it is in this namespace and is named like its host. */
+  /**
+   * Finds the pod that rvi runs in, if that pod is in this namespace and its name equals the host name.
+   */
   public static Optional<Found> own(Kubectl kubectl) throws IOException {
     Optional<Path> hostName = Linux.file("/proc/sys/kernel/hostname");
     if (!kubectl.context().isEmpty() || hostName.isEmpty()) {
@@ -135,9 +139,7 @@ public final class Pods {
   }
 
   /**
-   * Orders pods so that each comes from the least used zone, and then from the least used node,
-   * because a run takes the first pods. Zones rotate in a fixed order, largest first, because the
-   * loss of a zone is assumed to take the fourth host together with the first.
+   * Orders pods so that each comes from the least used zone, and then from the least used node, because a run uses the first pods in the list. Zones rotate in a fixed order, largest first, because rvi assumes that a zone failure takes down the first and the fourth host together.
    */
   static List<Found> spread(List<Found> pods) {
     List<Found> left = new ArrayList<>(pods);

@@ -28,14 +28,16 @@ import tools.jackson.databind.JsonNode;
 public final class RpcClient {
   private static final int HEARTBEATS_PER_LEASE = 10;
 
-  /** Longer than any operation's own limit, such as that of a server's start. */
+  /**
+   * The timeout for a call. It exceeds every operation's own timeout, such as that for starting a server.
+   */
   private static final long CALL_MAX_S = 600;
 
   private final String name;
   private final OutputStream out;
   private final UnaryOperator<String> redact;
   private final AtomicLong ids = new AtomicLong(Wire.HEARTBEAT);
-  // One entry per waiting thread.
+  // The pending calls by id. There is at most one entry per waiting thread.
   private final Map<Long, CompletableFuture<Wire.Reply>> waiting = new ConcurrentHashMap<>();
   private final CompletableFuture<String> lost = new CompletableFuture<>();
   private volatile long heardNs = System.nanoTime();
@@ -82,7 +84,7 @@ public final class RpcClient {
     var unused = lost.thenRun(action);
   }
 
-  @SuppressWarnings("ReferenceEquality") // A reference is equal only to itself.
+  @SuppressWarnings("ReferenceEquality") // Creates a proxy for a remote object. A proxy is equal only to itself.
   private <T> T proxy(Class<T> type, String target) {
     return type.cast(
         Proxy.newProxyInstance(
@@ -115,12 +117,15 @@ public final class RpcClient {
             reply.value(), Wire.MAPPER.constructType(method.getGenericReturnType()));
   }
 
-  /** Not interruptible, because cleanup runs on interrupted threads. */
+  /**
+   * Sends a call and waits for its reply. The wait is not interruptible, because cleanup runs on interrupted threads.
+   */
   private Wire.Reply exchange(Wire.Call call) {
     CompletableFuture<Wire.Reply> reply = new CompletableFuture<>();
     waiting.put(call.id(), reply);
     try {
-      // Read after the put, so that either this thread or lose() sees the other.
+      // Check for a lost connection only after registering the call, so that either this thread
+      // sees the loss or lose() sees the call.
       if (lost.isDone()) {
         throw new LabException(lost.join());
       }

@@ -25,10 +25,11 @@ public final class RpcServer {
   private static final int CHECKS_PER_LEASE = 20;
 
   private final OutputStream out;
-  // Entries stay until the lease ends. A run adds only a few per server and link.
+  // The objects that the harness can call. Entries stay until the lease ends, but a run adds only a
+  // few per server and link.
   private final Map<String, Target> targets = new ConcurrentHashMap<>();
   private final Deque<AutoCloseable> newestFirst = new ConcurrentLinkedDeque<>();
-  // One thread per waiting thread of the harness.
+  // Runs the calls. It needs one thread for each harness thread that is waiting for a reply.
   private final ExecutorService workers = Executors.newCachedThreadPool(Wire.daemons("agent-call"));
   private final AtomicLong references = new AtomicLong();
   private volatile long heardNs;
@@ -96,7 +97,7 @@ public final class RpcServer {
     try {
       Wire.send(out, new Wire.Reply(call.id(), value, failure));
     } catch (IOException harnessGone) {
-      // The input will also end or go silent, which ends the lease.
+      // The harness is gone. The input will also end or go silent, which ends the lease.
     }
   }
 

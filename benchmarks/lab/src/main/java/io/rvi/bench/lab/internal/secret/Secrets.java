@@ -7,10 +7,14 @@ public final class Secrets {
   /** The text that replaces a secret. */
   public static final String HIDDEN = "<hidden>";
 
-  /** A JAAS entry has options of its own, and any of them may be secret. */
+  /**
+   * Matches the key of a JAAS entry. The entry contains its own options, and any of them may be secret.
+   */
   private static final String JAAS = "jaas[._-]?config";
 
-  /** The value of {@code storage.boot.token} is only the path of a file. */
+  /**
+   * Matches "token", except in {@code storage.boot.token}, whose value is only the path of a file.
+   */
   private static final String TOKEN = "(?<!storage[._-]boot[._-])token";
 
   /** Matches the end of a secret's key name. */
@@ -30,7 +34,9 @@ public final class Secrets {
   private static final Pattern IN_SOURCE =
       Pattern.compile("(?i)(" + NAME + "[\"']?\\s*+[:=]\\s*+|[._]" + NAME + "\\h++).+");
 
-  /** An unquoted value ends at the quote that closes the message's own quotation. */
+  /**
+   * Matches a secret's key and value in a message. If the value is not quoted itself, it extends to the closing quote of the input that the message quotes, or to the end of the line.
+   */
   private static final Pattern IN_MESSAGE =
       Pattern.compile(
           "(?i)("

@@ -24,7 +24,9 @@ import java.util.regex.Pattern;
 record ArchiveCache(Path jar, Path file) {
   private static final String SUFFIX = ".jsa";
 
-  /** Returns empty if the class path has several jars, as those belong to an application. */
+  /**
+   * Returns the cache for a class path, or empty if the class path has several jars, because it then belongs to a user's application.
+   */
   static Optional<ArchiveCache> of(String classPath) throws IOException {
     if (classPath.contains(File.pathSeparator)) {
       return Optional.empty();
@@ -51,7 +53,9 @@ record ArchiveCache(Path jar, Path file) {
     return Optional.of(file).filter(Files::isReadable);
   }
 
-  /** Replaces the archives of other builds. A JVM without its archive loads classes normally. */
+  /**
+   * Caches an archive and deletes the archives of other builds. The deletion is safe, because a JVM whose archive is missing loads classes normally.
+   */
   void store(Path archive) {
     try {
       deleteOthers();
@@ -62,7 +66,9 @@ record ArchiveCache(Path jar, Path file) {
     }
   }
 
-  /** A JVM does not check an archive's contents, so a torn one must never get the final name. */
+  /**
+   * Copies an archive into the cache atomically. A JVM does not check an archive's contents, so a partly written file must never get the final name.
+   */
   private void publish(Path archive) throws IOException {
     Path copy = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + SUFFIX);
     try {

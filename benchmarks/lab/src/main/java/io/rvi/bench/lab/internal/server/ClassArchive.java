@@ -82,7 +82,7 @@ public final class ClassArchive {
                 + "; it said: "
                 + lastLine(log));
       }
-      // A partial archive would slow down every later run.
+      // Cache only a complete archive, because a partial one would slow down every later run.
       cache.filter(unused -> isWhole).ifPresent(one -> one.store(archive));
       return archive;
     } finally {

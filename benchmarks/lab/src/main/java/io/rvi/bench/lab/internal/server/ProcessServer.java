@@ -64,7 +64,7 @@ public final class ProcessServer implements Server {
         accept(line);
       }
     } catch (IOException processEnded) {
-      // The process has exited, which any thread that waits for a line detects by itself.
+      // The process has exited. Any thread that is waiting for a line detects that by itself.
     }
   }
 

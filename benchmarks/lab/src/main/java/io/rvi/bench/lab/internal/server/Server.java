@@ -39,9 +39,9 @@ public interface Server extends Remote {
   OptionalLong pid();
 
   /**
-   * Sends a {@link ServerLine} request to its JVM and returns the text of the response.
+   * Sends a {@link ServerLine} request to the server's JVM and returns the text of the response.
    *
-   * @return empty if it has no JVM of its own
+   * @return empty if the server has no JVM of its own
    * @throws LabException when the JVM does not respond
    */
   default Optional<String> askJvm(String request) {

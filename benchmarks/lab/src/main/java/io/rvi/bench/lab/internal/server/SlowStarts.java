@@ -4,15 +4,16 @@ import io.rvi.spi.StartException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Retries a node start that timed out on a service that is known to be running. On a busy machine,
- * a new JVM alone can use up the start timeout, which says nothing about the backend.
+ * Retries a node start that timed out while waiting for a service that is known to be running. On a busy machine, starting a new JVM can use up the whole start timeout, so such a timeout does not indicate a fault in the backend.
  */
 public final class SlowStarts {
   private static final int ATTEMPTS_MAX = 3;
 
   private SlowStarts() {}
 
-  /** Repeats a start a few times if it failed on a service that is still running. */
+  /**
+   * Runs a start, and retries it a few times if it failed to reach a service that is still running.
+   */
   public static <T> T retried(Attempt<T> attempt, BooleanSupplier serviceRuns)
       throws StartException {
     for (int attempts = 1; ; attempts++) {

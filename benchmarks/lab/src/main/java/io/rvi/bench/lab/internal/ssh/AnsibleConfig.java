@@ -13,7 +13,9 @@ record AnsibleConfig(Map<String, String> values) {
   /** Matches a line such as {@code port(/etc/ansible/ansible.cfg) = 2200}. */
   private static final Pattern LINE = Pattern.compile("(?m)^(\\w+)\\(.*?\\) = (.*)$");
 
-  /** Connection settings that rvi ignores. Nearly every file has some, so they are allowed. */
+  /**
+   * Connection settings that rvi ignores. They are not rejected, because nearly every file has some of them.
+   */
   private static final List<String> NOT_APPLIED =
       List.of(
           "ssh_args",

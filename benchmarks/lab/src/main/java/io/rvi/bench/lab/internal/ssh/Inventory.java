@@ -30,7 +30,9 @@ public final class Inventory {
   private static final Set<String> OWN =
       Set.of("rvi_address", "rvi_work", "rvi_java", "rvi_sudo", "rvi_zone");
 
-  /** These are rejected, because ignoring them would connect differently from Ansible. */
+  /**
+   * Inventory variables that rvi rejects, because it would connect differently from Ansible if it ignored them.
+   */
   private static final List<String> UNSUPPORTED =
       List.of(
           "ansible_ssh_args",
@@ -78,7 +80,8 @@ public final class Inventory {
   /** Starts a command in the directory where it looks for {@code ansible.cfg}. */
   private static ToolRun ansible(Path directory, String... command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(List.of(command)).directory(directory.toFile());
-    // By default, a file that cannot be parsed yields a warning and part of its hosts.
+    // By default, Ansible only warns about a file that it cannot parse, and lists some of its
+    // hosts.
     builder.environment().put("ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED", "true");
     builder.environment().put("ANSIBLE_NOCOLOR", "true");
     builder.environment().put("ANSIBLE_FORCE_COLOR", "false");
@@ -92,7 +95,8 @@ public final class Inventory {
         ansible(directory, "ansible-config", "dump", "--only-changed", "-t", "connection", "ssh")) {
       return AnsibleConfig.parse(dump.output("its configuration"));
     } catch (IOException | IllegalArgumentException e) {
-      // Old versions cannot list a plug-in's settings, and the inventory may suffice.
+      // Old versions of Ansible cannot list a plug-in's settings. Continue, because the inventory
+      // may contain everything that is needed.
       notes.accept(
           "ansible.cfg is not applied, because \"ansible-config dump -t connection ssh\" fails;"
               + " set the user, port and key in the inventory");
@@ -231,7 +235,9 @@ public final class Inventory {
     return fallback;
   }
 
-  /** Ansible wraps text that comes from an inventory plug-in. */
+  /**
+   * Returns a value as text. Ansible wraps text from an inventory plug-in in an object, which this unwraps.
+   */
   private static String text(JsonNode node) {
     JsonNode plain = node.has("__ansible_unsafe") ? node.get("__ansible_unsafe") : node;
     return plain.isString() ? plain.asString() : plain.toString();
