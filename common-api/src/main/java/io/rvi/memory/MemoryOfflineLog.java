@@ -13,7 +13,9 @@ final class MemoryOfflineLog implements OfflineLog {
     this.entries = List.copyOf(entries);
   }
 
-  /** Every record is committed, because an append reaches all running replicas atomically. */
+  /**
+   * Returns the end of the log. Every record is committed, because an append reaches all running replicas atomically.
+   */
   @Override
   public long highWatermark() {
     return entries.size();

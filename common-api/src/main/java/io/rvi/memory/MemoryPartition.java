@@ -31,7 +31,9 @@ final class MemoryPartition {
   private final int createdReplicas;
   private final Replication replication;
 
-  /** Preferred leader first. */
+  /**
+   * The nodes assigned to the partition, preferred leader first.
+   */
   private List<NodeId> assigned;
 
   /** The disks of the running replicas. */

@@ -156,7 +156,7 @@ public record Setting<T>(
           return complaint.isEmpty() ? "is out of range; use at most " + largest : complaint;
         }
       } catch (IllegalArgumentException | ArithmeticException ignored) {
-        // This limit belongs to another type.
+        // This candidate value belongs to another type, so try the next.
       }
     }
     return "is too large";

@@ -76,7 +76,9 @@ abstract class ContractPart {
     assumeTrue(isCapable(capability), () -> "the backend does not declare " + capability);
   }
 
-  /** A backend has every feature that it does not declare missing. */
+  /**
+   * Whether the backend has a feature, which it does unless it declares the feature missing.
+   */
   final boolean has(Feature feature) {
     return !clusters().backend().missingFeatures().containsKey(feature);
   }

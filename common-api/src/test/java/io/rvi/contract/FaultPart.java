@@ -26,7 +26,9 @@ abstract class FaultPart extends ContractPart {
     return client;
   }
 
-  /** Returns the leader once it is running and all running replicas are in sync to succeed it. */
+  /**
+   * Returns the leader once it is running and all running replicas are in sync and could take over.
+   */
   static NodeId leader(ContractCluster cluster, LogClient client) {
     Await.until(
         "a leader", () -> isWhole(cluster, partition(client)), () -> "but: " + partition(client));

@@ -18,13 +18,17 @@ import java.util.List;
  * blocks are aligned with those of the harness's port pool, which locks them in the same way.
  */
 public final class FreePorts {
-  /** The test of the harness's port pool needs the 16 blocks from 10,000. */
+  /**
+   * The first port to allocate. The test of the harness's port pool needs the 16 blocks that start at port 10,000.
+   */
   private static final int FIRST = 10_512;
 
   private static final int BLOCK_PORTS = 32;
   private static final int EPHEMERAL_FIRST = 32_768;
 
-  /** Enough that one test never sees a port twice. */
+  /**
+   * Enough blocks that one test never gets the same port twice.
+   */
   private static final int BLOCKS_HELD = 32;
 
   private static final FreePorts SHARED = new FreePorts();

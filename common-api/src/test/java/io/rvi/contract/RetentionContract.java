@@ -44,7 +44,9 @@ abstract class RetentionContract extends FaultPart {
   /** With its overhead, a segment of 16 KiB holds three records, or four if it may overflow. */
   private static final int SEGMENT_RECORDS_MAX = 4;
 
-  /** What 64 KiB hold. */
+  /**
+   * The number of records that fit into 64 KiB.
+   */
   private static final int RETAINED_RECORDS = 15;
 
   @Test
@@ -137,13 +139,17 @@ abstract class RetentionContract extends FaultPart {
         .hasMessageContaining("request.deadline");
   }
 
-  /** The nodes' deadline is short, because they keep every record for twice that time. */
+  /**
+   * Starts a cluster with a retention limit. The request deadline is short, because nodes keep every record for at least twice that time.
+   */
   private ContractCluster clusterRetaining(int nodes, String key, String limit)
       throws StartException {
     return cluster(nodes, Map.of(key, limit, segmentKey(), "16KiB", "request.deadline", "1s"));
   }
 
-  /** Skips the test if the backend has no retention. */
+  /**
+   * Returns the backend's key for the segment size, or skips the test if the backend has no retention.
+   */
   private String segmentKey() {
     List<String> keys = clusters().backend().settings().stream().map(Setting::key).toList();
     Optional<String> segment = SEGMENT_KEYS.stream().filter(keys::contains).findFirst();
@@ -168,7 +174,9 @@ abstract class RetentionContract extends FaultPart {
         () -> "but it is " + Outcomes.result(log.startOffset()));
   }
 
-  /** Checks every record from the start offset on, which may still rise, and returns it. */
+  /**
+   * Checks every record from the start offset on, and returns the start offset. If retention raises that offset during the check, the check starts again.
+   */
   private static long assertRetained(ReplicatedLog log, long end) {
     while (true) {
       long start = Outcomes.result(log.startOffset());

@@ -130,7 +130,7 @@ abstract class TopicContract extends ContractPart {
     Outcomes.append(log, "r0");
     Outcomes.append(log, "r1");
 
-    // when each replica has what the leader has
+    // when each replica has caught up with the leader
     Await.until(
         "three replicas of " + log.topic() + " at 2",
         () -> {

@@ -23,7 +23,9 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
 final class HeapCheck {
   private HeapCheck() {}
 
-  /** The warning for the largest such load. A fork is assumed to have this JVM's heap. */
+  /**
+   * Returns a warning about the largest load whose log would exhaust a heap, if there is one. A fork is assumed to have the same heap size as this JVM.
+   */
   static Optional<String> warning(JmhOptions options, Selection selection) {
     List<LogHeap> heaps = new ArrayList<>();
     for (BenchmarkListEntry entry : selection.entries()) {
@@ -46,7 +48,9 @@ final class HeapCheck {
                         : "use rvi run, which can raise nodeHeap"));
   }
 
-  /** Empty for the benchmarks that read or inject faults. */
+  /**
+   * Returns the append load that a benchmark puts on the given cells, or empty if the benchmark only reads or injects faults.
+   */
   private static Optional<PlannedLoad> load(
       JmhOptions options, BenchmarkListEntry entry, Combination one, List<Cell> cells) {
     boolean isEmbedded = cells.get(0).topology() == Topology.EMBEDDED;

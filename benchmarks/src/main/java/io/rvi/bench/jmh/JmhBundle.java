@@ -45,10 +45,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** The result bundle of one JMH command. Forks add their raw files through {@link ForkFiles}. */
 final class JmhBundle {
 
-  /** For each part of the machine's calibration. */
+  /**
+   * The duration of each part of the machine's calibration.
+   */
   private static final Duration CALIBRATION = Duration.ofMillis(300);
 
-  /** Forks inherit these from {@code ./rvi}. They hold the user's paths and affect no figure. */
+  /**
+   * Matches the JVM flags that forks inherit from {@code ./rvi}. These flags contain the user's paths and affect no figure.
+   */
   private static final Pattern LAUNCHER_FLAG =
       Pattern.compile("-Drvi\\.(columns|launcher|published)=");
 
@@ -95,7 +99,9 @@ final class JmhBundle {
     return writer.directory();
   }
 
-  /** Where forks put their files; it exists only once one has. */
+  /**
+   * Returns the directory for the forks' raw files. It does not exist until a fork writes to it.
+   */
   Path raw() {
     return directory().resolve("raw/jmh").toAbsolutePath();
   }
@@ -118,7 +124,9 @@ final class JmhBundle {
     };
   }
 
-  /** Names the forks' JVM in the environment, in place of this one, which measures nothing. */
+  /**
+   * Records the forks' JVM in the bundle's environment file. It replaces the entry for this JVM, which takes no measurements.
+   */
   void measureWith(ForkJvm jvm) throws IOException {
     ObjectNode environment =
         (ObjectNode) Json.parse(Files.readString(directory().resolve(Conditions.ENV_PATH)));
@@ -149,7 +157,9 @@ final class JmhBundle {
     return Json.text(entries);
   }
 
-  /** Judges the stored results, closes the bundle, and passes on its report. */
+  /**
+   * Checks the validity of the stored results, closes the bundle, and passes its report to {@code report}.
+   */
   RunVerdict close(Consumer<RunReport> report, Consumer<String> notes) throws IOException {
     RunData run =
         new RunData(
@@ -165,8 +175,7 @@ final class JmhBundle {
   }
 
   /**
-   * Keeps the bundle of a command that did not end, marked incomplete, if it has raw files, and
-   * otherwise removes it. Returns whether it was kept.
+   * Handles the bundle of a command that did not finish. If the bundle has raw files, it is kept and marked incomplete; otherwise it is removed. Returns whether it was kept.
    */
   boolean abandon(String reason) throws IOException {
     if (Files.exists(directory().resolve(Section.RAW.directory()))) {

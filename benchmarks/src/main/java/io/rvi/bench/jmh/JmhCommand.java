@@ -86,7 +86,7 @@ public final class JmhCommand {
   }
 
   /**
-   * Creates a command that, on a terminal, keeps JMH's own output in its bundle.
+   * Creates a command. On a terminal, the command writes JMH's own output to the bundle.
    *
    * @param columns the terminal's width, or 0 if there is no terminal
    * @param launcher how the user started rvi or the jar, for suggested commands
@@ -111,14 +111,16 @@ public final class JmhCommand {
   /**
    * Like {@link #run}, and also checks parity and writes a result bundle.
    *
-   * @param version of rvi, for the bundle
+   * @param version the version of rvi, which is recorded in the bundle
    */
   public int runWithBundle(List<String> arguments, Map<String, String> environment, String version)
       throws IOException {
     return dispatch(arguments, environment, version);
   }
 
-  /** Writes no bundle if {@code version} is null. */
+  /**
+   * Runs the command and returns its exit code. If {@code version} is null, no bundle is written.
+   */
   private int dispatch(
       List<String> arguments, Map<String, String> environment, @Nullable String version)
       throws IOException {
@@ -152,7 +154,9 @@ public final class JmhCommand {
     return start(options, forJmh, new Request(arguments, file, environment, version));
   }
 
-  /** The command as it was typed; {@code version} is null if it writes no bundle. */
+  /**
+   * The command as the user typed it. {@code version} is null if the command writes no bundle.
+   */
   private record Request(
       List<String> arguments,
       @Nullable Path file,

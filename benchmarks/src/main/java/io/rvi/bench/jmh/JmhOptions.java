@@ -52,10 +52,14 @@ final class JmhOptions extends CommandLineOptions {
    */
   private static final String WORKLOAD = WorkloadKeys.FILE.key();
 
-  /** The key for the bundles' directory, which {@code -p} also accepts. */
+  /**
+   * The configuration key for the directory of the bundles. {@code -p} also accepts this key.
+   */
   static final String OUTPUT = "output";
 
-  /** Each list of a paired benchmark, with the parameter whose values it joins. */
+  /**
+   * Maps each list parameter of a paired benchmark to the ordinary parameter whose values it lists.
+   */
   static final Map<String, String> LISTS =
       Map.of(Combination.BACKENDS, "backend", Combination.REPLICA_COUNTS, "replicas");
 
@@ -71,7 +75,9 @@ final class JmhOptions extends CommandLineOptions {
   private boolean hasFile;
   private boolean failsOnFirstError;
 
-  /** Only the bundle needs them, and forks do not write it. */
+  /**
+   * Transient because only the bundle needs the deviations, and forks do not write the bundle.
+   */
   private transient List<Deviation> deviations = List.of();
 
   JmhOptions(List<String> arguments) throws CommandLineOptionException {
@@ -86,7 +92,9 @@ final class JmhOptions extends CommandLineOptions {
     }
   }
 
-  /** The configuration keys that {@code -p} accepts although they are no parameters. */
+  /**
+   * The configuration keys that {@code -p} accepts although they are not benchmark parameters.
+   */
   private static Stream<String> runKeys() {
     return Stream.concat(Stream.of(WORKLOAD, OUTPUT, FsyncDelay.KEY.key()), HOST_KEYS.stream());
   }
@@ -162,7 +170,7 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withFsyncDelay(parameters.fsyncDelay());
     deviations = parameters.deviations();
     configured.putAll(parameters.values());
-    // Its name is random, so it must not become a parameter.
+    // The hosts file has a random name, so it must not become a benchmark parameter.
     useHosts(configured.getOrDefault(ClusterParams.HOSTS_FILE, List.of("")).get(0));
     configured.remove(ClusterParams.HOSTS_FILE);
     if (hasTypedWarmUp() && explicit(WARM_UP_MAX).isEmpty()) {
@@ -172,7 +180,9 @@ final class JmhOptions extends CommandLineOptions {
     return parameters.warnings();
   }
 
-  /** The options for forks and iterations that the command line has. */
+  /**
+   * Returns the names of the fork and iteration options that were given on the command line.
+   */
   private Set<String> typedCounts() {
     Map<String, Optional<?>> options =
         Map.of(
@@ -187,7 +197,9 @@ final class JmhOptions extends CommandLineOptions {
         .collect(Collectors.toSet());
   }
 
-  /** Whether a benchmark's iterations last a fixed time. With {@code -bm ss}, each is one call. */
+  /**
+   * Whether a benchmark's iterations last a fixed time. With {@code -bm ss}, each iteration is one call.
+   */
   boolean isTimed(BenchmarkListEntry entry) {
     return entry.getMode() != Mode.SingleShotTime
         && !Set.copyOf(getBenchModes()).equals(Set.of(Mode.SingleShotTime));
@@ -247,7 +259,9 @@ final class JmhOptions extends CommandLineOptions {
     }
   }
 
-  /** What the configuration asked for and does not get. */
+  /**
+   * Returns the configured settings that do not take effect as written.
+   */
   List<Deviation> deviations() {
     return deviations;
   }
@@ -268,17 +282,23 @@ final class JmhOptions extends CommandLineOptions {
     return hasFile;
   }
 
-  /** The files that list SSH hosts; none unless the topology has hosts. */
+  /**
+   * Returns the files that list SSH hosts. The result is empty unless the topology uses hosts.
+   */
   Collection<String> hostsFiles() {
     return places.hosts().isEmpty() ? explicit(ClusterParams.HOSTS_FILE) : List.of(places.hosts());
   }
 
-  /** Makes forks use the SSH hosts in a file, without making its name a parameter. */
+  /**
+   * Makes forks use the SSH hosts listed in a file. The file's name does not become a parameter.
+   */
   void useHosts(String file) {
     places = places.withHosts(file);
   }
 
-  /** Makes the servers of forks load their classes from an archive. */
+  /**
+   * Makes the servers that forks start load their classes from a shared class archive.
+   */
   void shareClasses(Path archive) {
     places = places.withClasses(archive);
   }
@@ -288,7 +308,9 @@ final class JmhOptions extends CommandLineOptions {
     places = places.withRaw(directory);
   }
 
-  /** Makes forks append to a file where they lost acknowledged records. */
+  /**
+   * Makes forks report any loss of acknowledged records by appending to the given file.
+   */
   void noteLossesIn(Path file) {
     places = places.withLosses(file);
   }
@@ -307,7 +329,9 @@ final class JmhOptions extends CommandLineOptions {
     return verbosity().orElse(VerboseMode.NORMAL) == VerboseMode.SILENT;
   }
 
-  /** Whether the user has asked for what only JMH's own output shows, or has no forks to list. */
+  /**
+   * Whether JMH's own output must be shown. This is the case if the user set a verbosity or a profiler, or if there are no forks whose progress could be shown instead.
+   */
   boolean needsOwnOutput() {
     return verbosity().hasValue() || !givenProfilers().isEmpty() || !forks();
   }
@@ -348,7 +372,9 @@ final class JmhOptions extends CommandLineOptions {
         .toList();
   }
 
-  /** The values given with {@code -p}, also under the name of a list; empty if there are none. */
+  /**
+   * Returns the values given with {@code -p} for a parameter, including those given through the corresponding list parameter. The result is empty if there are none.
+   */
   Collection<String> explicit(String name) {
     List<String> values = new ArrayList<>(super.getParameter(name).orElse(List.of()));
     LISTS.keySet().stream()

@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Checks, before the first fork, the places that a JMH command writes to. */
+/**
+ * Checks the paths that a JMH command writes to, before the first fork starts.
+ */
 final class JmhPaths {
 
   private JmhPaths() {}
@@ -29,7 +31,7 @@ final class JmhPaths {
   /**
    * Throws a {@link ConfigException} for paths that cannot be used.
    *
-   * @param base what relative paths start from
+   * @param base the directory against which relative paths are resolved
    */
   static void check(JmhOptions options, Selection selection, boolean writesBundle, Path base) {
     Problems problems = new Problems();
@@ -85,7 +87,9 @@ final class JmhPaths {
     return path != null && Files.isDirectory(path) && Files.isWritable(path);
   }
 
-  /** JMH keeps its lock and each fork's output in the temporary directory. */
+  /**
+   * Checks the temporary directory, where JMH keeps its lock file and each fork's output.
+   */
   static void checkTemporary() throws StartException {
     Optional<String> failure = TemporaryDirectory.failure();
     if (failure.isPresent()) {
@@ -93,7 +97,9 @@ final class JmhPaths {
     }
   }
 
-  /** JMH tries its lock only after rvi has calibrated the machine, which disturbs the holder. */
+  /**
+   * Fails if another JMH command holds JMH's lock. JMH itself tries the lock only after rvi has calibrated the machine, and that calibration would disturb the other command.
+   */
   static void checkLock() throws IOException, StartException {
     Path lock = TemporaryDirectory.probe().resolve("jmh.lock");
     if (Boolean.getBoolean("jmh.ignoreLock") || !Files.exists(lock)) {
@@ -112,7 +118,9 @@ final class JmhPaths {
     }
   }
 
-  /** The general check would advise {@code -o}, which names JMH's log here. */
+  /**
+   * Checks that the output directory has enough free space. The general check is not used because its message suggests {@code -o}, which in a JMH command names JMH's log file.
+   */
   static void checkSpace(Path output) throws IOException, StartException {
     long free = Files.getFileStore(BundleWriter.nearestExisting(output)).getUsableSpace();
     if (free < BundleWriter.FREE_BYTES_MIN) {

@@ -14,7 +14,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 
 /** Shows that JMH is still running, because a warm-up prints nothing. */
 final class JmhProgress implements AutoCloseable {
-  /** The seconds between lines that cannot be redrawn. */
+  /**
+   * The interval between progress lines, in seconds, when a line cannot be redrawn in place.
+   */
   private static final int PERIOD_S = 25;
 
   private static final String ERASE_LINE = "\r\u001b[K";
@@ -28,7 +30,9 @@ final class JmhProgress implements AutoCloseable {
   private final boolean replacesLog;
   private int begun;
 
-  /** If it {@code replacesLog}, it prints a line for each fork, and redraws the time below them. */
+  /**
+   * Starts showing progress. If {@code replacesLog} is true, this object prints one line per fork and redraws the elapsed time below those lines.
+   */
   JmhProgress(PrintStream err, JmhOptions options, Selection selection, boolean replacesLog) {
     this.err = err;
     this.replacesLog = replacesLog;
@@ -47,7 +51,7 @@ final class JmhProgress implements AutoCloseable {
         String.format(
             Locale.ROOT, "Running for %d:%02d of %s", seconds / 60, seconds % 60, about(expected));
     if (!timer.isShutdown()) {
-      // JMH leaves the line of the running iteration open.
+      // JMH has not yet ended the line of the running iteration, so start a new line.
       err.printf(replacesLog ? ERASE_LINE + "%s" : "%n# %s%n", text);
     }
   }

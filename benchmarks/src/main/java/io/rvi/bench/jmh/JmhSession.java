@@ -64,7 +64,9 @@ final class JmhSession {
   private final List<Combination> combinations;
   private final List<String> warnings;
 
-  /** Null if the command writes none. */
+  /**
+   * The result bundle, or null if the command writes no bundle.
+   */
   private @Nullable JmhBundle bundle;
 
   JmhSession(
@@ -96,16 +98,18 @@ final class JmhSession {
     }
   }
 
-  /** Plain JMH and a summary. */
+  /**
+   * Runs JMH and prints a summary, without writing a bundle. Returns the exit code.
+   */
   int run() throws IOException, RunnerException, StartException, InterruptedException {
     Preflight.connect(options).close();
     return execute();
   }
 
   /**
-   * The same with a bundle.
+   * Like {@link #run}, but also writes a result bundle.
    *
-   * @param jvm null if the forks use this JVM
+   * @param jvm the JVM of the forks, or null if they use the same one as this process
    */
   int runWithBundle(@Nullable ConfigFile file, @Nullable ForkJvm jvm, String version)
       throws IOException, RunnerException, StartException, InterruptedException {
@@ -183,7 +187,9 @@ final class JmhSession {
     return new UnCloseablePrintStream(System.out, Utils.guessConsoleEncoding());
   }
 
-  /** JMH copies what forks print to this process's standard streams, and not to its log. */
+  /**
+   * Runs JMH with its output sent to {@code log}. JMH copies the output of forks to this process's standard streams rather than to its own log.
+   */
   private Collection<RunResult> measureInto(PrintStream log, FinishedForks forks)
       throws RunnerException, StartException, InterruptedException {
     PrintStream ownOut = System.out;
@@ -252,7 +258,9 @@ final class JmhSession {
     return ExitCode.of(verdict);
   }
 
-  /** Runs in a shutdown hook. */
+  /**
+   * Handles an interruption of the command. Runs in a shutdown hook.
+   */
   private void interrupted(FinishedForks forks, Path losses) {
     List<RunResult> finished = forks.stop();
     endFork();
@@ -265,7 +273,9 @@ final class JmhSession {
     }
   }
 
-  /** A signal to this process alone would leave the fork running, and writing into the bundle. */
+  /**
+   * Ends the running fork. A signal sent only to this process would leave the fork running and writing into the bundle.
+   */
   private void endFork() {
     if (options.forks()) {
       List<ProcessHandle> children = ProcessHandle.current().children().toList();
@@ -316,7 +326,9 @@ final class JmhSession {
     return Optional.of(file);
   }
 
-  /** One archive serves all forks, because making it takes as long as a small trial. */
+  /**
+   * Creates one class archive for all forks, because creating it takes as long as a small trial.
+   */
   private void shareClasses(Lab lab) throws InterruptedException {
     try {
       lab.shareClasses();
@@ -358,7 +370,7 @@ final class JmhSession {
   private void print(List<String> summary) {
     out.println();
     summary.forEach(out::println);
-    // The warnings belong beside the results, and may have scrolled off the screen.
+    // Repeat the warnings beside the results, because they may have scrolled off the screen.
     warnings.forEach(warning -> out.println("warning: " + warning));
   }
 
@@ -366,7 +378,9 @@ final class JmhSession {
     return new JmhResults(combinations, Json.parse(json(results)));
   }
 
-  /** What {@code -rf json} writes. */
+  /**
+   * Returns the results in the format that {@code -rf json} writes.
+   */
   static String json(Collection<RunResult> results) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8)) {

@@ -42,7 +42,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a JMH command, in the forms in which a bundle stores those of a run. */
+/**
+ * Converts the settings of a JMH command to the forms in which a bundle stores a run's settings.
+ */
 final class JmhSettings {
 
   private final JmhOptions options;
@@ -51,10 +53,14 @@ final class JmhSettings {
   private final List<Combination> combinations;
   private final Map<String, List<String>> values = new TreeMap<>();
 
-  /** One for each value of the parameter {@code settings} that some cluster can start with. */
+  /**
+   * One configuration for each value of the {@code settings} parameter with which at least one cluster can start.
+   */
   private final List<RunConfig> configs = new ArrayList<>();
 
-  /** {@code jvm} is null if the forks use this JVM. */
+  /**
+   * Collects the settings. {@code jvm} is null if the forks use the same JVM as this process.
+   */
   JmhSettings(JmhOptions options, Selection selection, @Nullable ForkJvm jvm) {
     this.options = options;
     given = new GivenOptions(options, jvm);
@@ -107,8 +113,7 @@ final class JmhSettings {
   }
 
   /**
-   * With {@code -foe false}, settings may need more replicas than the smallest clusters have. Those
-   * forks will fail, so their clusters are left out.
+   * Returns the run configuration for the given cells, or empty if none of them can start. With {@code -foe false}, the settings may need more replicas than the smallest clusters have. The forks of those clusters will fail, so the clusters are left out.
    */
   private Optional<RunConfig> read(List<Cell> cells, List<ConfigException> refusals) {
     for (int least : cells.stream().map(Cell::replicas).distinct().sorted().toList()) {
@@ -133,7 +138,8 @@ final class JmhSettings {
     if (cells.stream().allMatch(cell -> cell.topology() == Topology.EMBEDDED)) {
       keys.add("topology=embedded");
     }
-    // JMH runs unequal backends, and the bundle marks them.
+    // Allow every parity difference: JMH runs backends with unequal settings, and the bundle marks
+    // their results.
     keys.add(
         "allow="
             + join(
@@ -147,7 +153,7 @@ final class JmhSettings {
     cells.forEach(
         cell ->
             cell.settings().forEach((key, text) -> settings.put(cell.backend() + "." + key, text)));
-    // The parameter flush overrides the setting.
+    // The benchmark parameter "flush" overrides the backend setting of that name.
     cells.forEach(cell -> settings.remove(cell.backend() + "." + CommonSettings.FLUSH.key()));
     settings.forEach((key, text) -> keys.add(key + "=" + text));
     return new RunConfigReader(Lab.backends()).read(new ConfigSources(null, Map.of(), keys));
@@ -157,7 +163,9 @@ final class JmhSettings {
     return items.map(String::valueOf).distinct().collect(Collectors.joining(","));
   }
 
-  /** The backends' effective settings; several values of {@code settings} are joined by "or". */
+  /**
+   * Returns the backends' effective settings. If the {@code settings} parameter has several values, the resulting texts are joined by "or".
+   */
   ParitySheet parity() {
     Map<String, List<ParitySheet.Row>> byKey = new LinkedHashMap<>();
     configs.stream()
@@ -166,7 +174,9 @@ final class JmhSettings {
     return new ParitySheet(byKey.values().stream().map(JmhSettings::merge).toList());
   }
 
-  /** Values keep their positions, so that a difference under one value of settings stays one. */
+  /**
+   * Merges the rows of one key. Each backend's values stay in order, so that a difference under any one value of {@code settings} is still a difference in the merged row.
+   */
   private static ParitySheet.Row merge(List<ParitySheet.Row> all) {
     List<ParitySheet.Row> rows = all.stream().distinct().toList();
     Map<String, String> texts = new TreeMap<>();
@@ -180,9 +190,12 @@ final class JmhSettings {
     return new ParitySheet.Row(rows.get(0).key(), texts, isInherent);
   }
 
-  /** A run without steps, whose trials are JMH's forks. */
+  /**
+   * Describes the command as a planned run that has no steps and whose trials are JMH's forks.
+   */
   PlannedRun planned(List<String> differences, Path work) {
-    // A report takes a cell's topology from the first cell of that name, and must not miss ONE JVM.
+    // Sort embedded cells first. A report takes the topology from the first cell with a given name,
+    // and must not omit the ONE JVM mark.
     List<Plan.Extra> forks =
         combinations.stream()
             .flatMap(one -> one.cells().stream().flatMap(cell -> forks(cell, one.forks())))
@@ -205,7 +218,9 @@ final class JmhSettings {
     return IntStream.range(0, count).mapToObj(fork -> new Plan.Extra(JmhAnalysis.NAME, cell, fork));
   }
 
-  /** Lists JMH's parameters in place of the keys of a run, which had no effect. */
+  /**
+   * Returns the configuration to store in the bundle. It lists JMH's parameters instead of the keys of {@code rvi run}, which have no effect on a JMH command.
+   */
   private RunConfig config(Path work) {
     RunConfig first = configs.get(0);
     List<Assignment> assignments = new ArrayList<>();
@@ -275,7 +290,8 @@ final class JmhSettings {
     names.addAll(Set.of("backend", "replicas"));
     for (String name : names) {
       Collection<String> texts = options.getParameter(name).orElse(List.of());
-      // JMH would split a value at its commas, so only the file can repeat it.
+      // JMH would split a value at its commas, so such a value can only be given in the
+      // configuration file.
       if (!texts.isEmpty() && texts.stream().noneMatch(text -> text.contains(","))) {
         words.add("-p " + ShellWords.quoted(name + "=" + String.join(",", texts)));
       }

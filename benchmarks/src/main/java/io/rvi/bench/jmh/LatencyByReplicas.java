@@ -42,18 +42,9 @@ import org.openjdk.jmh.annotations.Timeout;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures open-loop append latency of several backends at several replica counts. Each fork is one
- * repetition of the {@code latency} experiment: it warms up one cluster per backend, and all loads
- * then take short slices in random order, so that the machine's changing speed meets them all.
- *
- * <p>The primary score is only the trial's duration. The secondary results, here for three
- * replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50} and
- * {@code isr.n3.floor.p99}, and the paired ratio {@code raft.n3.p50.against-isr}. With several
- * flush classes, the class follows the replica count, as in {@code
- * raft.n3.group.p50.against-isr-flush-none}.
- *
- * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p
- * backend=isr,raft -p replicas=1,3,5}
+ * Measures open-loop append latency of several backends at several replica counts. Each fork is one repetition of the {@code latency} experiment: it warms up one cluster per backend, and then runs all loads in short slices in random order, so that changes in the machine's speed affect all loads alike.
+ * <p>The primary score is only the trial's duration. The secondary results, here for three replicas, are {@code isr.n3.p50}, {@code isr.n3.p99}, the baseline's {@code isr.n3.floor.p50} and {@code isr.n3.floor.p99}, and the paired ratio {@code raft.n3.p50.against-isr}. With several flush classes, the class follows the replica count, as in {@code raft.n3.group.p50.against-isr-flush-none}.
+ * <p>How to run: {@code java -jar benchmarks/target/benchmarks.jar LatencyByReplicas -p backend=isr,raft -p replicas=1,3,5}
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -64,10 +55,14 @@ import org.openjdk.jmh.annotations.Warmup;
 @Timeout(time = 1, timeUnit = TimeUnit.DAYS) // One iteration includes every warm-up and load.
 public class LatencyByReplicas {
 
-  /** Joins the values of a list, because JMH would give each value between commas its own fork. */
+  /**
+   * The separator in a list value. With commas, JMH would run each element in a separate fork.
+   */
   static final String AND = "+";
 
-  /** These three slice a load as the default run and the {@code quick} preset slice theirs. */
+  /**
+   * This constant and the next two divide a load into slices in the same way as the default run and the {@code quick} preset.
+   */
   private static final int ROUNDS_MAX = 30;
 
   private static final int ROUNDS_PER_SECOND = 2;
@@ -77,7 +72,8 @@ public class LatencyByReplicas {
   /** Runs one repetition on fresh clusters, and throws if any load failed. */
   @Benchmark
   public Findings trial(Loads loads) throws IOException, StartException, InterruptedException {
-    // A fork does not know its number, and forks must not share one order. The plan keeps the seed.
+    // Use a random seed, because forks must not all use the same order and a fork does not know its
+    // own number. The plan records the seed.
     Plan plan =
         plan(
             loads.cells(),
@@ -134,15 +130,21 @@ public class LatencyByReplicas {
     return Stream.of(list.split(Pattern.quote(AND), -1)).distinct().toList();
   }
 
-  /** The parameters. Those without a comment are as in {@link ClusterParams}. */
+  /**
+   * The benchmark's parameters. See {@link ClusterParams} for the undocumented ones.
+   */
   @State(Scope.Benchmark)
   public static class Loads {
 
-    /** The backends of each fork, joined by "+". rvi also takes commas, and {@code -p backend}. */
+    /**
+     * The backends that each fork measures, joined by "+". rvi also accepts commas as separators, and {@code -p backend} as an alias.
+     */
     @Param("isr+raft")
     public String backends = "";
 
-    /** The replica counts of each fork, likewise. rvi also takes {@code -p replicas}. */
+    /**
+     * The replica counts that each fork measures, joined by "+". rvi also accepts commas as separators, and {@code -p replicas} as an alias.
+     */
     @Param("3")
     public String replicaCounts = "";
 
@@ -163,7 +165,9 @@ public class LatencyByReplicas {
     @Param("rvi-lab")
     public String dataDir = "";
 
-    /** Appends per second. At 250, five Raft processes and the client can fill two cores. */
+    /**
+     * Appends per second. At 250, five Raft processes and the client can saturate two cores.
+     */
     @Param("150")
     public int ratePerSecond;
 
@@ -171,7 +175,9 @@ public class LatencyByReplicas {
     @Param("" + JmhWarmUp.AUTOMATIC)
     public int warmUpSeconds;
 
-    /** Seconds of measurement for each load. The defaults give the 3,000 appends of a p99. */
+    /**
+     * Seconds of measurement for each load. The defaults give the 3,000 appends that a p99 needs.
+     */
     @Param("20")
     public int seconds;
 

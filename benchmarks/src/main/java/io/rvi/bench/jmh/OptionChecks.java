@@ -16,7 +16,9 @@ import org.openjdk.jmh.runner.options.ProfilerConfig;
 
 /** Rejects the JMH options that would make a benchmark's figures misleading. */
 final class OptionChecks {
-  /** The trials that report only means, which a batch of trials in one iteration leaves true. */
+  /**
+   * The trial benchmarks that report only means, and so stay correct if one iteration runs a batch of trials.
+   */
   private static final Set<String> AVERAGED =
       Set.of(
           LatencyByReplicas.class.getName(),
@@ -37,7 +39,9 @@ final class OptionChecks {
     batch = options.getMeasurementBatchSize().orElse(1);
   }
 
-  /** Call it once the parameters are normalized. Returns warnings about overridden options. */
+  /**
+   * Checks the options, and returns a warning for each one that is overridden. Call this after the parameters have been normalized.
+   */
   static List<String> check(JmhOptions options, Selection selection, Problems problems) {
     OptionChecks checks = new OptionChecks(options, problems);
     for (BenchmarkListEntry entry : selection.entries()) {
@@ -68,8 +72,7 @@ final class OptionChecks {
   }
 
   /**
-   * JMH keeps the state of a failed benchmark in static fields. The next combination in that JVM
-   * would run with the failed one's parameters, and be reported under its own.
+   * Overrides {@code -foe false} if several parameter combinations share a JVM. JMH keeps the state of a failed benchmark in static fields, so the next combination would run with the parameters of the failed combination but be reported under its own parameters.
    */
   private void checkSharedJvm(BenchmarkListEntry entry) {
     boolean isShared =
@@ -87,7 +90,9 @@ final class OptionChecks {
     }
   }
 
-  /** JMH averages the trials of an iteration, so minimums, totals and counts need one in each. */
+  /**
+   * Checks the options of a benchmark that is a whole trial. JMH averages the trials within an iteration, so minimums, totals and counts are correct only with one trial per iteration.
+   */
   private void checkTrial(BenchmarkListEntry entry) {
     String trial = Selection.name(entry) + " is a whole trial and ";
     if (isThreaded) {
@@ -102,7 +107,9 @@ final class OptionChecks {
     }
   }
 
-  /** JMH counts {@code -bs} calls as {@code -opi} operations, and each call makes exactly one. */
+  /**
+   * Checks that JMH counts operations correctly. JMH counts {@code -bs} calls as {@code -opi} operations, but each call performs exactly one operation.
+   */
   private void checkCounting(BenchmarkListEntry entry) {
     int operations = options.getOperationsPerInvocation().orElse(1);
     String name = Selection.name(entry);
@@ -121,8 +128,7 @@ final class OptionChecks {
   }
 
   /**
-   * A call of {@link AppendThroughput} waits for room in the window and not for its own append.
-   * Only with one append in flight does a series of calls take as long as its appends.
+   * Rejects benchmark modes that would report queueing time as latency. A call of {@link AppendThroughput} waits for room in the window, not for its own append to complete. Call times therefore match append times only if a single append is in flight.
    */
   private void checkPipeline(BenchmarkListEntry entry) {
     if (!entry.getUserClassQName().equals(AppendThroughput.class.getName())) {

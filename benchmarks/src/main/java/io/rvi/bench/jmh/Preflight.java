@@ -282,7 +282,7 @@ final class Preflight {
   }
 
   /**
-   * The operations of one open-loop load; 0 if the benchmark has no such load of a given length.
+   * Returns the number of operations in one open-loop load, or 0 if the benchmark has no open-loop load of a fixed length.
    */
   private static long operations(Combination one) {
     ToLongFunction<String> number = name -> Long.parseLong(one.params().getOrDefault(name, "0"));

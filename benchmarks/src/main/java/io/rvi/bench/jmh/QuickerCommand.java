@@ -14,14 +14,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 
-/** A command that gives a first look at what a long one measures. */
+/**
+ * A shorter variant of a long JMH command, which gives a first look at the same results.
+ */
 record QuickerCommand(List<String> arguments, Duration expected) {
   private static final Duration LONG = Duration.ofMinutes(10);
 
-  /** Precedes each argument in the text that a shortcut edits, because none can contain it. */
+  /**
+   * The separator before each argument in the text that a shortcut edits. No argument can contain this character.
+   */
   private static final String START = "\0";
 
-  /** Those that change the question least come first. */
+  /**
+   * The ways to shorten a command. Those with the least effect on what is measured come first.
+   */
   private static final List<Shortcut> SHORTCUTS =
       List.of(
           Shortcut.ofOptions("f|wf", "-f", "1"),
@@ -47,7 +53,9 @@ record QuickerCommand(List<String> arguments, Duration expected) {
     }
   }
 
-  /** Empty if the command is short, or if nothing shortens it. */
+  /**
+   * Returns a quicker variant of the typed command, or empty if the command is already short or no shortcut shortens it.
+   */
   static Optional<QuickerCommand> than(
       List<String> typed, Duration expected, Map<String, String> environment) throws IOException {
     QuickerCommand best = new QuickerCommand(typed, expected);
@@ -65,7 +73,7 @@ record QuickerCommand(List<String> arguments, Duration expected) {
     List<String> forJmh = new ArrayList<>(changed);
     Path file = JmhOptions.removeFile(forJmh);
     if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
-      // A pipe cannot be read again.
+      // The configuration file may be a pipe, which cannot be read a second time.
       return this;
     }
     try {

@@ -66,12 +66,16 @@ final class Selection {
     return parameters(selected);
   }
 
-  /** The values that a parameter will have; none if it is neither given nor declared. */
+  /**
+   * Returns the values that a parameter will have, or an empty collection if it is neither given nor declared.
+   */
   Collection<String> values(JmhOptions options, String name) {
     return options.getParameter(name).orElse(defaults().getOrDefault(name, List.of()));
   }
 
-  /** Each once, although several patterns may match it. */
+  /**
+   * Returns each selected benchmark once, even if several patterns match it.
+   */
   List<BenchmarkListEntry> entries() {
     return selected.stream().distinct().toList();
   }
@@ -87,7 +91,9 @@ final class Selection {
     return experiments;
   }
 
-  /** The selected benchmarks, as a configuration needs to know them. */
+  /**
+   * Describes the selected benchmarks for the code that applies a configuration to them.
+   */
   List<JmhRequest.Benchmark> benchmarks(JmhOptions options) {
     Map<String, String> experiments = experiments();
     return entries().stream()
@@ -167,7 +173,9 @@ final class Selection {
     return parameters;
   }
 
-  /** A paired benchmark's list counts as the values of the parameter that sets it. */
+  /**
+   * Adds a parameter's values to the map. A list parameter of a paired benchmark is split and added under the name of the corresponding ordinary parameter.
+   */
   private static void add(String name, List<String> values, Map<String, List<String>> parameters) {
     String joined = JmhOptions.LISTS.get(name);
     parameters.merge(

@@ -37,8 +37,7 @@ final class SettingsParameter {
   }
 
   /**
-   * Appends each typed value to each configured one. A typed min ISR overrides a configured sweep,
-   * whose steps then mean the same and are kept once.
+   * Appends each command-line value to each configured value. If a min ISR on the command line overrides a configured sweep, the steps of the sweep become equivalent and only one is kept.
    */
   static List<String> cross(List<String> configured, List<String> typed) {
     Map<List<Object>, String> byMeaning = new LinkedHashMap<>();

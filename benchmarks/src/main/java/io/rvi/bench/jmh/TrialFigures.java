@@ -34,7 +34,9 @@ public final class TrialFigures implements InternalProfiler {
    */
   private static final List<Reported> REPORTED = new ArrayList<>();
 
-  /** False if JMH runs without this profiler, as it does from an IDE. */
+  /**
+   * Whether this profiler is attached. It is not when JMH is started from an IDE, for example.
+   */
   private static final AtomicBoolean IS_ATTACHED = new AtomicBoolean();
 
   /** Called reflectively by JMH. */
@@ -51,7 +53,9 @@ public final class TrialFigures implements InternalProfiler {
     }
   }
 
-  /** Reports each of a trial's results that has a number. */
+  /**
+   * Reports each of a trial's results, except those without a numeric value.
+   */
   static void report(Map<String, TrialScores.Value> scores) {
     scores.forEach(
         (label, value) -> {

@@ -66,7 +66,9 @@ final class TrialRun {
     return run(plan, Trial.of(plan), "");
   }
 
-  /** If {@code onlyCell} is empty, each step gets a directory of its own. */
+  /**
+   * Runs the trials and stores their raw files. If {@code onlyCell} is empty, each step gets its own subdirectory.
+   */
   private Findings run(Plan plan, List<Trial> trials, String onlyCell)
       throws IOException, StartException, InterruptedException {
     Path raw = Files.createDirectories(Path.of(rawDir).toAbsolutePath());
@@ -115,7 +117,7 @@ final class TrialRun {
         .filter(TrialRun::losesRecords)
         .map(CellFinding::cell)
         .forEach(ForkFiles::noteLoss);
-    // A lost record matters more than a later failure of the trial.
+    // Report lost records first, because they matter more than a later failure of the trial.
     for (CellFinding finding : findings) {
       LoadFinding load = finding.load();
       if (load != null && load.audit() != null) {

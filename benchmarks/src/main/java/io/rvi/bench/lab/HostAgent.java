@@ -34,14 +34,16 @@ import java.util.Optional;
 final class HostAgent {
   private HostAgent() {}
 
-  /** Takes rvi's directory, the data address, whether sudo is allowed, and a pod's name or "". */
+  /**
+   * Runs the agent. The arguments are rvi's work directory, the data address, whether sudo is allowed, and the pod's name (empty if there is no pod).
+   */
   public static void main(String[] arguments) {
     PrintStream out =
         new PrintStream(
             new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)),
             false,
             StandardCharsets.UTF_8);
-    // Whatever a library prints must not get between the replies.
+    // Standard output carries the replies, so redirect anything that a library prints.
     System.setOut(System.err);
     int exit = ServerProcess.EXIT_MACHINE;
     try {
@@ -57,7 +59,7 @@ final class HostAgent {
               SetupStage.WORK_DIRECTORY, e + "; set hostWork to another directory"));
     } finally {
       out.flush();
-      // Watchdogs take care of whatever is left.
+      // The watchdogs clean up anything that is left.
       Runtime.getRuntime().halt(exit);
     }
   }
@@ -66,7 +68,8 @@ final class HostAgent {
       Path work, String owner, InetAddress address, boolean sudo, PrintStream out)
       throws IOException, StartException, InterruptedException {
     requireNativeLibraries(work);
-    // Hosts may share a home directory, and must not take each other's runs for dead ones.
+    // Hosts may share a home directory, so each uses its own subdirectory. Otherwise one host would
+    // mistake the runs of another for stale ones.
     Path base = work.resolve(owner);
     StaleResources.clear(base);
     try (RunDirectory run = RunDirectory.create(base);
@@ -85,7 +88,9 @@ final class HostAgent {
     }
   }
 
-  /** Without them nodes cannot be paused, and fall back from epoll to NIO. */
+  /**
+   * Fails unless the native libraries can be loaded. Without them, nodes cannot be paused and fall back from epoll to NIO.
+   */
   private static void requireNativeLibraries(Path work) throws IOException {
     Optional<String> failure = NativeLibraries.failureBelow(work);
     if (failure.isPresent()) {
@@ -128,7 +133,9 @@ final class HostAgent {
     }
   }
 
-  /** A cause and a remedy, and the stage that they belong to. */
+  /**
+   * A failure of one setup stage. Its message gives the cause and the remedy.
+   */
   private static final class Refusal extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a fork writes to the JMH log of a bundle names no host. */
+/**
+ * Checks that a fork's messages, which end up in a bundle's JMH log, reveal no host name.
+ */
 final class ClusterParamsTest {
   @Test
   void shouldGiveOnlyTheNeutralNameOfAnUnusableHost() {

@@ -24,7 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A configuration file means the same to JMH as to a run, or JMH says that it does not. */
+/**
+ * Checks that each configuration key either has the same effect on a JMH command as on {@code rvi run}, or is reported as not having it.
+ */
 final class ConfiguredJmhTest {
   /** Values to try for a key. Each type of key accepts at least one of them. */
   private static final List<String> CANDIDATES =
@@ -59,7 +61,9 @@ final class ConfiguredJmhTest {
 
   @TempDir private Path directory;
 
-  /** A checked command line, with everything that rvi says about it. */
+  /**
+   * A checked command line, with the warnings that rvi gives for it.
+   */
   private record Asked(JmhOptions options, Selection selection, List<String> warnings) {
     List<Combination> combinations() {
       return Combinations.of(options, selection);
@@ -69,7 +73,9 @@ final class ConfiguredJmhTest {
       return String.join(" ", new GivenOptions(options, null).arguments());
     }
 
-    /** What decides the work of the forks, and where it goes. */
+    /**
+     * Returns everything that determines what the forks do and where they write.
+     */
     List<Object> effect() {
       return List.of(
           combinations(),
@@ -97,13 +103,15 @@ final class ConfiguredJmhTest {
   void shouldPassEachKeyOfARunToJmhOrReportIt(String benchmark) throws Exception {
     Map<String, Setting<?>> keys = new LinkedHashMap<>();
     RunKeys.all().forEach(key -> keys.put(key.key(), key));
-    // It needs a jar of backends; OutsideBackendTest runs JMH with one.
+    // This key needs a jar of backends. OutsideBackendTest runs JMH with such a jar.
     keys.remove("backendPath");
 
     assertPassedOrReported(keys, benchmark);
   }
 
-  /** All benchmarks take these keys through the same parameter. */
+  /**
+   * Tests only one benchmark, because all of them take these keys through the same parameter.
+   */
   @Test
   void shouldPassEachKeyOfABackendToJmhOrReportIt() throws Exception {
     Map<String, Setting<?>> keys = new LinkedHashMap<>();
@@ -113,7 +121,7 @@ final class ConfiguredJmhTest {
           .filter(key -> !CommonSettings.all().contains(key))
           .forEach(key -> keys.put(backend + "." + key.key(), key));
     }
-    // The run's key of this name takes its place.
+    // The run's own "flush" key replaces this backend setting.
     keys.remove(CommonSettings.FLUSH.key());
 
     assertPassedOrReported(keys, "FailuresTolerated");
@@ -138,7 +146,9 @@ final class ConfiguredJmhTest {
     assertThat(ignored).as("keys that were ignored silently").isEmpty();
   }
 
-  /** The command with the first value of a key that is valid and not its default. */
+  /**
+   * Returns the command with the key set to the first valid candidate that is not its default.
+   */
   private Optional<Asked> change(String key, Setting<?> setting, String benchmark)
       throws Exception {
     List<String> values = WORDS.containsKey(key) ? List.of(WORDS.get(key)) : CANDIDATES;
@@ -254,7 +264,9 @@ final class ConfiguredJmhTest {
     assertThat(asked.options().deviations()).isNotEmpty();
   }
 
-  /** Semicolons separate the lines of {@code yaml}. */
+  /**
+   * Builds and checks a command with a configuration file. Semicolons separate the lines of {@code yaml}.
+   */
   private Asked ask(String yaml, String line) throws Exception {
     Path file = Files.writeString(directory.resolve("run.yaml"), yaml.replace(';', '\n'));
     JmhOptions options = new JmhOptions(List.of(line.split(" ", -1)));

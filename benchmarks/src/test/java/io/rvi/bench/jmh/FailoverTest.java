@@ -8,7 +8,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One iteration of the benchmark, called as JMH calls it. */
+/**
+ * Runs one iteration of the benchmark in the same way as JMH does.
+ */
 final class FailoverTest {
   @TempDir private Path directory;
 

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a bundle names each of JMH's options. */
+/**
+ * Checks where a bundle records each of JMH's options.
+ */
 final class GivenOptionsTest {
 
   @ParameterizedTest

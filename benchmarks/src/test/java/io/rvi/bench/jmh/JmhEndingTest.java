@@ -35,7 +35,9 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class JmhEndingTest {
-  /** A fixed number of appends, so that a slow machine also makes the one that is lost. */
+  /**
+   * Runs a fixed number of appends, so that even a slow machine reaches the append that is lost.
+   */
   private static final String APPENDS = "AppendLatency -p replicas=1 -wi 0 -bm ss -bs 30 -opi 30";
 
   private static final String CRASHES =
@@ -84,7 +86,8 @@ final class JmhEndingTest {
 
   @Test
   void shouldReportALossThatEndsAnUnforkedBenchmarkEarly() throws Exception {
-    // In this JVM, the failed benchmark's state would outlive the test.
+    // Use a separate process, because in this JVM the failed benchmark's state would outlive the
+    // test.
     Process process = start(APPENDS + " -p backend=stores-nothing -f 0 -i 2 -foe false", false);
     try (BufferedReader lines = process.inputReader(UTF_8)) {
       String all = lines.lines().collect(Collectors.joining("\n"));

@@ -9,7 +9,9 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which hosts the launcher and the forks connect to. Nothing here connects to one. */
+/**
+ * Checks which hosts the launcher and the forks would connect to. No test opens a connection.
+ */
 final class JmhHostsTest {
   @ParameterizedTest
   @CsvSource({"AppendLatency, raft, abc", "AppendLatency, isr, abcd", "Failover, isr, abcdef"})

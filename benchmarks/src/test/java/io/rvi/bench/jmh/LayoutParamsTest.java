@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A benchmark with a layout, called in the order in which JMH calls it. */
+/**
+ * Calls a benchmark that has layout parameters, in the same order as JMH does.
+ */
 final class LayoutParamsTest {
   @TempDir private Path directory;
 

@@ -51,7 +51,8 @@ final class OpenLoopLatencyTest {
     Result<?> p99 =
         Objects.requireNonNull(new RunResult(null, forks).getSecondaryResults().get("p99"));
 
-    // then Student's 99.9 % of two degrees of freedom, 31.599, times 0.5 / sqrt(3)
+    // then the error is Student's t for 99.9 % at two degrees of freedom (31.599) times 0.5 /
+    // sqrt(3)
     assertThat(p99.getSampleCount()).isEqualTo(3);
     assertThat(p99.getScore()).isCloseTo(2.5, within(1e-9));
     assertThat(p99.getScoreError()).isCloseTo(9.122, within(1e-3));
@@ -80,7 +81,7 @@ final class OpenLoopLatencyTest {
     assertThat(fork(2, IterationType.WARMUP).getSecondaryResults()).isEmpty();
   }
 
-  @SuppressWarnings("NullAway") // Parameters of a benchmark, which no profiler of ours looks at.
+  @SuppressWarnings("NullAway") // Our profiler ignores the null benchmark parameters.
   private static IterationResult fork(double p99, IterationType type) {
     TrialFigures profiler = new TrialFigures();
     IterationParams params = new IterationParams(type, 1, TimeValue.NONE, 1);

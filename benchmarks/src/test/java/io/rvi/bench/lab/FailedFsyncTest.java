@@ -38,7 +38,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailedFsyncTest {
   private static final int RECORD_BYTES = 65_536;
 
-  /** More than a backend preallocates on disk. */
+  /**
+   * Enough appends to exceed the space that any backend preallocates on disk.
+   */
   private static final int APPENDS_MAX = 2_000;
 
   @TempDir Path directory;
@@ -79,8 +81,8 @@ class FailedFsyncTest {
       assertThat(status.state()).as("%s", status).isEqualTo(NodeStatus.State.FAILED);
       assertThat(status.detail()).containsAnyOf("No space left on device", "Input/output error");
 
-      // and records acknowledged before the disk filled are on it. Later ones may not be: Linux 6
-      // reports the first lost bytes only at the fsync after theirs.
+      // and records acknowledged before the disk filled are on the disk. Later records may be
+      // missing, because Linux 6 reports the first lost bytes one fsync late.
       cluster.kill(node);
       // Until a remount, Linux serves the lost blocks from memory or refuses to read them.
       cluster.zooKeeper().ifPresent(FailedFsyncTest::killAll);

@@ -12,14 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A harness in its own process, for tests of what happens when one dies. It starts a cluster of two
- * nodes, pauses the second, prints the pids of its children and waits until its input ends.
+ * A harness in its own process, for tests of what happens when a harness dies. It starts a cluster of two nodes, pauses the second, prints the pids of its children and waits until its input ends.
  */
 final class HarnessProcess {
   private HarnessProcess() {}
 
   /**
-   * The harness itself.
+   * Runs the harness.
    *
    * @param arguments its base directory, the {@link Volumes} to use, and the backend
    */
@@ -41,7 +40,9 @@ final class HarnessProcess {
     lab.close();
   }
 
-  /** Starts one and waits until it is up. */
+  /**
+   * Starts a harness process and waits until it is ready.
+   */
   static Started start(Path base, Volumes volumes) throws IOException {
     return start(base, volumes, "stub");
   }
@@ -71,6 +72,8 @@ final class HarnessProcess {
     return new Started(process, children);
   }
 
-  /** A harness that is up. */
+  /**
+   * A running harness and the pids of its children.
+   */
   record Started(Process process, List<Long> children) {}
 }

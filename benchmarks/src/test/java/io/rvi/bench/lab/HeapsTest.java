@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Collection before a load. {@code LatencyRunTest} covers nodes with a process of their own. */
+/**
+ * Tests the garbage collection before a load. {@code LatencyRunTest} covers nodes that run in their own processes.
+ */
 final class HeapsTest {
   @Test
   void shouldCollectTheHeapThatEmbeddedNodesShare(@TempDir Path directory) throws Exception {

@@ -13,14 +13,17 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The agent as a process of its own, started as ssh starts it. */
+/**
+ * Runs the agent in its own process, started in the same way as by ssh.
+ */
 @EnabledOnOs(OS.LINUX)
 final class HostAgentTest {
   @TempDir private Path temp;
 
   @Test
   void shouldLeaveNoFileWhenItCannotLoadNativeLibraries() throws Exception {
-    // A damaged library fails where one on a noexec mount does, and needs no privileges.
+    // A damaged library fails to load at the same point as a library on a noexec mount, and
+    // creating one needs no privileges.
     Path jar = temp.resolve("damaged.jar");
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
       zip.putNextEntry(new ZipEntry("com/sun/jna/damaged/libjnidispatch.so"));

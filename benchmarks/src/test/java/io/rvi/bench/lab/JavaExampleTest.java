@@ -68,7 +68,9 @@ final class JavaExampleTest {
     }
   }
 
-  /** {@code .ci/install library} builds the benchmark with its {@code pom.xml}. */
+  /**
+   * Runs the benchmark from its source. {@code .ci/install library} builds it with its {@code pom.xml}.
+   */
   @Test
   void shouldRunTheBenchmarkOfTheGuide() throws Exception {
     Path source = Files.createDirectory(directory.resolve("example")).resolve("Driver.java");
@@ -88,7 +90,7 @@ final class JavaExampleTest {
     Path output = directory.resolve("output.txt");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-XX:TieredStopAtLevel=1"); // A short run: C2 would only compete for the CPU.
+    command.add("-XX:TieredStopAtLevel=1"); // In a short run, C2 only wastes CPU.
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), source.toString()));
     command.addAll(arguments);
     Process example =
@@ -121,7 +123,9 @@ final class JavaExampleTest {
     }
   }
 
-  /** Maven 3.8's default Surefire finds no JUnit Jupiter test, and reports success. */
+  /**
+   * The example must set the Surefire version, because the default in Maven 3.8 finds no JUnit Jupiter tests and still reports success.
+   */
   @Test
   void shouldRunTheContractSuiteWithTheToolsOfThisBuild() throws Exception {
     String example = block(MANUAL, "xml");

@@ -14,7 +14,9 @@ import io.rvi.spi.Settings;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A client is created without its cluster, so this starts no broker. */
+/**
+ * These tests start no broker, because a client can be created without its cluster.
+ */
 final class KafkaObserverTest {
   private final LogBackend kafka = Lab.backend("kafka");
   private final Settings shortDeadline =

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A MySQL server does not watch its input as our nodes do, and a paused one could not. */
+/**
+ * Checks that MySQL servers end when their harness is killed. Unlike our nodes, a MySQL server does not watch its standard input, and a paused server could not do so anyway.
+ */
 @Tag("clusters")
 @Timeout(300)
 @EnabledIf(value = "io.rvi.bench.lab.Mysql#isInstalled", disabledReason = "no mysqld in PATH")

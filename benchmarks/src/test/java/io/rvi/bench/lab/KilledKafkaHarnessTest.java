@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka does not watch its parent as our own servers do, so the lab has to end it. */
+/**
+ * Checks that Kafka's processes end when their harness is killed. Unlike our own servers, Kafka does not watch its parent process, so the lab has to end it.
+ */
 @Tag("clusters")
 final class KilledKafkaHarnessTest {
   @TempDir Path base;

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The check that servers which are no JVMs end with their harness. */
+/**
+ * Checks that servers that are not JVMs end when their harness is killed.
+ */
 final class NativeServers {
   private NativeServers() {}
 
@@ -43,7 +45,7 @@ final class NativeServers {
       // when
       harness.destroyForcibly().waitFor();
 
-      // then, without another run to clean up; a zombie has no command
+      // then every child ends without another run cleaning up (a zombie process has no command)
       for (ProcessHandle child : children) {
         Waits.until(child + " has ended", () -> child.info().command().isEmpty());
       }

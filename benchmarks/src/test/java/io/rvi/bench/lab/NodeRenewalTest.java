@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** New nodes in the JVMs of old ones. */
+/**
+ * Tests starting new nodes in the JVMs of the previous nodes.
+ */
 @Tag("slow")
 final class NodeRenewalTest {
   private static final Map<String, String> PATIENT = Map.of("failureDetection", "3s");
@@ -36,7 +38,8 @@ final class NodeRenewalTest {
       assertThat(firstOffset(cluster)).isZero();
       assertThat(cluster.nodes().stream().map(cluster::pid)).isEqualTo(pids);
 
-      // Only a node checks these settings against each other, so they have reached it.
+      // Only a node checks these settings against each other, so a failure proves that they reached
+      // the node.
       Map<String, String> contradictory =
           backend.equals("isr")
               ? Map.of("replicationWindow", "2", "replica.fetch.in.flight", "3")

@@ -11,14 +11,18 @@ import java.util.Optional;
 
 /** A file system of 100 MiB, for tests outside this package. */
 public record SmallDisk(LoopVolume volume) implements AutoCloseable {
-  /** Mounts one, or skips the test where that is not allowed. */
+  /**
+   * Mounts a small disk, or skips the test if mounting is not allowed.
+   */
   public static SmallDisk in(Path directory) throws IOException {
     Optional<String> unavailable = LoopVolume.unavailable(directory);
     assumeTrue(unavailable.isEmpty(), () -> unavailable.orElse(""));
     return new SmallDisk(LoopVolume.create(directory.toRealPath().resolve("disk"), 100));
   }
 
-  /** Fails on leaked files, which a garbage collection could close while the unmount is retried. */
+  /**
+   * Unmounts the disk, and fails if files were left open. They are listed first, because a garbage collection could close them while the unmount is retried.
+   */
   @Override
   public void close() throws IOException {
     List<String> open = OpenFiles.under(volume.mountPoint());

@@ -21,7 +21,9 @@ record StackedVolume(LoopVolume below, LoopVolume disk) implements AutoCloseable
     }
   }
 
-  /** Without a journal, so that failed writes are lost but the file system keeps working. */
+  /**
+   * Creates a volume without a journal, so that failed writes are lost but the file system keeps working.
+   */
   static StackedVolume withoutJournal(Path directory) throws IOException {
     StackedVolume volumes = create(directory);
     // A journal that cannot be written makes the file system reject all further writes.

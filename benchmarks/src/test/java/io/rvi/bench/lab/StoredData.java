@@ -35,7 +35,8 @@ final class StoredData {
   private static final int PARTITIONS = 2;
   private static final int RECORDS = 60;
 
-  // Fixed because Raft logs store their peers' addresses; below the range of PortPool.
+  // The port is fixed because Raft logs store their peers' addresses. It is below the range of
+  // PortPool.
   private static final Endpoint ZOOKEEPER = new Endpoint("127.0.0.1", 9470);
 
   private final Map<NodeId, Endpoint> peers = new TreeMap<>();
@@ -92,7 +93,8 @@ final class StoredData {
   }
 
   private void check(ZooKeeperHost zooKeeper) throws Exception {
-    // Offline first: a running cluster would repair an unreadable replica from the others.
+    // Read the directories offline first, because a running cluster would repair an unreadable
+    // replica from the others.
     readDirectories(RECORDS);
     try (LogClient client = start(zooKeeper)) {
       for (int partition = 0; partition < PARTITIONS; partition++) {
@@ -115,7 +117,8 @@ final class StoredData {
     var given = new TreeMap<>(Map.of("failureDetection", "2s", "request.deadline", "40s"));
     Map<Service, String> services = Map.of();
     if (backend.name().equals("isr")) {
-      // ISR recovery depends on the kernel's boot id; a fixed one makes every machine alike.
+      // ISR recovery depends on the kernel's boot id. A fixed id makes it behave the same on every
+      // machine.
       Path bootToken = Files.writeString(root.resolveSibling("boot-token"), NAME);
       given.put("storage.boot.token", bootToken.toString());
       given.put("log.segment.bytes", "8KiB");

@@ -23,13 +23,21 @@ import java.util.Set;
 public final class StubBackend implements LogBackend {
   /** How a node starts. */
   enum Mode {
-    /** It serves. */
+    /**
+     * The node starts normally.
+     */
     FINE,
-    /** It refuses with a StartException. */
+    /**
+     * The node throws a StartException.
+     */
     REFUSE,
-    /** Its process ends before it is ready. */
+    /**
+     * The node's process exits before it is ready.
+     */
     DIE,
-    /** It prints on standard output as it starts. */
+    /**
+     * The node prints to standard output while it starts.
+     */
     CHATTER
   }
 

@@ -23,10 +23,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
 /**
- * A node that answers each line with one line: {@code echo X} with X, {@code relay N X} with what
- * node N answers to {@code echo X}, {@code write X} with {@code ok} once X is in its file, {@code
- * sync X} with {@code ok} once it is on disk too, {@code file} with what its file holds, {@code
- * services} with its connect string.
+ * A node that answers each request line with one line. The requests are:
+ *
+ * <ul>
+ * <li>{@code echo X} returns X.
+ * <li>{@code relay N X} returns node N's answer to {@code echo X}.
+ * <li>{@code write X} returns {@code ok} once X is in the node's file.
+ * <li>{@code sync X} returns {@code ok} once X is also on disk.
+ * <li>{@code file} returns the contents of the node's file.
+ * <li>{@code services} returns the node's connect string.
+ * </ul>
  */
 final class StubNode implements LogNode {
   private static final int ANSWER_WAIT_MS = 2_000;

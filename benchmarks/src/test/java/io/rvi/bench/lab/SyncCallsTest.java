@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A flush class costs the same sync calls on every backend that declares it. {@link
- * FlushClassesTest} shows what an acknowledgement waits for, but not an fsync that nobody awaits.
+ * Checks that a flush class causes the same sync calls on every backend that supports it. {@link FlushClassesTest} shows what an acknowledgement waits for, but cannot detect an fsync that nothing waits for.
  */
 @Tag("clusters")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
@@ -45,7 +44,9 @@ final class SyncCallsTest {
   /** Identifies the files of a log by their content, whatever a backend calls them. */
   private static final String RECORD = "a record of SyncCallsTest";
 
-  /** Covers all that a test writes, but not the space that a backend preallocates. */
+  /**
+   * How much of a file is searched: everything that a test writes, but not all the space that a backend preallocates.
+   */
   private static final int SEARCHED_BYTES = 1 << 20;
 
   @TempDir Path directory;
@@ -85,10 +86,11 @@ final class SyncCallsTest {
       }
       if (flush == Flush.NONE) {
         assertThat(nodes).as("%s", calls).allMatch(node -> node.ofLog() == 0);
-        // Checkpoints are synced now and then in every class.
+        // Every flush class occasionally syncs a checkpoint.
         assertThat(nodes).as("%s", calls).allMatch(node -> node.ofAll() < APPENDS / 2);
       } else {
-        // A majority may be a different one for each append, and the others may share a sync.
+        // Count over all nodes: each append may be acknowledged by a different majority, and the
+        // remaining nodes may cover several appends with one sync.
         assertThat(nodes.stream().mapToLong(node -> Math.min(APPENDS, node.ofLog())).sum())
             .as("%s", calls)
             .isGreaterThanOrEqualTo((long) APPENDS * acknowledging(backend));
@@ -96,13 +98,15 @@ final class SyncCallsTest {
     }
   }
 
-  /** One append at a time, so that no two can share a sync before their acknowledgement. */
+  /**
+   * Appends records and returns the number of sync calls per file. The appends are sent one at a time, so that no two can share a sync before they are acknowledged.
+   */
   private Map<Path, Long> syncsOfAppends(Cluster cluster) throws Exception {
     LogClient client = cluster.connect("client", Map.of());
     client.createTopic("t", 1, NODES).get();
     ReplicatedLog log = client.open("t", 0);
     log.append(RECORD.getBytes(ISO_8859_1)).get();
-    // Creating a replica syncs its files in every class.
+    // Creating a replica syncs its files in every flush class.
     Waits.until("the first record on every replica", () -> isLevel(cluster));
     Set<Long> pids =
         cluster.nodes().stream()
@@ -138,8 +142,8 @@ final class SyncCallsTest {
   /**
    * The sync calls of one node.
    *
-   * @param ofLog the most on any one file that holds records
-   * @param ofAll those on all its files and directories
+   * @param ofLog the highest number of calls on any single file that holds records
+   * @param ofAll the total number of calls on all of the node's files and directories
    */
   private record Syncs(long ofLog, long ofAll) {
     static Syncs under(Path dataDir, Map<Path, Long> calls) throws IOException {

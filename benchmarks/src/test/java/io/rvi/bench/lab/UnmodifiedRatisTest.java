@@ -22,12 +22,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backends raft and ratis share a class path, but nothing of either reaches the other. */
+/**
+ * Checks that the backends raft and ratis are isolated from each other, although they share a class path.
+ */
 final class UnmodifiedRatisTest {
   private static final Path RAFT = Path.of("../raft-impl/src/main");
   private static final ClassLoader SHARED = ClassLoader.getSystemClassLoader();
 
-  /** The loader of a client, which connects only on first use. */
+  /**
+   * Returns the class loader of a ratis client. No server is needed, because the client connects only on first use.
+   */
   private static ClassLoader stockLoader() throws Exception {
     LogBackend backend = Lab.backend("ratis");
     Settings settings = Settings.resolve(backend.settings(), Map.of());

@@ -35,10 +35,10 @@ class WiredClusterTest {
       Party n2 = Party.node(N2);
       Party c1 = Party.client("c1");
 
-      // when all talk to all
+      // when every party talks to every other
       assertThat(StubNode.ask(client.endpoint(1), "relay 2 hello")).isEqualTo("hello");
 
-      // then the links saw it
+      // then the links have counted the traffic
       assertThat(links.traffic(n1, n2).passedBytes()).isEqualTo("echo hello\n".length());
       assertThat(links.traffic(n2, n1).passedBytes()).isEqualTo("hello\n".length());
       assertThat(links.traffic(c1, n1).passedBytes()).isEqualTo("relay 2 hello\n".length());

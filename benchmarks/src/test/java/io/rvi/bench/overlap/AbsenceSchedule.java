@@ -11,23 +11,26 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Generates, from a seed, a round in which one node is away for long and is then needed for a
- * quorum.
+ * Generates, from a seed, a round in which one node is down for a long time and is then needed for a quorum.
  *
- * <p>Partitions 0 and 1 have no replica on that node. The absence is spent on scenes, each of which
- * breaks one of their three replicas and checks that the other two go on. The broken node leads
- * partition 0 and follows in partition 1, so that a scene tries both roles.
+ * <p>Partitions 0 and 1 have no replica on that node. While the node is absent, the round plays short fault scenarios, called scenes. Each scene breaks one of the three replicas of those partitions and checks that the other two keep working. The broken node leads partition 0 and follows in partition 1, so that every scene tests both roles.
  *
  * <p>One node, the witness, is never restarted, because that would reset its reconnect backoff.
  */
 final class AbsenceSchedule {
-  /** One absence follows the first round of {@link Schedule}, and one every fourth after it. */
+  /**
+   * An absence follows the first round of {@link Schedule}, and then every fourth round.
+   */
   static final int ROUNDS_APART = 4;
 
-  /** By then, gRPC's default backoff has grown to about half a minute. */
+  /**
+   * Long enough for gRPC's default reconnect backoff to grow to about half a minute.
+   */
   static final int ABSENCE_SECONDS = 50;
 
-  /** Every producer appends in this time, so a leader that is cut off gets entries of its own. */
+  /**
+   * Long enough for every producer to append, so that an isolated leader gets entries that no other replica has.
+   */
   private static final int APPENDS_MS = 400;
 
   private final Random random;
@@ -38,7 +41,9 @@ final class AbsenceSchedule {
   private final List<NodeId> restartable;
   private final List<NodeId> present;
 
-  /** Alternates the variants of the scenes that are too long to play both ways in each round. */
+  /**
+   * Selects a variant of the scenes that are too long to play in both variants in every round.
+   */
   private final boolean isEven;
 
   private AbsenceSchedule(long seed, int number, boolean zooKeeper) {
@@ -54,7 +59,7 @@ final class AbsenceSchedule {
   }
 
   /**
-   * The absences of a campaign of so many rounds. A longer one starts with those of a shorter one.
+   * Returns the absences for a campaign with the given number of rounds. A longer campaign starts with the same absences as a shorter one.
    *
    * @param volumes whether the nodes have loop volumes; without them, disks do not fail
    */
@@ -94,7 +99,9 @@ final class AbsenceSchedule {
     return List.copyOf(steps);
   }
 
-  /** Partition 2 is left with the witness, which did not lead it, and the returned node. */
+  /**
+   * Brings the absent node back and kills the leader of partition 2. That partition is left with the returned node and the witness, which was not its leader.
+   */
   private void returnFrom(Fault.Absence absence, NodeId leader) {
     if (!isEven) {
       heal(absence);
@@ -124,7 +131,9 @@ final class AbsenceSchedule {
     lasting(cut(node, peer(node, present), style));
   }
 
-  /** The second check finds a node that disturbs the others only once it has timed out. */
+  /**
+   * Holds a cut and checks progress twice. The second check catches a node that starts to disturb the others only after its timeout has expired.
+   */
   private void lasting(Fault.Cut cut) {
     check(inject(cut, 0));
     steps.add(new Step.Wait(2 * APPENDS_MS));
@@ -132,7 +141,9 @@ final class AbsenceSchedule {
     heal(cut);
   }
 
-  /** The leader has the newest log and answers queries, but cannot ask for votes. */
+  /**
+   * Restarts a follower while the leader's outgoing connections are refused. The leader has the newest log and answers queries, but cannot request votes.
+   */
   private void restartBesideRefusedLeader() {
     NodeId node = leader(present);
     Fault.Kill kill = inject(new Fault.Kill(peer(node, restartable)), 0);
@@ -145,7 +156,9 @@ final class AbsenceSchedule {
     heal(cut);
   }
 
-  /** The leader has the newest log and answers queries, but cannot store a term. */
+  /**
+   * Restarts a follower while the leader's disk hangs. The leader has the newest log and answers queries, but cannot store a term.
+   */
   private void restartBesideHungDisk() {
     NodeId node = leader(restartable);
     Fault.Kill kill = inject(new Fault.Kill(peer(node, restartable)), 0);
@@ -157,7 +170,9 @@ final class AbsenceSchedule {
     heal(hung);
   }
 
-  /** Small records could still fit into the blocks that the node has. */
+  /**
+   * Fills the leader's disk. The first check uses large records, because small ones could still fit into blocks that are already allocated.
+   */
   private void fullDisk() {
     Fault.FullDisk full = inject(new Fault.FullDisk(leader(restartable)), 0);
     steps.add(new Step.Check(full, true));
@@ -165,7 +180,9 @@ final class AbsenceSchedule {
     heal(full);
   }
 
-  /** A node that has missed large records is needed, and gets each in one to two seconds. */
+  /**
+   * Makes the quorum depend on a node that has missed large records, and whose slow links take one to two seconds to deliver each record.
+   */
   private void slowLinks() {
     NodeId node = pick(present);
     Fault.Cut cut = inject(isolation(node), 0);
@@ -179,7 +196,9 @@ final class AbsenceSchedule {
     heal(slow);
   }
 
-  /** The node's short life ends before any peer has given it records to write. */
+  /**
+   * Restarts a node after a power loss, and stops it again before any peer has sent it records.
+   */
   private void stopSoonAfterPowerLoss() {
     NodeId node = leader(restartable);
     Fault.PowerLoss loss = inject(new Fault.PowerLoss(node), 0);
@@ -192,7 +211,9 @@ final class AbsenceSchedule {
     heal(stop);
   }
 
-  /** The node's short life ends while it rejoins, and it is needed as soon as it is back. */
+  /**
+   * Restarts a killed node and stops it again while it rejoins. As soon as the node is back, the quorum depends on it.
+   */
   private void stopSoonAfterKill() {
     NodeId node = leader(restartable);
     heal(inject(new Fault.Kill(node), 0));
@@ -220,7 +241,9 @@ final class AbsenceSchedule {
     return pick(choices.stream().filter(choice -> !choice.equals(node)).toList());
   }
 
-  /** The other nodes, and half of the time ZooKeeper. */
+  /**
+   * Returns the other nodes, plus ZooKeeper in half of the calls.
+   */
   private List<Party> others(NodeId node) {
     List<Party> servers = new ArrayList<>(otherNodes(node));
     if (random.nextBoolean() && zooKeeper) {

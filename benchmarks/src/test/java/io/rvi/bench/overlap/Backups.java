@@ -15,10 +15,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Takes crash-consistent copies of data directories and puts them back.
+ * Takes crash-consistent copies of data directories and restores them.
  *
- * <p>A copy includes the lock file, whose lock ends with its process. ISR's boot token lies outside
- * the directory and stays as it is, so the node cannot tell a rollback from a process crash by it.
+ * <p>A copy includes the lock file, which is harmless because a lock ends with its process. ISR's boot token is outside the directory and is not changed, so the token does not let a node distinguish a rollback from a process crash.
  */
 final class Backups {
   private final Cluster cluster;
@@ -31,7 +30,9 @@ final class Backups {
     this.journal = journal;
   }
 
-  /** The node may be running, paused or down, but not starting. */
+  /**
+   * Backs up a node's data directory. The node may be running, paused or down, but not starting.
+   */
   void take(NodeId node) throws Exception {
     boolean running = cluster.pid(node).isPresent() && !cluster.isPaused(node);
     if (running) {
@@ -45,7 +46,7 @@ final class Backups {
   }
 
   /**
-   * Fails if a system call that was in flight when the node was paused has since changed a file.
+   * Copies a node's data directory. Returns false if a file changed during the copy, which a system call that was in flight when the node was paused can cause.
    */
   private boolean copy(NodeId node) throws IOException {
     if (Files.exists(backup(node))) {
@@ -60,12 +61,15 @@ final class Backups {
     }
   }
 
-  /** The node must be down. Keeps the backup as evidence, and returns whether a file changed. */
+  /**
+   * Restores the backup of a node, which must be down, and returns whether any file changed. The backup is kept as evidence.
+   */
   boolean restore(NodeId node) throws IOException {
     long changed = changedFiles(node);
     Directories.delete(cluster.dataDir(node));
     Directories.copy(backup(node), cluster.dataDir(node));
-    // The node's files were durable, and a later power loss must not empty their copies.
+    // Sync the restored files. The originals were durable, so a later power loss must not empty the
+    // copies.
     cluster.volume(node).ifPresent(LoopVolume::writeBack);
     journal.note("restored " + node + ", undoing changes to " + changed + " files");
     return changed > 0;

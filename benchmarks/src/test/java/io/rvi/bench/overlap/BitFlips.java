@@ -21,9 +21,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** Damages a record under a running leader, and requires the leader to report it and hand over. */
+/**
+ * Damages a record on a running leader, and requires the leader to report the damage and give up its leadership.
+ */
 final class BitFlips {
-  /** Keeps the load's readers, to whom a storage error is a bug, out of the damaged segment. */
+  /**
+   * How many records the load's readers must be past the damaged record. This keeps them out of the damaged segment, because they treat a storage error as a bug.
+   */
   private static final int READER_LEAD = 3 * Layout.SEGMENT_BYTES / Layout.RECORD_BYTES;
 
   private final Cluster cluster;
@@ -45,7 +49,9 @@ final class BitFlips {
 
   private record Target(long offset, ByteBuffer payload, Segments.Location location, int bit) {}
 
-  /** Needs a recovered cluster, and leaves the node running on its damaged log. */
+  /**
+   * Injects the bit flip. The cluster must have recovered from earlier faults. The node is left running on its damaged log.
+   */
   void inject(Fault.BitFlip flip) throws Exception {
     NodeId node = flip.node();
     Random random = new Random(flip.seed());
@@ -61,8 +67,8 @@ final class BitFlips {
     journal.note("flipped bit " + bit + " of " + record + " at " + target.location());
     lastFailure = "";
 
-    // Raft replaces the replica within seconds, which also clears its status and may return its
-    // leadership. A slow poll sees only that the damage is gone.
+    // Raft replaces the replica within seconds, which also clears the node's status and may make it
+    // the leader again. A slow poll then sees only that the damage is gone.
     Callable<Boolean> replaced =
         () -> !Segments.isFlipped(target.location(), bytes(target.payload()), bit);
     Polls.until(
@@ -79,15 +85,18 @@ final class BitFlips {
         isDeleted(log, target.offset())
             ? "retention has deleted " + record
             : "read " + record + " intact after " + node + " handed over");
-    // The repair would hide a partition that only serves once the damaged node is gone.
+    // Check progress now. After the repair, we could not detect a partition that serves only once
+    // the damaged node is gone.
     load.awaitProgress();
   }
 
-  /** Flips a bit of a random old record; empty if that record does not suit. */
+  /**
+   * Flips a bit of a random old record and returns that record, or empty if it is unsuitable.
+   */
   private Optional<Target> damage(ReplicatedLog log, Path segments, Random random)
       throws Exception {
     long old = load.consumed(log.partition()) - READER_LEAD;
-    // The oldest records would be deleted before the node reads them.
+    // Skip the oldest records, which retention would delete before the node reads them.
     long first = keepsAll ? 0 : Math.max(0, old - READER_LEAD);
     if (old <= first) {
       return Optional.empty();
@@ -118,14 +127,12 @@ final class BitFlips {
     try {
       return !keepsAll && log.startOffset().get(1, TimeUnit.MINUTES) > offset;
     } catch (ExecutionException e) {
-      return Requests.succeeded(e.getCause()); // Throws unless a fault explains it.
+      return Requests.succeeded(e.getCause()); // Throws if the failure is unexpected.
     }
   }
 
   /**
-   * Has the node read the record, and returns whether its status names the file. A right answer
-   * proves nothing, because it may come from a cache that the load has yet to displace, or from a
-   * preferred leader that has taken the partition back.
+   * Makes the node read the damaged record, and returns whether the node's status names the damaged file. A correct read result proves nothing: it may come from a cache that the load has not yet displaced, or from a preferred leader that has taken the partition back.
    */
   private boolean provoke(NodeId node, ReplicatedLog log, Target target) throws Exception {
     if (reports(node, target)) {
@@ -149,7 +156,9 @@ final class BitFlips {
         .contains(String.valueOf(target.location().file().getFileName()));
   }
 
-  /** A read may fail, but must never return other bytes. */
+  /**
+   * Whether the log returns the record. The read may fail, but must never return wrong bytes.
+   */
   private boolean serves(ReplicatedLog log, Target target) throws Exception {
     Optional<ByteBuffer> served = read(log, target.offset());
     served.ifPresent(
@@ -172,7 +181,7 @@ final class BitFlips {
               && (typed.code() == ErrorCode.STORAGE
                   || (typed.code() == ErrorCode.OFFSET_OUT_OF_RANGE && !keepsAll));
       if (!isExplained) {
-        var unused = Requests.succeeded(e.getCause()); // Throws unless a fault explains it.
+        var unused = Requests.succeeded(e.getCause()); // Throws if unexpected.
       }
       String failure = String.valueOf(e.getCause());
       if (!failure.equals(lastFailure)) {

@@ -29,13 +29,19 @@ import java.util.stream.Stream;
  * it has a quorum, and fully recovers.
  */
 final class Campaign {
-  /** Per client and fault. An undisturbed reader completes two or more requests per fault. */
+  /**
+   * The minimum number of successful requests per client and fault. An undisturbed reader completes two or more requests per fault.
+   */
   private static final double SUCCESSES_MIN = 0.25;
 
-  /** The others may be superseded, or time out during an outage. */
+  /**
+   * The minimum share of transfers and reassignments that must complete. The others may be superseded, or may time out during an outage.
+   */
   private static final double COMPLETED_MOVES_MIN = 0.1;
 
-  /** A node without a replica may have written nothing since its backup. */
+  /**
+   * The minimum share of rollbacks that must change a file. A node without a replica may have written nothing since its backup.
+   */
   private static final double EFFECTIVE_ROLLBACKS_MIN = 0.5;
 
   private final Cluster cluster;
@@ -78,11 +84,10 @@ final class Campaign {
   }
 
   /**
-   * Returns a summary. The directory is deleted on success and keeps the evidence otherwise.
+   * Runs a campaign and returns its summary. The directory is deleted on success, and holds the evidence after a failure.
    *
-   * @param rollbacks from {@link RollbackSchedule}; they come first, while backups are small
-   * @param absences from {@link AbsenceSchedule}; the nth follows round n * {@link
-   *     AbsenceSchedule#ROUNDS_APART}
+   * @param rollbacks the steps from {@link RollbackSchedule}, which run first, while backups are small
+   * @param absences the rounds from {@link AbsenceSchedule}; absence n follows round n * {@link AbsenceSchedule#ROUNDS_APART}
    */
   static List<String> run(
       ClusterSpec spec,
@@ -148,12 +153,16 @@ final class Campaign {
     }
   }
 
-  /** In a short campaign, outages can defeat every transfer. Its rounds then repeat, once. */
+  /**
+   * Whether to play an extra round. In a short campaign, outages can make every leadership transfer fail. In that case the rounds are repeated, at most once.
+   */
   private boolean needsAnother(int played) {
     return played < 2 * rounds.size() && moves.awaitTransfers() == 0;
   }
 
-  /** An outage is active from the first step of a round to its last. */
+  /**
+   * Plays one round. At least one outage is active from its first step to its last.
+   */
   private void play(List<Step> round, Outages outages, Load load) throws Exception {
     for (int index = 0; index < round.size(); index++) {
       Step step = round.get(index);
@@ -173,9 +182,11 @@ final class Campaign {
     }
   }
 
-  /** Their traffic and moves do not count towards the minimums of the other rounds. */
+  /**
+   * Plays rollback or absence scenes. Their requests and moves do not count towards the minimums that the ordinary rounds must reach.
+   */
   private void playScenes(List<Step> round, Outages outages, Load load) throws Exception {
-    // A late move would undo the round's placement.
+    // Wait for earlier moves, because a late one would undo this round's replica placement.
     moves.awaitTransfers();
     moves.awaitReassignments();
     for (Step step : round) {
@@ -258,7 +269,7 @@ final class Campaign {
   }
 
   /**
-   * Makes the next storage fault survivable, and keeps a later restart from hiding a stuck replica.
+   * Waits until the cluster has fully recovered. This ensures that it can survive the next storage fault, and that a later restart cannot hide a stuck replica.
    */
   private void awaitRecovery(Load load) throws Exception {
     load.awaitProgress();
@@ -284,7 +295,8 @@ final class Campaign {
     boolean keepsAll = CheckedLoad.retention(cluster).map(RetentionPolicy::keepsAll).orElse(true);
     for (Verdict verdict : load.check(cluster, topic)) {
       assertThat(verdict.status()).as("%s", verdict.lines()).isEqualTo(Verdict.Status.SAFE);
-      // With retention, one remark counts the deleted records. Without any, nothing was tested.
+      // With retention, the verdict must have one remark, which counts the deleted records. If no
+      // record was deleted, retention was not tested.
       assertThat(verdict.remarks())
           .as("limits of the verdict on %s, whose log must outgrow any retention", verdict.log())
           .hasSize(keepsAll ? 0 : 1);
@@ -326,7 +338,9 @@ final class Campaign {
         .isGreaterThanOrEqualTo((long) Math.ceil(perFault * faults));
   }
 
-  /** Closing the cluster deletes its files. */
+  /**
+   * Saves the nodes' logs and data, because closing the cluster deletes them.
+   */
   private void keepEvidence(Throwable failure) {
     try {
       for (NodeId node : cluster.nodes()) {

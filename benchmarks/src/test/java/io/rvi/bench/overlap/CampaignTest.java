@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The campaign fails when it should, shown on in-memory backends with deliberate flaws. */
+/**
+ * Checks that the campaign fails when it should, using in-memory backends with deliberate flaws.
+ */
 @Tag("slow")
 final class CampaignTest {
   private static final Fault.Kill KILL = new Fault.Kill(new NodeId(1));
@@ -39,7 +41,7 @@ final class CampaignTest {
 
   @Test
   void shouldRejectARunWithTooLittleTrafficDuringOutages() {
-    // Far more faults than the load has time to send requests for.
+    // The round has so many instant faults that the load cannot send enough requests per fault.
     List<Step> round =
         new ArrayList<>(Collections.nCopies(500, new Step.Inject(new Fault.Transfer(0, 0), 0)));
     round.add(new Step.Inject(KILL, 0));

@@ -49,7 +49,9 @@ final class Client {
     }
   }
 
-  /** Only a full disk explains a storage error. */
+  /**
+   * Records whether a disk is full. Storage errors are tolerated only while that is the case.
+   */
   synchronized void diskIsFull(boolean isFull) {
     diskIsFull = isFull;
   }
@@ -68,7 +70,9 @@ final class Client {
     successesInPhase = 0;
   }
 
-  /** Counts only requests that were both sent and completed since {@link #startPhase}. */
+  /**
+   * Returns the number of successful requests that were both sent and completed since {@link #startPhase}.
+   */
   synchronized long successesInPhase() {
     return successesInPhase;
   }

@@ -18,7 +18,9 @@ final class Directories {
     Files.createDirectory(root);
   }
 
-  /** The target must not exist. */
+  /**
+   * Copies a directory tree. The target must not exist.
+   */
   static void copy(Path source, Path target) throws IOException {
     try (Stream<Path> tree = Files.walk(source)) {
       for (Path path : tree.toList()) {

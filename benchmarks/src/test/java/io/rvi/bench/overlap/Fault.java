@@ -26,7 +26,8 @@ sealed interface Fault {
 
     @Override
     default Set<Set<Party>> resources() {
-      // A node refuses to start without ZooKeeper, so that link must stay up.
+      // A node refuses to start without ZooKeeper, so the outage also reserves the node's link to
+      // it.
       return Set.of(Set.of(Party.node(node())), Set.of(Party.node(node()), Party.zooKeeper(1)));
     }
   }
@@ -46,7 +47,9 @@ sealed interface Fault {
   /** SIGKILL, healed by a restart no sooner than {@code seconds} later. */
   record Absence(NodeId node, int seconds) implements NodeOutage {}
 
-  /** No space is left. Healed as the manual says: space is freed and the node restarted. */
+  /**
+   * The node's disk is full. Healed as the manual describes: by freeing space and restarting.
+   */
   record FullDisk(NodeId node) implements DiskOutage {}
 
   /** Writes and syncs hang. The node must recover without a restart. */
@@ -62,15 +65,14 @@ sealed interface Fault {
   record Wipe(NodeId node) implements StorageFault {}
 
   /**
-   * SIGKILL and return of the data directory to its {@link Step.Backup}, healed by a restart.
+   * SIGKILL, after which the data directory is restored from its {@link Step.Backup}. Healed by a restart.
    *
-   * @param leading whether the node is first made a leader, if it is none
+   * @param leading whether the node is first made a leader, unless it already is one
    */
   record Rollback(NodeId node, boolean leading) implements StorageFault {}
 
   /**
-   * A flipped bit in an old record of a partition that the node leads. Once it has handed over, the
-   * node is taken down for repair, which a restart completes.
+   * A flipped bit in an old record of a partition that the node leads. Once the node has given up its leadership, it is taken down for repair. A restart completes the repair.
    *
    * @param seed selects the record and the bit
    */
@@ -115,6 +117,8 @@ sealed interface Fault {
   /** Transfers leadership to the follower with the given index. */
   record Transfer(int partition, int follower) implements Fault {}
 
-  /** Moves the replica with the given index to the node that has none. */
+  /**
+   * Moves the replica with the given index to the node that has no replica of the partition.
+   */
   record Reassign(int partition, int replica) implements Fault {}
 }

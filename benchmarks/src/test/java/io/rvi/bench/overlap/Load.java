@@ -24,10 +24,14 @@ import java.util.concurrent.TimeUnit;
 final class Load implements AutoCloseable {
   private static final long TICK_MS = 250;
 
-  /** Shorter than the longer outages, so that some appends end with an unknown outcome. */
+  /**
+   * The deadline is shorter than the longer outages, so that some appends end with an unknown outcome.
+   */
   private static final Map<String, String> SETTINGS = Map.of("request.deadline", "3s");
 
-  /** Long enough for a large record to cross a slow link, so that it is not sent twice. */
+  /**
+   * The deadline is long enough for a large record to cross a slow link without being sent twice.
+   */
   private static final Map<String, String> PROBE_SETTINGS = Map.of("request.deadline", "20s");
 
   private final List<PartitionLoad> partitions = new ArrayList<>();
@@ -74,7 +78,9 @@ final class Load implements AutoCloseable {
     }
   }
 
-  /** Once this returns, only a new probe can be acknowledged until {@link #resume}. */
+  /**
+   * Suspends the load and waits for the requests in flight. Until {@link #resume} is called, only new probes can be acknowledged.
+   */
   void suspend() throws Exception {
     synchronized (this) {
       isSuspended = true;
@@ -86,7 +92,9 @@ final class Load implements AutoCloseable {
     isSuspended = false;
   }
 
-  /** Names a loss at once, since it may keep the cluster from ever reaching the final check. */
+  /**
+   * Fails if an offset was acknowledged twice. Such a loss is reported immediately, because it may keep the cluster from ever reaching the final check.
+   */
   void requireNoReusedOffset() {
     partitions.forEach(PartitionLoad::requireNoReusedOffset);
   }
@@ -136,7 +144,7 @@ final class Load implements AutoCloseable {
     clientsAndProbes.forEach(Client::requireNoUnexpectedFailure);
     for (Future<?> tick : ticks) {
       if (tick.isDone() && !tick.isCancelled()) {
-        tick.get(); // Throws what ended the periodic task.
+        tick.get(); // Rethrows the exception that ended the periodic task.
       }
     }
   }

@@ -17,7 +17,9 @@ final class Moves {
   private final List<CompletableFuture<Boolean>> transfers = new ArrayList<>();
   private final List<CompletableFuture<Boolean>> reassignments = new ArrayList<>();
 
-  /** The expected replicas of each partition, leader first. An outage can block asking for them. */
+  /**
+   * The expected replicas of each partition, leader first. They are tracked here because an outage can block a request for them.
+   */
   private final List<List<NodeId>> placement = new ArrayList<>();
 
   private List<TopicDescription.Partition> previous = List.of();
@@ -29,7 +31,9 @@ final class Moves {
     this.journal = journal;
   }
 
-  /** Bases the next requests on a fully replicated topic. */
+  /**
+   * Takes the placement of a fully replicated topic as the basis for the next requests.
+   */
   void startFrom(TopicDescription topic) {
     for (TopicDescription.Partition before : previous) {
       if (!before.replicas().containsAll(topic.partitions().get(before.partition()).replicas())) {
@@ -45,7 +49,9 @@ final class Moves {
     }
   }
 
-  /** Keeps a placement that no fault asked for from counting as completed reassignments. */
+  /**
+   * Forgets the previous placement, so that changes that no fault requested are not counted as completed reassignments.
+   */
   void forgetPlacement() {
     previous = List.of();
   }

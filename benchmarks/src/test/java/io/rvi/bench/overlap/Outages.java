@@ -37,7 +37,9 @@ final class Outages implements AutoCloseable {
   private final ExecutorService starter = Executors.newFixedThreadPool(Layout.NODES.size());
   private final Map<Fault.NodeOutage, Future<?>> restarts = new HashMap<>();
 
-  /** When each active outage had been injected, by {@link System#nanoTime}. */
+  /**
+   * The {@link System#nanoTime} at which each active outage was injected.
+   */
   private final Map<Fault.Outage, Long> active = new LinkedHashMap<>();
 
   private long effectiveRollbacks;
@@ -102,7 +104,9 @@ final class Outages implements AutoCloseable {
     return outages;
   }
 
-  /** When an active outage had been injected, by {@link System#nanoTime}. */
+  /**
+   * Returns the {@link System#nanoTime} at which an active outage was injected.
+   */
   long sinceNs(Fault.Outage outage) {
     return Objects.requireNonNull(active.get(outage));
   }
@@ -118,7 +122,8 @@ final class Outages implements AutoCloseable {
 
   private void rollBack(Fault.Rollback rollback) throws Exception {
     if (rollback.leading()) {
-      // Waiting for them after the kill would delay the node's return.
+      // Wait for pending restarts now, because waiting after the kill would delay the node's
+      // return.
       awaitRestarts();
       leaders.partitionLedBy(rollback.node());
     }
@@ -166,7 +171,8 @@ final class Outages implements AutoCloseable {
         volume(full).unfill();
       }
       if (down instanceof Fault.Rollback) {
-        // Any other node may hold the only copy of a record that the rollback took.
+        // Start the other nodes first. Any of them may hold the only copy of a record that the
+        // rollback removed.
         awaitRestarts();
       }
       restarts.put(
@@ -199,7 +205,9 @@ final class Outages implements AutoCloseable {
     cluster.kill(node);
   }
 
-  /** The restart would hide a crash. */
+  /**
+   * Checks that a node is alive before it is killed, because its restart would hide a crash.
+   */
   private void requireAlive(NodeId node) {
     cluster
         .pid(node)

@@ -45,7 +45,9 @@ final class PartitionLoad implements AutoCloseable {
   private final Client probe;
   private final Client largeProbe;
 
-  /** No fault may cut the links of {@code probing}. */
+  /**
+   * Creates the partition's clients. No fault may cut the links of the {@code probing} client.
+   */
   PartitionLoad(
       int partition,
       Path directory,
@@ -57,14 +59,16 @@ final class PartitionLoad implements AutoCloseable {
     String name = Layout.TOPIC + "-" + partition;
     this.partition = partition;
     this.file = directory.resolve(name + ".history");
-    // The final replicas are not known yet; Replication compares their disks instead.
+    // The history lists no replicas, because the final ones are not known yet. Replication compares
+    // their disks instead.
     this.history = new HistoryWriter(file, new HistoryEvent.Begun(name, List.of()));
     List<Integer> sizes =
         new ArrayList<>(Collections.nCopies(producing.size() + 1, Layout.RECORD_BYTES));
     sizes.add(Layout.LARGE_RECORD_BYTES);
     this.scan = new LogScan(history, HistoryClock::nowNs, retention, sizes);
     boolean keepsAll = retention.map(RetentionPolicy::keepsAll).orElse(true);
-    // First, because the history is most compact for the record size that was announced last.
+    // Create the large probe first, because the history stores the most recently announced record
+    // size most compactly.
     this.largeProbe = producer(probing, producing.size() + 1, Layout.LARGE_RECORD_BYTES, name);
     this.probe = producer(probing, producing.size(), Layout.RECORD_BYTES, name);
     for (LogClient client : producing) {
@@ -119,7 +123,7 @@ final class PartitionLoad implements AutoCloseable {
    */
   boolean probe(long sinceNs, boolean large) {
     Client own = large ? largeProbe : probe;
-    // Read first, so that a probe that succeeds during this call is not followed by another.
+    // Check this first, so that a probe that succeeds during this call is not followed by another.
     boolean wasIdle = own.isIdle();
     if (own.hasSucceededSince(sinceNs)
         || (!large && producers.stream().anyMatch(client -> client.hasSucceededSince(sinceNs)))) {
@@ -142,7 +146,9 @@ final class PartitionLoad implements AutoCloseable {
     readers.stream().filter(Client::isIdle).forEach(Client::send);
   }
 
-  /** No reader will ask for a record below this offset again. */
+  /**
+   * Returns the lowest position of any reader. No record below it will be requested again.
+   */
   long consumed() {
     return positions.stream().mapToLong(AtomicLong::get).min().orElseThrow();
   }
@@ -162,7 +168,9 @@ final class PartitionLoad implements AutoCloseable {
     assertThat(problem).as("final scan of partition %d", partition).isEmpty();
   }
 
-  /** Adds a replica's disk to the history, so that the checker judges what it has deleted. */
+  /**
+   * Adds a replica's stored log to the history, so that the checker can verify its deletions.
+   */
   void scanDisk(Cluster cluster, NodeId node) throws IOException {
     try (OfflineLog log =
         cluster.backend().readOffline(cluster.dataDir(node), Layout.TOPIC, partition)) {

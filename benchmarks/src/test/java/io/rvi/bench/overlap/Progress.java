@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Requires acknowledged appends while outages last, and keeps the time that each wait took. */
+/**
+ * Requires acknowledged appends while outages last, and records how long each wait took.
+ */
 final class Progress {
   private final Cluster cluster;
   private final Journal journal;
@@ -30,7 +32,8 @@ final class Progress {
     try {
       Polls.until(goal, () -> stalled(load, partitions, sinceNs, large).isEmpty());
     } catch (AssertionError e) {
-      // Ending the campaign heals a hung disk, which changes what the nodes report.
+      // Record the statuses now. Ending the campaign heals a hung disk, which changes what the
+      // nodes report.
       cluster.nodes().forEach(node -> journal.note(node + " reports " + cluster.status(node)));
       throw new AssertionError(
           "partitions "
@@ -49,7 +52,9 @@ final class Progress {
     return partitions.stream().filter(partition -> !load.probe(partition, sinceNs, large)).toList();
   }
 
-  /** One line for each kind of outage. */
+  /**
+   * Summarizes the waits, with one line for each kind of outage.
+   */
   List<String> summary() {
     return waitsMs.entrySet().stream()
         .map(

@@ -44,7 +44,9 @@ final class Replication {
     return await(Replication::isFull);
   }
 
-  /** Also waits until every replica ends at the high watermark, which needs an idle cluster. */
+  /**
+   * Waits for full replication, and until every replica ends at the high watermark. The cluster must be idle.
+   */
   TopicDescription awaitConverged() throws InterruptedException {
     return await(
         partition ->
@@ -69,7 +71,9 @@ final class Replication {
                                 .allMatch(partition -> isFullWithout(absent, partition, goals))));
   }
 
-  /** A partition's goal is the first high watermark seen, since the load keeps raising it. */
+  /**
+   * Whether all replicas except the absent ones are in sync and have caught up. They must reach the first high watermark that was observed, because the load keeps raising the current one.
+   */
   private static boolean isFullWithout(
       Set<NodeId> absent, TopicDescription.Partition partition, Map<Integer, Long> goals) {
     if (partition.leader().isEmpty()) {
@@ -154,7 +158,9 @@ final class Replication {
     }
   }
 
-  /** Empty if retention deleted records meanwhile. */
+  /**
+   * Reads the log up to {@code end}. Returns empty if retention deleted records during the read.
+   */
   private static Optional<Log> served(ReplicatedLog log, long end) throws Exception {
     long start = log.startOffset().get(1, TimeUnit.MINUTES);
     List<Stored> records = new ArrayList<>();

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Separates the failures that a fault explains from those that indicate a bug. */
 final class Requests {
   /**
-   * No fault here deletes the topic or may take back an offset that was read. The load does not
-   * read the record that a bit flip damages.
+   * The errors that indicate a bug. No fault in the campaign deletes the topic or may invalidate an offset that was read, and the load never reads the record that a bit flip damages.
    */
   private static final Set<ErrorCode> UNEXPECTED =
       Set.of(
@@ -22,7 +21,9 @@ final class Requests {
 
   private Requests() {}
 
-  /** Returns false for an expected failure and throws for any other. */
+  /**
+   * Returns true if there is no failure and false for an expected failure. Throws for any other.
+   */
   static boolean succeeded(@Nullable Throwable failure) {
     if (failure == null) {
       return true;

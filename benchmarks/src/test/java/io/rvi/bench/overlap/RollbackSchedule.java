@@ -12,15 +12,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Generates, from a seed, scenes in which a rollback leaves acknowledged records on only one node,
- * the owner, while other faults hinder that node.
+ * Generates, from a seed, fault scenarios (scenes) in which a rollback leaves acknowledged records on only one node, called the owner, while other faults hinder that node.
  *
- * <p>Partitions 0 and 1 are on the owner, the restored node and a lagging node, so the two that
- * lack the records form a majority. The owner leads the first and follows in the second. Partitions
- * 2 and 3 keep an intact majority, which no protection of those records may stop.
+ * <p>Partitions 0 and 1 have replicas on the owner, the restored node and a lagging node, so the two replicas that lack the records form a majority. The owner leads partition 0 and follows in partition 1. Partitions 2 and 3 keep an intact majority, and must not be stopped by any mechanism that protects those records.
  *
- * <p>A scene stays within what the backends promise. The owner has time to store its commit point.
- * It runs whenever the restored node does, and one of the two can connect to the other.
+ * <p>A scene stays within what the backends promise. The owner has time to store its commit point. The owner runs whenever the restored node does, and at least one of the two can connect to the other.
  */
 final class RollbackSchedule {
   /** A replica learns of a commit and stores it within this time. */
@@ -29,13 +25,19 @@ final class RollbackSchedule {
   /** Longer than either backend waits for a replica that may have a newer log. */
   private static final int TIMERS_MS = 8_000;
 
-  /** ISR's timers start only once its controller has replaced a leader that nobody can dial. */
+  /**
+   * Extra time for ISR, whose timers start only after its controller has replaced a leader that accepts no connections.
+   */
   private static final int REPLACEMENT_MS = 10_000;
 
-  /** Every producer appends in this time. */
+  /**
+   * Long enough for every producer to append.
+   */
   private static final int APPENDS_MS = 500;
 
-  /** Copying these large records over a slow link also outlasts the timers. */
+  /**
+   * Enough large records that copying them over a slow link takes longer than {@link #TIMERS_MS}.
+   */
   private static final int BACKLOG_RECORDS = 5;
 
   /** What hinders the owner. */
@@ -45,15 +47,21 @@ final class RollbackSchedule {
     FULL_DISK,
     INBOUND_REFUSED,
     OUTBOUND_REFUSED,
-    /** Towards the lagging node only, because no request is answered across such a cut. */
+    /**
+     * Cuts only the link to the lagging node, because no request is answered across a one-way cut.
+     */
     ONE_WAY_CUT
   }
 
-  /** A scene has at most one of these, since two could isolate the owner. */
+  /**
+   * The handicaps that cut links. A scene has at most one, because two could isolate the owner.
+   */
   private static final List<Handicap> CUTS =
       List.of(Handicap.INBOUND_REFUSED, Handicap.OUTBOUND_REFUSED, Handicap.ONE_WAY_CUT);
 
-  /** Every schedule starts with these. Three consecutive seeds put each of them first. */
+  /**
+   * The scenes with which every schedule starts. Their order depends on the seed, so that each scene comes first for one of any three consecutive seeds.
+   */
   private static final List<Set<Handicap>> FIRST_SCENES =
       List.of(
           Set.of(Handicap.RESTART, Handicap.SLOW_LINKS),
@@ -81,7 +89,7 @@ final class RollbackSchedule {
   }
 
   /**
-   * A longer schedule starts with the scenes of a shorter one. Six scenes have every handicap.
+   * Returns the steps of the given number of scenes. A longer schedule starts with the same scenes as a shorter one. Six scenes are enough to cover every handicap.
    *
    * @param volumes whether the nodes have loop volumes; without them, no disk fills up
    */
@@ -113,7 +121,9 @@ final class RollbackSchedule {
     return List.copyOf(steps);
   }
 
-  /** One scene for each kind of cut. Each other handicap joins one or two of them. */
+  /**
+   * Returns one scene for each kind of cut. Each other handicap is added to one or two of the scenes.
+   */
   private List<Set<Handicap>> combinations() {
     List<Set<Handicap>> scenes = shuffled(CUTS).stream().<Set<Handicap>>map(EnumSet::of).toList();
     for (Handicap other : List.of(Handicap.RESTART, Handicap.SLOW_LINKS, Handicap.FULL_DISK)) {
@@ -125,7 +135,8 @@ final class RollbackSchedule {
   private void scene(Set<Handicap> handicaps) {
     Fault.Kill lag = inject(new Fault.Kill(lagging));
     commitBeyondBackup(lag, handicaps.contains(Handicap.SLOW_LINKS));
-    // If the owner could shrink the ISR, ZooKeeper would learn of the records and protect them.
+    // Cut the owner off from ZooKeeper. If the owner could shrink the ISR, ZooKeeper would learn of
+    // the records and protect them.
     List<Fault.Cut> fromZooKeeper =
         zooKeeper
             ? List.of(
@@ -155,7 +166,8 @@ final class RollbackSchedule {
     check(outages.isEmpty() ? rollback : outages.get(0));
     for (Fault.Outage outage : outages) {
       if (outage instanceof Fault.FullDisk) {
-        // The repair restarts the owner, and a timer may give up its records while it is down.
+        // Stop the restored node first. The repair restarts the owner, and a timer may give up the
+        // owner's records while it is down.
         Fault.Kill kill = inject(new Fault.Kill(restored));
         heal(outage);
         startLast(kill);
@@ -168,7 +180,8 @@ final class RollbackSchedule {
 
   private void commitBeyondBackup(Fault.Kill lag, boolean backlog) {
     check(lag);
-    // Under load, a failover during the copy would tell ZooKeeper of records that the copy lacks.
+    // Suspend the load. Otherwise a failover during the backup would tell ZooKeeper of records that
+    // the backup lacks.
     steps.add(new Step.SuspendLoad());
     steps.add(new Step.Backup(restored));
     steps.add(new Step.Lead(0, owner));
@@ -183,10 +196,12 @@ final class RollbackSchedule {
     steps.add(new Step.Wait(COMMIT_STORED_MS));
   }
 
-  /** Returns the outage of the restored node. */
+  /**
+   * Kills the node that is to be restored, restores its backup, and returns its outage.
+   */
   private Fault.Kill rollBack() {
     Fault.Kill kill = inject(new Fault.Kill(restored));
-    // The owner's log gets a tail that is not committed.
+    // Resume the load, so that the owner's log gets an uncommitted tail.
     steps.add(new Step.ResumeLoad());
     steps.add(new Step.Wait(APPENDS_MS));
     steps.add(new Step.Restore(restored));
@@ -214,7 +229,9 @@ final class RollbackSchedule {
     return new Fault.SlowLinks(node, Layout.LARGE_RECORD_BYTES / 2);
   }
 
-  /** The manual asks that a restored node start after the intact ones. */
+  /**
+   * Starts the restored node after the intact ones, as the manual requires.
+   */
   private void startLast(Fault.Kill kill) {
     steps.add(new Step.AwaitRestarts());
     heal(kill);

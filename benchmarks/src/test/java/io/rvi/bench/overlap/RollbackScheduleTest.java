@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The rollback scenes have every kind of fault, and demand only what the backends promise. */
+/**
+ * Checks that the rollback scenes contain every kind of fault, and demand only what the backends promise.
+ */
 final class RollbackScheduleTest {
   private final List<Step> steps = RollbackSchedule.generate(1, 300, true, true);
   private final List<List<NodeId>> placement = ((Step.Place) steps.get(0)).replicas();

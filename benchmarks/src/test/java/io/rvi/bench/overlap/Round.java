@@ -26,7 +26,9 @@ final class Round {
     return active.size();
   }
 
-  /** The active outages, oldest first, except a rollback, which must outlast the others. */
+  /**
+   * Returns the active outages, oldest first. A rollback is left out, because it must outlast the other outages.
+   */
   List<Fault.Outage> healable() {
     return active.stream().filter(outage -> !(outage instanceof Fault.Rollback)).toList();
   }

@@ -26,7 +26,9 @@ final class Schedule {
   static final int FAULTS_PER_ROUND = 20;
   static final int OUTAGES_MAX = 3;
 
-  /** Straddles the default detection time, so that faults also land in the middle of a failover. */
+  /**
+   * The longest delay after a fault. Delays fall on both sides of the default failure detection time, so that some faults hit in the middle of a failover.
+   */
   private static final int HOLD_MAX_MS = 1_200;
 
   /** A little more than a failover takes at the default detection time. */
@@ -45,7 +47,9 @@ final class Schedule {
     this.leaderFirst = seed % 2 != 0;
   }
 
-  /** A longer schedule starts with the rounds of a shorter one with the same seed. */
+  /**
+   * Generates the rounds. A longer schedule starts with the same rounds as a shorter one with the same seed.
+   */
   static List<List<Step>> generate(long seed, int faults, boolean zooKeeper) {
     if (faults <= 0 || faults % FAULTS_PER_ROUND != 0) {
       throw new IllegalArgumentException(
@@ -73,7 +77,9 @@ final class Schedule {
     return heldMs < BRIEF_MS;
   }
 
-  /** The order lets the first round fill the segments that a bit flip needs. */
+  /**
+   * Generates one round. The bit flip is not in the first round, which fills the segments that the flip needs.
+   */
   private List<Step> round(int number) {
     return switch (number % 3) {
       case 0 -> (number / 3 % 2 == 0) == leaderFirst ? leaderRollbackRound() : rollbackRound();
@@ -84,36 +90,43 @@ final class Schedule {
 
   private List<Step> wipeRound() {
     List<Supplier<Fault>> kinds = kinds();
-    // Early, so that the remaining faults hit the node's rejoin.
+    // Wipe early in the round, so that the remaining faults hit the node while it rejoins.
     kinds.add(random.nextInt(FAULTS_PER_ROUND / 2), () -> new Fault.Wipe(pick(Layout.NODES)));
     return draw(kinds).finish();
   }
 
   private List<Step> bitFlipRound() {
     List<Supplier<Fault>> kinds = kinds();
-    // First, because a leader can only be required to hand over while the others are reachable.
+    // Flip the bit first, because a leader can only be required to give up its leadership while the
+    // other nodes are reachable.
     kinds.add(0, () -> new Fault.BitFlip(pick(Layout.NODES), random.nextLong()));
     return draw(kinds).finish();
   }
 
-  /** Any node is rolled back, and stays down during the remaining faults. */
+  /**
+   * Generates a round in which a random node is rolled back, and stays down during the remaining faults.
+   */
   private List<Step> rollbackRound() {
     List<Supplier<Fault>> kinds = kinds();
-    // Late, because any further outage may cost a quorum while the node is down.
+    // Roll back late in the round, because while the node is down, any further outage may cost a
+    // quorum.
     kinds.add(
         kinds.size() - 1 - random.nextInt(FAULTS_PER_ROUND / 4),
         () -> new Fault.Rollback(pick(Layout.NODES), false));
     return withBackup(draw(kinds).finish());
   }
 
-  /** A leader is rolled back and restarts at once. */
+  /**
+   * Generates a round in which a leader is rolled back and restarts immediately.
+   */
   private List<Step> leaderRollbackRound() {
     List<Supplier<Fault>> kinds = kinds();
     kinds.remove(kinds.lastIndexOf(anyCut));
     Round round = draw(kinds);
     List<NodeId> nodes = new ArrayList<>(Layout.NODES);
     NodeId leader = nodes.remove(random.nextInt(nodes.size()));
-    // The one kind of outage that leaves all replicas reachable for the returning node.
+    // A cut between a node and the producers is the only kind of outage that lets the returning
+    // node reach all replicas.
     Fault.Cut cut;
     do {
       cut = cut(List.of(Party.node(pick(nodes))), Layout.PRODUCERS);
@@ -144,7 +157,9 @@ final class Schedule {
     return round;
   }
 
-  /** Early, so that the copy misses records, elections and reassignments. */
+  /**
+   * Inserts a backup for each rollback. It is taken early in the round, so that it misses later records, elections and reassignments.
+   */
   private List<Step> withBackup(List<Step> round) {
     List<Step> steps = new ArrayList<>(round);
     for (Step step : round) {
@@ -155,7 +170,9 @@ final class Schedule {
     return steps;
   }
 
-  /** Every kind but the storage fault in random order, starting with an outage. */
+  /**
+   * Returns the round's faults, except for its storage fault, in random order. The first is always an outage.
+   */
   private List<Supplier<Fault>> kinds() {
     Supplier<Fault> kill = () -> new Fault.Kill(pick(Layout.NODES));
     Supplier<Fault> pause = () -> new Fault.Pause(pick(Layout.NODES));

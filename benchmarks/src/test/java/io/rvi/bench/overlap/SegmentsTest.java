@@ -12,7 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A bit flip lands in the one stored copy of an old record, or not at all. */
+/**
+ * Checks that a bit flip either hits the only stored copy of an old record or changes nothing.
+ */
 final class SegmentsTest {
   @TempDir Path directory;
 

@@ -42,7 +42,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The figures of distant nodes and followers. The latencies are made up. */
+/**
+ * Tests the reported figures for distant nodes and followers, using made-up latencies.
+ */
 final class NetworkFindingsTest {
 
   private static final Distance FAR = Distance.of(Duration.ofMillis(20));
@@ -192,7 +194,9 @@ final class NetworkFindingsTest {
     }
   }
 
-  /** The host's speed differs between repetitions and between rounds, which pairing must cancel. */
+  /**
+   * Builds a load whose speed differs between repetitions and between rounds, as a host's speed does. Pairing must cancel out these differences.
+   */
   private static LoadFinding load(long ns, int set) {
     List<Slices.Slice> slices =
         IntStream.of(2, 1, 3, 1, 2)

@@ -17,13 +17,17 @@ public final class PublishedReview {
 
   private PublishedReview() {}
 
-  /** A developer's own runs in the same directory are left out. */
+  /**
+   * Returns the current published bundles, without a developer's own runs in the same directory.
+   */
   static List<Catalog.Entry> entries() throws BundleException {
     return new Catalog(RESULTS, null, note -> {})
         .current().stream().filter(Catalog.Entry::isPublished).toList();
   }
 
-  /** The review of those bundles. */
+  /**
+   * Returns the review of the published bundles.
+   */
   public static synchronized Review get() throws BundleException {
     if (review == null) {
       review = StoredReview.of(entries());

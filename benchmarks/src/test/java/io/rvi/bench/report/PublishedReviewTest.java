@@ -26,13 +26,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The review of the published bundles, whichever they are. */
+/**
+ * Checks the review of whichever bundles are currently published.
+ */
 final class PublishedReviewTest {
   private static final Pattern LINK = Pattern.compile("(?<!\\\\)]\\(([^)]+)\\)");
 
   @Test
   void shouldKeepTheResultsPageCurrent() throws IOException {
-    // Comparing the texts themselves would print both in full.
+    // Assert on a boolean, because a failed comparison of the texts would print both in full.
     assertThat(Files.readString(PublishedReview.PAGE).equals(PublishedReview.get().index()))
         .as("results/index.html is current; ./rvi index writes it")
         .isTrue();

@@ -38,7 +38,9 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.logging.LogType;
 
-/** The results page in a browser: its controls, its address and its citations. */
+/**
+ * Tests the results page in a browser: its controls, its URL and its citations.
+ */
 @Tag("slow")
 final class ReviewInBrowserTest {
   private static final int CASES = 300;
@@ -54,7 +56,9 @@ final class ReviewInBrowserTest {
       });
       """;
 
-  /** Waits for the page's own message, which follows the write. */
+  /**
+   * Reads the clipboard once the page shows its "Copied" message, which follows the write.
+   */
   private static final String CLIPBOARD =
       """
       const done = arguments[0], tip = document.getElementById('tip');
@@ -149,7 +153,9 @@ final class ReviewInBrowserTest {
     return values;
   }
 
-  /** Without what only a terminal adds: bullets and indentation. */
+  /**
+   * Removes bullets and whitespace, because only the terminal output has bullets and indentation.
+   */
   private static String letters(String text) {
     return text.replaceAll("(?m)^- |\\s", "");
   }

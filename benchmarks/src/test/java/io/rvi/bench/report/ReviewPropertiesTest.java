@@ -26,13 +26,17 @@ import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What must hold for the Markdown of any requirements. It is checked as a reader sees it. */
+/**
+ * Checks properties that the review's Markdown must have for any requirements. The Markdown is checked in the form in which a reader sees it.
+ */
 final class ReviewPropertiesTest {
   private static final int CASES = 500;
   private static final int WORDS_MAX = 600;
   private static final List<String> PROTOCOLS = List.of("Raft", "ISR");
 
-  /** A command with every option. */
+  /**
+   * An origin line whose command uses every option.
+   */
   private static final Sentence ORIGIN =
       Sentence.of(
           "Written on 2027-01-01 by rvi 1.0 with rvi review --survive zone --zones 3 --p99 1s"
@@ -45,7 +49,9 @@ final class ReviewPropertiesTest {
       return text.lines().filter(one -> one.startsWith(start)).findFirst().orElse("");
     }
 
-    /** With the markup, as wc counts them. */
+    /**
+     * Counts the words including the markup, as wc does.
+     */
     int words() {
       return text.strip().split("\\s+", -1).length;
     }
@@ -102,7 +108,7 @@ final class ReviewPropertiesTest {
   }
 
   /**
-   * Every option is given, and the hardware is near enough to a run's for its times to be quoted.
+   * Returns the requirements that give the longest reviews. Every option is given, and the hardware is similar enough to that of a run for the run's times to be quoted.
    */
   private static List<Requirements> longest() {
     List<Requirements> all = new ArrayList<>();

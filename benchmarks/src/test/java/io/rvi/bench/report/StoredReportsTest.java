@@ -49,7 +49,9 @@ final class StoredReportsTest {
             summary.stream().filter(rows -> rows.startsWith("| Crashes survived")).toList());
   }
 
-  /** Its heading, its rule, and then each metric with the rows of all its replica counts. */
+  /**
+   * Splits the first table into its header, its separator line, and one entry per metric. An entry holds the rows of all replica counts.
+   */
   private static List<String> firstTable(String markdown) {
     String table =
         markdown

@@ -33,7 +33,9 @@ class CreateCloseCyclesTest {
   private static final int CYCLES = 200;
   private static final int APPENDS = 100;
 
-  /** The allowed growth from the first sample to the last. Leaking one per cycle would add 180. */
+  /**
+   * The allowed growth factor from the first sample to the last. Leaking one object per cycle would add 180 objects.
+   */
   private static final double GROWTH_MAX = 1.05;
 
   /** The tolerated growth of a count: one object per ten cycles. */

@@ -16,7 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Every figure that the project's pages cite exists, and the bundles are small enough to clone. */
+/**
+ * Checks that every figure that the project's pages cite exists, and that the bundles are small enough to clone.
+ */
 final class CitedResultsTest {
   /** The placeholder id in examples, which belongs to no bundle. */
   private static final String EXAMPLE = "rvi:0123456789ab";
@@ -28,12 +30,16 @@ final class CitedResultsTest {
   private static final long BUNDLE_MAX = 30 << 20;
   private static final long PRESETS_MAX = 40 << 20;
 
-  /** A row of the results page's table of bundles whose command is a preset. */
+  /**
+   * Matches a row in the results page's table of bundles, if that bundle was run with a preset.
+   */
   private static final Pattern PRESET_ROW = Pattern.compile("(rvi:[0-9a-f]{12}).*--preset");
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
 
-  /** The ids cited of each bundle. */
+  /**
+   * Returns the cited ids, grouped by bundle.
+   */
   private static Map<String, Set<String>> citations() throws IOException {
     Map<String, Set<String>> citations = new TreeMap<>();
     for (Page page : Page.all()) {

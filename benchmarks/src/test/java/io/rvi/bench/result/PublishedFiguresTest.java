@@ -38,7 +38,9 @@ final class PublishedFiguresTest {
   /** The one number among the findings that is not a figure. */
   private static final String KAFKA = "Kafka 4.4.0";
 
-  /** A last digit must be at least this share of its figure's interval. */
+  /**
+   * One unit of a figure's last digit must be at least this share of the width of its interval.
+   */
   private static final double DIGIT_SHARE_MIN = 0.05;
 
   private final BundleShelf shelf = new BundleShelf(ROOT.resolve("results"));
@@ -155,7 +157,9 @@ final class PublishedFiguresTest {
         .toList();
   }
 
-  /** Only headings and the first column have numbers without ids. A load in them is checked. */
+  /**
+   * Checks that numbers without an id appear only in the header and the first column. If a column header names a load, the figures in that column must have been measured at that load.
+   */
   private void checkTable(List<List<String>> table) throws Exception {
     for (List<String> row : table.subList(2, table.size())) {
       for (int i = 1; i < row.size(); i++) {
@@ -172,7 +176,9 @@ final class PublishedFiguresTest {
     }
   }
 
-  /** The numbers of a text, with seconds as milliseconds. */
+  /**
+   * Returns the numbers in a text, with seconds converted to milliseconds.
+   */
   private static List<BigDecimal> numbers(String text) {
     int power = text.matches("[\\d.]+ s\\b.*") ? 3 : 0;
     return NUMBER
@@ -184,7 +190,9 @@ final class PublishedFiguresTest {
         .toList();
   }
 
-  /** The text is a rounded value with an optional interval, and has all of the figure's marks. */
+  /**
+   * Asserts that the text shows the figure's rounded value, optionally its interval, and all its marks.
+   */
   private void assertShows(String text, String id) throws Exception {
     CitedFigure figure = figure(id);
     List<BigDecimal> numbers = numbers(text);

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster of the lab as the contract sees it. */
+/**
+ * Adapts a lab cluster to the interface of the contract tests.
+ */
 final class LabCluster implements ContractCluster {
   private final Lab lab;
   private final Cluster cluster;

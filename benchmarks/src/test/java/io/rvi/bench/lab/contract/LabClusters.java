@@ -41,7 +41,8 @@ final class LabClusters implements ContractClusters {
     try {
       Map<String, String> settings = new TreeMap<>(overrides);
       if (backend.missingFeatures().containsKey(Feature.FLUSH_GROUP)) {
-        // The default is not available. No case cuts the power, so any flush class will do.
+        // The backend lacks the default flush class. No contract test simulates a power loss, so
+        // any class will do.
         settings.putIfAbsent("flush", "none");
       }
       ClusterSpec spec = ClusterSpec.of(backend.name(), nodes, topology).withSettings(settings);

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster of the lab whose nodes are processes, as the contract sees it. */
+/**
+ * Adapts a lab cluster whose nodes are processes to the interface of the contract tests.
+ */
 final class PausableLabCluster implements PausableCluster {
   private final LabCluster nodes;
   private final Cluster cluster;

@@ -142,7 +142,9 @@ abstract class BackendFaults {
     assertThat(log.append(new byte[10]).get(90, TimeUnit.SECONDS).offset()).isPositive();
   }
 
-  /** Heartbeats continue, so only its stalled disk shows that the leader makes no progress. */
+  /**
+   * Heartbeats continue, so the stalled disk is the only sign that the leader makes no progress.
+   */
   @Test
   void shouldGoOnUnderAnotherLeaderWhileTheDiskOfTheFirstHangs() throws Exception {
     // given

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 
 /** Every fault against backend raft. */
 final class RaftFaultsTest extends BackendFaults {
-  /** Many times a follower's election timeout. */
+  /**
+   * How long a node receives nothing. This is many times a follower's election timeout.
+   */
   private static final Duration DEAF_FOR = Duration.ofSeconds(10);
 
   RaftFaultsTest() {
@@ -72,7 +74,8 @@ final class RaftFaultsTest extends BackendFaults {
     others.remove(leader);
     NodeId deaf = others.remove(0);
     FaultSpec alone = new FaultSpec("isolate", Map.of("aim", deaf.toString()));
-    // Isolate it first so that it requests votes: a connection opened while it is deaf is unusable.
+    // Isolate the node first so that it starts requesting votes. A connection that it opens while
+    // it receives nothing would be unusable.
     suffer(scene, List.of(alone), Duration.ofSeconds(3));
     long heard = heardFrom(deaf, leader);
 

@@ -117,7 +117,8 @@ class StubFaultsTest {
 
   @Test
   void shouldCallATrialVoidWhoseFaultDidNotLand() {
-    // Without traffic between the nodes, a slow link delays nothing: only its peers connect to n4.
+    // Only the other nodes connect to n4, so without traffic between nodes its slow link delays
+    // nothing.
     traffic.pause();
     try {
       FaultOutcome outcome =

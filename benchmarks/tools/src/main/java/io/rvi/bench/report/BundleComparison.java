@@ -28,10 +28,9 @@ public record BundleComparison(List<String> differences, List<Row> rows) {
   /**
    * One figure in both bundles.
    *
-   * @param a the figure in the first bundle; null if that has none with this id
-   * @param b the same for the second bundle
-   * @param comparison the second against the first, over their repetitions; null if the figure is
-   *     not a latency or either bundle has too few usable repetitions
+   * @param a the figure in the first bundle, or null if that bundle has no figure with this id
+   * @param b the figure in the second bundle, or null if that bundle has no figure with this id
+   * @param comparison the second figure compared with the first, over their repetitions; null if the figure is not a latency or either bundle has too few usable repetitions
    */
   public record Row(
       FigureId id,

@@ -45,7 +45,7 @@ public final class Export {
   private static final String OPERATIONS = ".csv.gz";
 
   /**
-   * Histogram values are nanoseconds; the distribution's are milliseconds, as its readers expect.
+   * The histogram holds nanoseconds, but tools that read the distribution expect milliseconds.
    */
   private static final double NS_PER_MS = 1e6;
 
@@ -73,9 +73,7 @@ public final class Export {
   }
 
   /**
-   * How every exported file names its bundle: {@code rvi-} and the digits that result ids begin
-   * with, or the id of a bundle without a digest. OMB's chart script puts this into file names,
-   * where a colon would not do.
+   * Returns the name by which exported files refer to their bundle. This is {@code rvi-} plus the digits that result ids begin with, or the bundle's id if it has no digest. The name has no colon, because OMB's chart script uses it in file names.
    */
   public static String source(Bundle bundle) {
     return bundle
@@ -85,7 +83,7 @@ public final class Export {
   }
 
   /**
-   * A file outlives the terminal's warning, and its source is the only text that all formats have.
+   * Returns the source name, with a suffix if the bundle is invalid or incomplete. A file outlives the warning on the terminal, and the source name is the only text that all formats have.
    */
   private static String label(Bundle bundle) {
     if (bundle.validity() != Validity.INVALID) {
@@ -144,7 +142,9 @@ public final class Export {
     return texts;
   }
 
-  /** A step's directory has its cell's name, after the experiment's name if there is one. */
+  /**
+   * Returns the cell of a step's directory. The directory is named after the cell, optionally preceded by the experiment's name.
+   */
   private static Cell cell(Plan plan, String directory) throws IOException {
     return CellFilter.cells(plan)
         .filter(cell -> ("-" + directory).endsWith("-" + cell.name()))
@@ -155,7 +155,8 @@ public final class Export {
   private static OmbExport.Subject subject(Cell cell, String suffix, ExportedLoad load, Path raw)
       throws IOException {
     long warmUpNs = load.warmUp().toNanos();
-    // The chart script draws all drivers of one workload together, so its name omits the backend.
+    // The workload's name omits the backend, because OMB's chart script draws all drivers of one
+    // workload together.
     return new OmbExport.Subject(
         cell.name().substring(cell.backend().length() + 1) + suffix,
         cell.backend(),
@@ -166,7 +167,9 @@ public final class Export {
         load.group());
   }
 
-  /** From the end of the warm-up until one mean gap after the last operation was due. */
+  /**
+   * Returns the length of the measured phase: from the end of the warm-up until the last operation was due, plus one mean gap between operations.
+   */
   private static long lengthNs(Path operations, long warmUpNs) throws IOException {
     LongSummaryStatistics due = new LongSummaryStatistics();
     OperationLines.read(

@@ -94,7 +94,9 @@ final class ExportTest {
     }
   }
 
-  /** The 62 fields of OMB's TestResult at commit 8559989. Its reader rejects any other. */
+  /**
+   * Expects the 62 fields of OMB's TestResult at commit 8559989. OMB's reader rejects other fields.
+   */
   @Test
   void shouldGiveTheJavaReaderExactlyItsFields() throws IOException {
     String known =

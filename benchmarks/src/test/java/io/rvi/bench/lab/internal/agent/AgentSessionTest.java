@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The script in a local shell, after what ssh or a login would do. {@code .ci/hosts} uses sshd. */
+/**
+ * Runs the agent's script in a local shell, preceded by commands that imitate ssh or a login. {@code .ci/hosts} tests with a real sshd.
+ */
 @EnabledOnOs(OS.LINUX)
 final class AgentSessionTest {
   private static final HostSpec.Login LOGIN = new HostSpec.Login("", "2222", "/keys/my key");
@@ -121,7 +123,7 @@ final class AgentSessionTest {
 
   @Test
   void shouldEndAJumpHostsProxyWithSsh() throws Exception {
-    // Like ssh -W to a silent host, this child ignores that its parent has gone.
+    // Like ssh -W to a silent host, this child keeps running after its parent has exited.
     String proxy = "mkfifo pipe; timeout 60 cat pipe >/dev/null 2>&1 & echo $! >pid";
     try (AgentSession session = session(at("~", JAVA_HOME + "/bin/java"), proxy)) {
       var unused = session.cache(List.of());

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Users' text is never code or an option. The remote command runs in a real local shell. */
+/**
+ * Checks that text from the user is never interpreted as code or as an option. The remote command runs in a real local shell.
+ */
 final class SshCommandTest {
   private static final HostSpec.Login LOGIN = new HostSpec.Login("", "", "");
   private static final HostSpec PLAIN = new HostSpec("a", LOGIN, "", "~", "java", false);
@@ -167,7 +169,9 @@ final class SshCommandTest {
     return new HostSpec("a", LOGIN, "", work, java, false);
   }
 
-  /** As sshd does, gives the last argument of ssh to a shell in the home directory. */
+  /**
+   * Passes the last argument of ssh to a shell in the home directory, as sshd does.
+   */
   private Process shell(HostSpec host) throws IOException {
     List<String> line = new SshCommand(host).line();
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", line.get(line.size() - 1));

@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One {@code rvi attach}, from its connections to its closed bundle. */
+/**
+ * One invocation of {@code rvi attach}, from connecting to the clusters to closing the bundle.
+ */
 public final class AttachSession implements AutoCloseable {
   private static final int RUN_NAME_BYTES = 10;
 
@@ -32,13 +34,15 @@ public final class AttachSession implements AutoCloseable {
   private final OpenResources held = new OpenResources();
   private final Leftovers earlier;
 
-  /** Not from the seed: two runs with equal settings must never share a topic. */
+  /**
+   * The name is not derived from the seed, because two runs with equal settings must never share a topic.
+   */
   private final String run = randomName();
 
   /**
    * How a run ended.
    *
-   * @param failure what ended it early; null if nothing did
+   * @param failure why the run ended early, or null if it did not
    * @param isUnhealed whether a cluster did not recover from its fault or maintenance
    */
   public record Outcome(
@@ -49,7 +53,7 @@ public final class AttachSession implements AutoCloseable {
       boolean isUnhealed) {}
 
   /**
-   * Names the heals that earlier runs have left pending.
+   * Creates a session, and prints any heal commands that earlier runs have left pending.
    *
    * @param journals the directory in which runs keep what they must undo
    */
@@ -68,7 +72,9 @@ public final class AttachSession implements AutoCloseable {
     return HexFormat.of().formatHex(bytes);
   }
 
-  /** Connects to every target, and returns what the run would do. It writes nothing to them. */
+  /**
+   * Connects to every target, and returns what the run would do. Nothing is written to the targets.
+   */
   public List<String> propose(Attachable backend, List<Target> targets)
       throws StartException, IOException, InterruptedException {
     for (Target target : targets) {
@@ -86,7 +92,9 @@ public final class AttachSession implements AutoCloseable {
     return new Proposal(config, sites, earlier.topics(sites)).lines();
   }
 
-  /** A watch does no harm, so only a fault needs a cluster that is known to be healthy. */
+  /**
+   * Reads the cluster's health. Only a run with faults is refused if the cluster is not known to be healthy, because a watch does no harm.
+   */
   private void checkHealth(Site site) throws StartException, InterruptedException {
     try {
       site.earlier = site.cluster.health();
@@ -126,10 +134,10 @@ public final class AttachSession implements AutoCloseable {
   }
 
   /**
-   * Does what was proposed. Whatever ends it, it deletes its topics or names them.
+   * Carries out the proposed run. However the run ends, its topics are either deleted or reported as left over.
    *
-   * @param steps told what the run does from now on
-   * @param timeline told what happens during a fault or a watch
+   * @param steps receives a message when each step begins
+   * @param timeline receives the events during a fault or a watch
    */
   public Outcome run(String version, Consumer<String> steps, Consumer<String> timeline)
       throws StartException, IOException, InterruptedException {
@@ -147,7 +155,7 @@ public final class AttachSession implements AutoCloseable {
       try {
         return measure(journal, version, steps, timeline);
       } finally {
-        // A pending interrupt would end the clean-up before it began.
+        // Clear any pending interrupt, which would otherwise abort the clean-up.
         var unused = Thread.interrupted();
         own.nameHeals();
         own.deleteTopics(sites);
@@ -155,7 +163,9 @@ public final class AttachSession implements AutoCloseable {
     }
   }
 
-  /** A second fault on top of an earlier or a concurrent one could stop a cluster. */
+  /**
+   * Reserves the right to inject faults into each cluster. A fault on top of an earlier or concurrent one could stop a cluster.
+   */
   private void reserveFaults() throws StartException, IOException {
     Set<String> reserved = new HashSet<>();
     for (Site site : sites.stream().filter(one -> config.faultTrials(one.target) > 0).toList()) {
@@ -166,7 +176,8 @@ public final class AttachSession implements AutoCloseable {
                     .orElseThrow(
                         () -> refusal(site, "is failed by another run; wait for its end")));
       }
-      // Under --yes, nobody may have read the warning.
+      // Refuse the run once, because with --yes nobody may have read the warning about the pending
+      // heal.
       if (earlier.forgetHeals(site)) {
         throw refusal(site, "had a pending heal; check the cluster, and start again");
       }
@@ -209,7 +220,9 @@ public final class AttachSession implements AutoCloseable {
     }
   }
 
-  /** Tries every permission on a first topic, so that none turns out to be missing after a load. */
+  /**
+   * Tests every required permission on a first topic, so that a missing one is found before any load runs. Returns the guarantees that the cluster reports for that topic.
+   */
   private static ExistingCluster.Guarantees probe(Site site, Journal journal)
       throws StartException, IOException, InterruptedException {
     try (LoadedTopic topic = LoadedTopic.create(site, journal)) {
@@ -226,7 +239,9 @@ public final class AttachSession implements AutoCloseable {
     }
   }
 
-  /** A heal that cannot run must show before there is anything to heal. */
+  /**
+   * Runs the heal command once on the healthy cluster, so that a broken command is found before any fault is injected.
+   */
   private static void tryHeal(Site site, int leader) throws StartException, IOException {
     Target.Commands commands = site.target.commands();
     if (commands != null && site.config.faultTrials(site.target) > 0) {

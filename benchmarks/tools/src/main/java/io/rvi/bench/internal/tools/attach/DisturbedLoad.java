@@ -29,7 +29,9 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** A steady load on a fresh topic, which goes on through a fault or a maintenance. */
+/**
+ * A steady load on a fresh topic that keeps running during a fault or a maintenance operation.
+ */
 final class DisturbedLoad implements AutoCloseable {
   private static final Duration FAULT_LOAD_MAX = Duration.ofMinutes(10);
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
@@ -56,7 +58,9 @@ final class DisturbedLoad implements AutoCloseable {
   private long endNs;
   private boolean isThrottled;
 
-  /** Starts the load, which must be the topic's first. */
+  /**
+   * Starts the load. It must be the first load on the topic.
+   */
   DisturbedLoad(LoadedTopic topic, Consumer<String> timeline)
       throws StartException, InterruptedException {
     this.topic = topic;
@@ -79,7 +83,9 @@ final class DisturbedLoad implements AutoCloseable {
     this.timeline = timeline;
   }
 
-  /** The load ends after this long, whatever the commands and the cluster do. */
+  /**
+   * Returns the time after which the load ends, regardless of what the commands and the cluster do.
+   */
   static Duration lengthMax(AttachConfig config) {
     Duration watch = config.watch();
     long fitting = (long) (KeyChecks.APPENDS_MAX / config.shape().ratePerSecond());
@@ -97,7 +103,9 @@ final class DisturbedLoad implements AutoCloseable {
     return nowNs() < endNs;
   }
 
-  /** Sends no further append. */
+  /**
+   * Stops sending appends.
+   */
   void stop() {
     endNs = Math.min(endNs, nowNs());
     load.loop().stop();
@@ -123,7 +131,9 @@ final class DisturbedLoad implements AutoCloseable {
     }
   }
 
-  /** The timeline leaves out short stalls like those in the second half of the control. */
+  /**
+   * Adds a stall to the timeline, unless it is a short one like those seen in the second half of the control period (the undisturbed start of the load).
+   */
   private void note(Stall stall) {
     if (stall.endNs() > beginNs) {
       if (stall.lengthNs() > Math.min(2 * usualStallNs, TimeUnit.SECONDS.toNanos(1))
@@ -140,7 +150,9 @@ final class DisturbedLoad implements AutoCloseable {
     timeline.accept(entry.clockTime(startedAt) + "  " + topic.site.name() + ": " + entry.text());
   }
 
-  /** Pauses between two looks. */
+  /**
+   * Pauses between two polls of the cluster's state.
+   */
   static void pause() throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
   }
@@ -156,7 +168,9 @@ final class DisturbedLoad implements AutoCloseable {
     return true;
   }
 
-  /** Lets the control pass, and begins the disturbance unless it returns an obstacle. */
+  /**
+   * Waits for the undisturbed control period to pass, and then marks the start of the disturbance. If the disturbance cannot start, returns the reason instead.
+   */
   Optional<String> awaitControl() throws InterruptedException {
     var unused = await(() -> nowNs() > config.control().toNanos(), config.control());
     boolean isHealthy = awaitWrites() && awaitWhole(config.control());
@@ -178,10 +192,12 @@ final class DisturbedLoad implements AutoCloseable {
     return unwatched;
   }
 
-  /** Waits until the cluster is as whole as before the run, and notes any {@link #damage}. */
+  /**
+   * Waits until the cluster is as healthy as before the run, and returns whether that happened in time. Records any remaining problem in {@link #damage}.
+   */
   private boolean awaitWhole(Duration max) throws InterruptedException {
     long limitNs = nowNs() + max.toNanos();
-    // A failed request must not erase the damage that an earlier one showed.
+    // Keep the last known health, so that a failed request does not erase damage seen earlier.
     Health last = Health.WHOLE;
     while (true) {
       boolean isWhole = await(placement::isWhole, Duration.ofNanos(limitNs - nowNs()));
@@ -190,7 +206,8 @@ final class DisturbedLoad implements AutoCloseable {
         last = topic.site.cluster.health();
         isHealthUnknown = false;
       } catch (StartException e) {
-        // A watch can go by its own topic, but a fault could harm the others.
+        // A watch can rely on the state of its own topic. A fault cannot, because it could harm
+        // other topics.
         isHealthUnknown = true;
         isWhole &= config.watch() != null;
       }
@@ -204,7 +221,7 @@ final class DisturbedLoad implements AutoCloseable {
   }
 
   /**
-   * After a watch. A broker that has only just died is still listed, but leaves appends pending.
+   * Waits for the cluster to recover after a watch. This includes waiting for pending appends, because a broker that has just died is still listed as alive.
    */
   void awaitEndOfMaintenance() throws InterruptedException {
     BooleanSupplier isDrained = () -> isThrottled || topic.pending() == 0;
@@ -231,13 +248,17 @@ final class DisturbedLoad implements AutoCloseable {
     return topic.ledger.allAcknowledgedFrom(first);
   }
 
-  /** The same after a pause, because a command may return before its effect begins. */
+  /**
+   * Like {@link #awaitWrites}, but waits first, because a command may return before it takes effect.
+   */
   private boolean awaitLastingWrites() throws InterruptedException {
     var unused = await(() -> !isRunning(), config.control());
     return awaitWrites();
   }
 
-  /** Runs the fault, and then the heal, whatever happens in between. */
+  /**
+   * Runs the fault command and then the heal command. The heal runs whatever happens in between.
+   */
   Disturbance.Commands inject(Target.Commands commands, Journal journal, Consumer<String> steps)
       throws IOException, InterruptedException {
     Site site = topic.site;
@@ -267,7 +288,8 @@ final class DisturbedLoad implements AutoCloseable {
       steps.accept("waiting for " + site.name() + " to acknowledge writes after the fault");
       resumed = awaitLastingWrites();
       if (resumed) {
-        // Requests to a paused broker time out, so the last view may be from before the fault.
+        // Wait for a fresh placement. Requests to a paused broker time out, so the last one may be
+        // from before the fault.
         var unusedView = await(placement::isCurrent, config.shape().resumeMax());
       }
       absent = placement.absentReplicas();
@@ -290,7 +312,9 @@ final class DisturbedLoad implements AutoCloseable {
     return awaitWhole(RECOVERY_MAX) && (awaitLastingWrites() || !isRunning());
   }
 
-  /** An interrupt ends the observation, but never the command. */
+  /**
+   * Runs the heal command and returns its exit code. An interrupt stops the observation of the cluster, but never the command.
+   */
   private int heal(Target.Commands commands, int leader, Journal.Pending entry) throws IOException {
     UserCommand heal = new UserCommand(commands.heal(), commands.directory(), leader);
     healNs = nowNs();

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together what a cluster reports and what its user declares. */
+/**
+ * Combines what a cluster reports about itself with what the user declares about it.
+ */
 final class Facts {
   private Facts() {}
 
@@ -20,7 +22,8 @@ final class Facts {
     Description cluster = site.cluster.description();
     ReplicationProtocol protocol = site.target.protocol();
     int replicas = site.config.replicas(site.target);
-    // A declaration only fills gaps: "raft" may mean KRaft, whose topics still use in-sync sets.
+    // The declared protocol counts only if the cluster reports no min ISR, because "raft" may mean
+    // KRaft, whose topics still use in-sync sets.
     Integer minInSync = reported.minInSync();
     boolean isMajority = protocol == ReplicationProtocol.MAJORITY && minInSync == null;
     Source ofRule = isMajority ? Source.DECLARED : Source.REPORTED;

@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What one run still has to undo: a directory with a file for each topic and each pending heal. An
- * entry is on disk before its action starts, so a later run finds it after any crash. The run holds
- * a lock, so that no other takes its topics for leftovers.
+ * What one run still has to undo: a directory with a file for each topic and each pending heal. An entry is on disk before its action starts, so a later run finds it after any crash. The run holds a lock, so that no other run mistakes its topics for leftovers.
  */
 final class Journal implements AutoCloseable {
   private static final int VERSION = 1;
@@ -35,7 +33,7 @@ final class Journal implements AutoCloseable {
    * One entry.
    *
    * @param cluster the id that the cluster reported
-   * @param target its name and file, for messages
+   * @param target the target's name and file, for messages
    * @param text the topic's name, or the heal command as the plan showed it
    */
   record Entry(int version, Kind kind, String cluster, String target, String text) {
@@ -46,7 +44,9 @@ final class Journal implements AutoCloseable {
 
   /** An entry and the file that holds it. */
   record Pending(Path file, Entry entry) {
-    /** Marks it as undone. */
+    /**
+     * Removes the entry, once its action has been undone.
+     */
     void clear() throws IOException {
       Files.deleteIfExists(file);
     }
@@ -62,7 +62,8 @@ final class Journal implements AutoCloseable {
 
   /** Starts the journal of a new run. */
   static Journal create(Path root, String run) throws IOException {
-    // Others pass over a directory whose name has a dot, so they never see one without its lock.
+    // Other runs skip directories with a dot in their name, so they never see this journal before
+    // it is locked.
     Path draft = Files.createDirectories(root).resolve(run + ".new");
     FileChannel lock =
         FileChannel.open(
@@ -79,9 +80,9 @@ final class Journal implements AutoCloseable {
   }
 
   /**
-   * Reserves the faults of a cluster for this process, until the result is closed.
+   * Reserves the right to inject faults into a cluster for this process, until the returned channel is closed.
    *
-   * @return empty if another run has them
+   * @return the locked channel, or empty if another run holds the reservation
    */
   static Optional<FileChannel> reserveFaults(Path root, String cluster) throws IOException {
     String name = Sha256.of(cluster.getBytes(StandardCharsets.UTF_8)) + "." + LOCK;
@@ -112,14 +113,16 @@ final class Journal implements AutoCloseable {
     }
   }
 
-  /** Closes the channel unless it gets the lock. */
+  /**
+   * Returns the channel if it can be locked. Otherwise closes the channel and returns empty.
+   */
   private static Optional<FileChannel> tryLock(FileChannel channel) throws IOException {
     try {
       if (channel.tryLock() != null) {
         return Optional.of(channel);
       }
     } catch (OverlappingFileLockException e) {
-      // A run in this process holds it.
+      // Another run in this process holds the lock.
     }
     channel.close();
     return Optional.empty();
@@ -131,7 +134,9 @@ final class Journal implements AutoCloseable {
     }
   }
 
-  /** The name of its run, which is random and part of each of its topics' names. */
+  /**
+   * Returns the name of the journal's run. The name is random, and is part of the name of each of the run's topics.
+   */
   String run() {
     return String.valueOf(directory.getFileName());
   }

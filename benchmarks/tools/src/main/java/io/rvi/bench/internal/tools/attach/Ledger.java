@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * The records of one topic. Each has a number, from which its payload and its partition follow.
- * Thread-safe.
+ * Tracks the records of one topic. Each record has a number, which determines its payload and its partition. Thread-safe.
  */
 final class Ledger {
   private final int partitions;
@@ -37,12 +36,16 @@ final class Ledger {
     return number % partitions;
   }
 
-  /** An unused number that belongs to partition 0; all higher ones are unused too. */
+  /**
+   * Returns an unused record number that maps to partition 0. All higher numbers are unused too.
+   */
   synchronized int next() {
     return (size + partitions - 1) / partitions * partitions;
   }
 
-  /** Notes that a record is sent. Its payload is valid until this thread's next call. */
+  /**
+   * Marks a record as sent and returns its payload, which is valid until this thread's next call.
+   */
   byte[] send(int number) {
     synchronized (this) {
       size = Math.max(size, number + 1);
@@ -64,7 +67,9 @@ final class Ledger {
     return Arrays.stream(lastAcked).allMatch(last -> last >= number);
   }
 
-  /** The number of a payload, if it is exactly that of a record that was sent. */
+  /**
+   * Returns the record number of a payload, or empty unless the payload exactly matches a record that was sent.
+   */
   OptionalInt identify(byte[] payload) {
     long number = payload.length == recordBytes ? ByteBuffer.wrap(payload).getLong() : -1;
     return number >= 0 && number < next() && Arrays.equals(payload, payloads.stamped(number))
@@ -82,11 +87,10 @@ final class Ledger {
   }
 
   /**
-   * Accounts for every acknowledged record. One counts as lost only if a complete scan missed it,
-   * and retention cannot have removed it.
+   * Classifies every acknowledged record. A record counts as lost only if a complete scan missed it and retention cannot have removed it.
    *
-   * @param startOffsets of the partitions that were scanned to their end, read after the scan
-   * @param obstacle why any others were not
+   * @param startOffsets the start offset of each partition that was scanned to its end, read after the scan
+   * @param obstacle why the other partitions, if any, were not scanned to their end
    */
   synchronized LoadFinding.Records count(Map<Integer, Long> startOffsets, String obstacle) {
     long intact = 0;

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What some journals say is still to be undone. */
+/**
+ * The topics and heal commands that a set of journals still lists as pending.
+ */
 record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCloseable {
   /** How a journal names a target, so that a user can find it again. */
   static String label(Site site) {
@@ -24,17 +26,22 @@ record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCl
     return all;
   }
 
-  /** A cluster that reports no id is known only by its target. */
+  /**
+   * Returns the site that an entry refers to. If the cluster reports no id, the target's label must match instead.
+   */
   private static Optional<Site> siteOf(Pending pending, List<Site> sites) {
     Journal.Entry entry = pending.entry();
     return sites.stream()
         .filter(site -> site.clusterId().equals(entry.cluster()))
         .filter(site -> !entry.cluster().isEmpty() || label(site).equals(entry.target()))
-        // Two targets on one cluster may have different permissions.
+        // Prefer the entry's own target, because two targets on one cluster may have different
+        // permissions.
         .reduce((first, other) -> label(other).equals(entry.target()) ? other : first);
   }
 
-  /** Names each pending heal. It needs no connection, which the fault may have broken. */
+  /**
+   * Prints each pending heal command. This needs no connection, which the fault may have broken.
+   */
   void nameHeals() throws IOException {
     for (Pending heal : pending(Kind.HEAL)) {
       out.accept(
@@ -64,7 +71,9 @@ record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCl
         .toList();
   }
 
-  /** Deletes the topics that are left on these clusters, and names all that remain. */
+  /**
+   * Deletes the topics that are left on these clusters, and warns of each topic that remains.
+   */
   void deleteTopics(List<Site> sites) throws IOException, InterruptedException {
     List<Site> usable = new ArrayList<>(sites);
     for (Pending topic : pending(Kind.TOPIC)) {
@@ -77,7 +86,8 @@ record Leftovers(List<Journal> journals, Consumer<String> out) implements AutoCl
           continue;
         }
       } catch (StartException e) {
-        // Each further topic would wait for the same time limit.
+        // Skip this site from now on, because each further deletion would wait for the same
+        // timeout.
         usable.remove(site.orElseThrow());
         why = " (" + e.getMessage() + ")";
       }

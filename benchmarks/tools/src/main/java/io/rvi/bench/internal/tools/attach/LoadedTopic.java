@@ -28,7 +28,9 @@ import java.util.stream.IntStream;
 
 /** A fresh topic on a target, with its clients. Closing it deletes the topic. */
 final class LoadedTopic implements AutoCloseable {
-  /** How long a load waits for its last appends; the default of Kafka's producer. */
+  /**
+   * How long a load waits for its last appends. This equals the default of Kafka's producer.
+   */
   private static final Duration DEADLINE = Duration.ofMinutes(2);
 
   private static final Duration SCAN_PATIENCE = Duration.ofSeconds(60);
@@ -57,7 +59,8 @@ final class LoadedTopic implements AutoCloseable {
 
   static LoadedTopic create(Site site, Journal journal)
       throws StartException, IOException, InterruptedException {
-    // Topics must not pile up on a cluster that has stopped deleting them.
+    // Delete this target's earlier topics first, so that topics do not pile up on a cluster that
+    // has stopped deleting them.
     for (Journal.Pending earlier : journal.pending(Journal.Kind.TOPIC)) {
       if (earlier.entry().target().equals(Leftovers.label(site))) {
         try {
@@ -86,15 +89,17 @@ final class LoadedTopic implements AutoCloseable {
     site.cluster.create(wanted);
     for (int i = 0; i < layout.producers(); i++) {
       writers.add(site.cluster.writer(name));
-      // A new leader that rejects a first batch but accepts the second never takes the first
-      // (KAFKA-15591), so the first goes alone.
+      // Send each producer's first batch alone. A new leader that rejects the first batch but
+      // accepts the second never accepts the first (KAFKA-15591).
       var unused = appendToEach(writers.get(i), ledger.next());
     }
     receivers.start(site.cluster, name, layout);
     return this;
   }
 
-  /** A load that never sheds an append: its caller ends it if a backlog grows. */
+  /**
+   * Returns a plan that never sheds an append. The caller must end the load if a backlog grows.
+   */
   static OpenLoopPlan plan(Arrivals arrivals, Duration uncounted, Duration counted) {
     return new OpenLoopPlan(arrivals, uncounted, counted, Integer.MAX_VALUE, DEADLINE);
   }
@@ -136,12 +141,16 @@ final class LoadedTopic implements AutoCloseable {
     }
   }
 
-  /** The appends that have not ended. */
+  /**
+   * Returns the number of appends that have not completed.
+   */
   int pending() {
     return pending.get();
   }
 
-  /** Whether a quota has delayed its clients at any time that this was asked. */
+  /**
+   * Whether this call or any earlier one found that a quota had throttled the topic's clients.
+   */
   boolean isThrottled() {
     wasThrottled =
         wasThrottled || receivers.isThrottled() || writers.stream().anyMatch(Writer::isThrottled);
@@ -223,7 +232,9 @@ final class LoadedTopic implements AutoCloseable {
     }
   }
 
-  /** Appends one record to each partition, and returns those that acknowledged, at least one. */
+  /**
+   * Appends one record to each partition, and returns the partitions that acknowledged. Throws if none did.
+   */
   private List<Integer> appendToEach(Writer writer, int first)
       throws StartException, InterruptedException {
     List<Integer> partitions = IntStream.range(0, layout.partitions()).boxed().toList();
@@ -250,7 +261,9 @@ final class LoadedTopic implements AutoCloseable {
     return marked;
   }
 
-  /** The cluster's own reason for a failed append, if it gave one. */
+  /**
+   * Returns the cluster's own reason for a failed append, or {@code otherwise} if it gave none.
+   */
   static StartException reason(Throwable failure, StartException otherwise) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof StartException given) {
@@ -260,7 +273,9 @@ final class LoadedTopic implements AutoCloseable {
     return otherwise;
   }
 
-  /** Deletes the topic, or says why it cannot. */
+  /**
+   * Deletes the topic, or throws an exception that says why it cannot be deleted.
+   */
   void delete() throws StartException, IOException, InterruptedException {
     stopWriting();
     receivers.close();
@@ -268,13 +283,15 @@ final class LoadedTopic implements AutoCloseable {
     entry.clear();
   }
 
-  /** A topic that cannot be deleted now stays in the journal, whose owner tries again. */
+  /**
+   * Tries to delete the topic. If that fails, the topic stays in the journal, and the journal's owner tries again later.
+   */
   @Override
   public void close() {
     try {
       delete();
     } catch (StartException | IOException e) {
-      // The journal still lists it.
+      // The journal still lists the topic.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -16,7 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The steps of a run in order: latency, the sweep and the faults, or else a watch. */
+/**
+ * Runs the measurements in order: latency, the rate sweep and the faults. A watch replaces all three.
+ */
 record Measuring(
     AttachConfig config,
     List<Site> sites,
@@ -30,7 +32,9 @@ record Measuring(
     void run(List<LoadedTopic> topics) throws StartException, IOException, InterruptedException;
   }
 
-  /** Leaves its results on the sites. It ends early, with an exception, if a cluster fails. */
+  /**
+   * Runs all steps and stores their results in the sites. Ends early with an exception if a cluster fails.
+   */
   void run() throws StartException, IOException, InterruptedException {
     RatePlan sweep = config.sweep();
     if (config.watch() != null) {
@@ -59,7 +63,9 @@ record Measuring(
     return sites.stream().filter(site -> !site.isThrottled).toList();
   }
 
-  /** Targets may share machines, so one that has not recovered stops the faults of all. */
+  /**
+   * Whether any target has failed to recover. Targets may share machines, so this stops the faults on all targets.
+   */
   boolean isUnhealed() {
     return sites.stream()
         .flatMap(site -> site.disturbances.stream())
@@ -94,7 +100,7 @@ record Measuring(
                 + "; raise partitions to measure the whole cluster");
       }
     } catch (StartException e) {
-      // This request has a short time limit, and the load does not depend on it.
+      // Only warn, because this request has a short timeout and the load does not depend on it.
       warnings.accept("warning: " + site.name() + " did not report its leaders: " + e.getMessage());
     }
   }
@@ -114,7 +120,7 @@ record Measuring(
         topics.add(held.add(LoadedTopic.create(site, journal)));
       }
       work.run(topics);
-      // The bundle is written only at the end, which a run may not reach.
+      // Report losses now, because the run may fail before it writes the bundle.
       for (Site site : some) {
         long lost = site.records.get(site.records.size() - 1).lost();
         if (lost > 0) {
@@ -134,7 +140,8 @@ record Measuring(
       try {
         outcome = load.inject(commands, journal, steps);
       } catch (InterruptedException e) {
-        // A heal that has succeeded leaves no journal entry, although a broker may still be down.
+        // Warn here, because a successful heal command leaves no journal entry even if a broker is
+        // still down.
         warnings.accept(
             "warning: rvi did not see "
                 + topic.site.name()
@@ -204,7 +211,8 @@ record Measuring(
         DisturbedLoad.pause();
       }
     } catch (InterruptedException ctrlC) {
-      // The length of a maintenance is not known in advance, so this is a normal end.
+      // The length of a maintenance is not known in advance, so Ctrl-C is a normal way to end a
+      // watch.
     }
   }
 }

@@ -22,7 +22,9 @@ final class PlacementWatch {
 
   private final LoadedTopic topic;
 
-  /** The views in which leaders changed, by time. */
+  /**
+   * Each placement in which a leader changed, keyed by the time at which it was seen.
+   */
   private final NavigableMap<Long, Placement> history = new TreeMap<>();
 
   private Placement latest;
@@ -34,7 +36,9 @@ final class PlacementWatch {
     history.put(Long.MIN_VALUE, latest);
   }
 
-  /** Asks once. A request that times out shows nothing, and is no change. */
+  /**
+   * Polls the placement once, and returns the change since the last poll, if any. A request that times out counts as no change.
+   */
   Optional<Change> look(LongSupplier nowNs) throws InterruptedException {
     Placement before = latest;
     try {
@@ -61,7 +65,9 @@ final class PlacementWatch {
     return Optional.of(change).filter(one -> one.affectsReplicas() || one.leaders() > 0);
   }
 
-  /** The brokers that have a role for some partition in one view, but not in the other. */
+  /**
+   * Returns the brokers that have the role for some partition in {@code from}, but not in {@code to}.
+   */
   private static List<Integer> lost(
       Placement from, Placement to, Function<Partition, Set<Integer>> role) {
     return IntStream.range(0, from.partitions().size())
@@ -90,7 +96,9 @@ final class PlacementWatch {
     return brokers.stream().filter(id -> !placement.brokers().contains(id)).sorted().toList();
   }
 
-  /** The last broker that was seen to lead a partition up to some time; -1 if none was. */
+  /**
+   * Returns the last broker that was seen to lead a partition at or before a time, or -1 if there was none.
+   */
   int leaderAt(int partition, long atNs) {
     return history.headMap(atNs, true).descendingMap().values().stream()
         .flatMap(view -> Stream.ofNullable(view.partitions().get(partition).leader()))
@@ -117,7 +125,9 @@ final class PlacementWatch {
     return isCurrent;
   }
 
-  /** The most replicas that one partition lacks. */
+  /**
+   * Returns the highest number of replicas that any one partition has on brokers that are down.
+   */
   int absentReplicas() {
     return latest.partitions().stream()
         .mapToInt(one -> missing(one.replicas(), latest).size())
@@ -126,8 +136,7 @@ final class PlacementWatch {
   }
 
   /**
-   * Whether the last request showed as many brokers as the plan did, and every replica alive and in
-   * sync under a leader.
+   * Whether the last poll showed the topic fully healthy: no fewer brokers than when the run was planned, a leader for every partition, and every replica alive and in sync.
    */
   boolean isWhole() {
     return isCurrent

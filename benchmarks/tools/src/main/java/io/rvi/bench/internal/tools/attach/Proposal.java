@@ -104,7 +104,7 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
             .plus(
                 sweep == null ? Duration.ZERO : sweep.length().multipliedBy(sweep.ladder().size()));
     int faults = sites.stream().mapToInt(site -> config.faultTrials(site.target)).sum();
-    // The load runs on before the fault, after it, and after the heal.
+    // Each fault adds three control periods: before the fault, after it, and after the heal.
     Duration all = each.multipliedBy(sites.size()).plus(config.control().multipliedBy(3L * faults));
     return "The loads take up to "
         + words(all)
@@ -126,7 +126,7 @@ record Proposal(AttachConfig config, List<Site> sites, List<String> leftovers) {
   private Duration latencyTimeMax() {
     Shape shape = config.shape();
     WarmUpLimits limits = shape.warmUpLimits();
-    // A warm-up ends with a whole window of one second.
+    // Add one second, because a warm-up always completes its last one-second window.
     Duration repetition = shape.warmUp().plus(shape.measured()).plusSeconds(1);
     return shape.measured().isZero()
         ? Duration.ZERO

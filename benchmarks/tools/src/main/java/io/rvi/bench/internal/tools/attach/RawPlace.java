@@ -5,6 +5,8 @@ import java.nio.file.Path;
 
 /** Where a trial writes its raw files. */
 interface RawPlace {
-  /** The file for a path below {@code raw/}; its directory exists on return. */
+  /**
+   * Returns the file for a path below {@code raw/}, after creating its directory.
+   */
   Path file(String path) throws IOException;
 }

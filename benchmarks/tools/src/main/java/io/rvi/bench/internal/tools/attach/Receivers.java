@@ -17,7 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The consumers of one topic, which divide its partitions and note when each record arrives. */
+/**
+ * The consumers of one topic. They share its partitions and record when each record arrives.
+ */
 final class Receivers implements AutoCloseable {
   private static final Duration RECEIPT_MAX = Duration.ofSeconds(10);
 
@@ -68,13 +70,17 @@ final class Receivers implements AutoCloseable {
     return readers.stream().anyMatch(ExistingCluster.Reader::isThrottled);
   }
 
-  /** Notes arrivals from now on. Other loads are only consumed. */
+  /**
+   * Starts recording arrival times. At other times, records are consumed without being timed.
+   */
   void beginTiming() {
     receivedNs.clear();
     isTiming = !readers.isEmpty();
   }
 
-  /** A finished load, whose first record has this number, timed to the receipt of its records. */
+  /**
+   * Stops recording, and returns the operations of a finished load, timed until a consumer received each record. {@code first} is the number of the load's first record.
+   */
   OperationLog endTiming(OpenLoop loop, int first) throws StartException, InterruptedException {
     long endNs = System.nanoTime() + RECEIPT_MAX.toNanos();
     OperationLog log = loop.operations();
@@ -97,7 +103,9 @@ final class Receivers implements AutoCloseable {
         });
   }
 
-  /** Each consumer ends after its current poll. None of them can create a topic. */
+  /**
+   * Stops each consumer after its current poll. No consumer can create a topic.
+   */
   @Override
   public void close() {
     isClosed = true;

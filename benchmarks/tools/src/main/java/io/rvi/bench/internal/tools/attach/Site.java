@@ -39,7 +39,9 @@ final class Site implements AutoCloseable {
   /** The brokers that led no partition in at least one of the undisturbed loads. */
   final Set<Integer> idle = new TreeSet<>();
 
-  /** The cluster's health before the run. Only a watch begins with anything missing. */
+  /**
+   * The cluster's health before the run. Only a watch may start on a cluster that is not fully healthy.
+   */
   Health earlier = Health.WHOLE;
 
   private final String run;
@@ -77,20 +79,25 @@ final class Site implements AutoCloseable {
     try {
       cluster.prepare(layout.partitions(), layout.producers(), config.recordBytes());
       cluster.checkCreation(topic(0));
-      // This topic never exists, but a cluster that would not delete it says so.
+      // This topic never exists, but the request still fails if the cluster does not permit
+      // deletion.
       cluster.delete(topic(0).name());
     } catch (StartException e) {
       throw named(target, e);
     }
   }
 
-  /** Whether no more is missing than before the run. */
+  /**
+   * Whether the cluster is at least as healthy as it was before the run.
+   */
   boolean isNoWorse(Health now) {
     return earlier.down().containsAll(now.down())
         && now.underReplicated() <= earlier.underReplicated();
   }
 
-  /** What is missing; empty if nothing is. */
+  /**
+   * Describes the brokers that are down and the under-replicated partitions. Returns an empty string if there are none.
+   */
   static String words(Health health) {
     return ConditionsText.join(
         TimelineEntry.brokers(health.down(), health.down().size() == 1 ? " is down" : " are down"),
@@ -105,7 +112,9 @@ final class Site implements AutoCloseable {
         e.kind(), "target " + target.name() + " (" + target.file() + "): " + e.getMessage(), null);
   }
 
-  /** Makes a request. Its failure is recorded for the bundle, and names the target and its file. */
+  /**
+   * Makes a request. A failure is recorded for the bundle, and rethrown with the names of the target and its file.
+   */
   <T> T ask(Request<T> request) throws StartException, InterruptedException {
     try {
       return request.run();
@@ -114,7 +123,9 @@ final class Site implements AutoCloseable {
     }
   }
 
-  /** The same for a failure that has happened. */
+  /**
+   * Records a failure for the bundle, and returns an exception that names the target and its file.
+   */
   StartException failed(StartException e) {
     failure = Objects.requireNonNullElse(failure, String.valueOf(e.getMessage()));
     return named(target, e);
@@ -128,7 +139,9 @@ final class Site implements AutoCloseable {
     return cluster.description().id();
   }
 
-  /** What the names of all its topics start with. */
+  /**
+   * Returns the prefix of the names of all topics that this run creates on the site.
+   */
   String topicStem() {
     return target.prefix() + run + "-" + name() + "-";
   }
@@ -155,7 +168,9 @@ final class Site implements AutoCloseable {
         settings);
   }
 
-  /** The retention of its topics. */
+  /**
+   * Returns the {@code retention.ms} setting of the site's topics.
+   */
   String retentionMs() {
     return topic(0).settings().getOrDefault("retention.ms", "");
   }

@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Finds the stalls of a running load for its timeline. The figures come from the raw file. */
+/**
+ * Detects the stalls of a running load for the timeline. The reported figures are computed separately, from the raw file.
+ */
 final class StallWatch {
   private static final long NOTABLE_NS = 50_000_000;
 
@@ -19,7 +21,9 @@ final class StallWatch {
   private final PlacementWatch placement;
   private final Pauses pauses = new Pauses();
 
-  /** For each partition, the append after its last acknowledged one. */
+  /**
+   * For each partition, the index of the first append after the last acknowledged one.
+   */
   private final int[] waiting;
 
   private int seen;
@@ -39,7 +43,8 @@ final class StallWatch {
     }
     Map<Integer, Stall> byLeader = new TreeMap<>();
     for (int partition = 0; partition < waiting.length; partition++) {
-      // A pause of rvi shows only once the next append has been sent.
+      // Consider only appends that ended before the latest send, because a pause of rvi itself is
+      // detected only once the next append has been sent.
       for (int i = waiting[partition];
           i < seen && log.outcome(i) != Outcome.TIMED_OUT && log.endedNs(i) <= log.sentNs(seen - 1);
           i += waiting.length) {
@@ -57,7 +62,9 @@ final class StallWatch {
     return List.copyOf(byLeader.values());
   }
 
-  /** The stalls that the end of the load cut short. Ask once {@link #ended} finds no more. */
+  /**
+   * Returns the stalls that were still in progress when the load ended. Call this after {@link #ended} returns no more stalls.
+   */
   List<Stall> open() {
     Map<Integer, Stall> byLeader = new TreeMap<>();
     for (int partition = 0; partition < waiting.length; partition++) {

@@ -32,9 +32,13 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** The undisturbed loads: latency in slices that take turns, and the rate sweep. */
+/**
+ * Runs the loads without faults: the latency measurement, in which the targets take turns in short slices, and the rate sweep.
+ */
 final class SteadyLoads {
-  /** A load that is this many seconds of its rate behind is stopped, to spare the cluster. */
+  /**
+   * A load is stopped, to protect the cluster, once its backlog exceeds this many seconds of appends.
+   */
   private static final int BEHIND_MAX_S = 5;
 
   /** At low rates, one burst of arrivals must not count as a backlog. */
@@ -68,7 +72,9 @@ final class SteadyLoads {
     return compiledMs - before;
   }
 
-  /** One repetition on these fresh topics. A target that a quota throttles gets no further load. */
+  /**
+   * Runs one repetition of the latency measurement on these fresh topics. A target that a quota throttles gets no further load.
+   */
   void measureLatency(List<LoadedTopic> topics)
       throws StartException, IOException, InterruptedException {
     WarmUpCurve curve = warmUp(topics);
@@ -112,7 +118,9 @@ final class SteadyLoads {
         TargetFindings.path(site.name(), site.loads.size(), TargetFindings.LOAD + extension));
   }
 
-  /** The warm-up is the measured load itself. Priming at full speed would exceed the rate cap. */
+  /**
+   * Warms up with the same load that is measured. Warming up at full speed would exceed the rate cap.
+   */
   private WarmUpCurve warmUp(List<LoadedTopic> topics) throws InterruptedException {
     WarmUp warmUp = isWarm ? firstWarmUp.forFurtherShape() : firstWarmUp;
     isWarm = true;
@@ -180,7 +188,9 @@ final class SteadyLoads {
     }
   }
 
-  /** Waits for a load. A quota or a backlog stops it and the topic's producers, with no result. */
+  /**
+   * Waits for a load and returns its result. If a quota throttles the load or its backlog grows too large, stops the load and the topic's producers and returns empty.
+   */
   private static Optional<LoadResult> supervise(
       LoadedTopic topic, RunningLoad load, OpenLoopPlan plan) throws InterruptedException {
     long lengthNs = plan.warmUp().plus(plan.measured()).toNanos();

@@ -9,9 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** A fault or heal command of the user's. Its output may hold secrets, so it is discarded. */
+/**
+ * A fault or heal command that the user supplied. Its output may hold secrets, so it is discarded.
+ */
 final class UserCommand {
-  /** The broker that led the first partition before the fault. */
+  /**
+   * The name of the variable that holds the id of the broker that led the first partition before the fault.
+   */
   static final String LEADER = "LEADER_ID";
 
   static final Duration TIME_MAX = Duration.ofMinutes(5);
@@ -19,11 +23,15 @@ final class UserCommand {
   /** What a shell reports for a process that SIGKILL ended. */
   private static final int KILLED = 137;
 
-  /** Ctrl-C reaches every process of a terminal's group, and must not end a heal halfway. */
+  /**
+   * A shell script that shields the command from Ctrl-C. That signal reaches every process in the terminal's process group, and must not abort a heal halfway.
+   */
   private static final String DETACHED =
       "command -v setsid >/dev/null && exec setsid sh -c \"$1\"; trap '' INT HUP; exec sh -c \"$1\"";
 
-  /** A name, then = or spaces, then one word of the shell. */
+  /**
+   * Matches a name, followed by "=" or spaces and then one shell word.
+   */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "(?<![\\w.-])([\\w.-]++)(?==|\\h)(?=(=|\\h++)(\"[^\"]*\"|'[^']*'|[^\\s;&|]++))");
@@ -43,8 +51,7 @@ final class UserCommand {
   }
 
   /**
-   * A command as messages show it: on one line, and without the values of options and variables
-   * that are named like secrets. The rest stays, because the user consents to what is shown.
+   * Formats a command for messages: on one line, and without the values of options and variables whose names suggest a secret. Everything else is kept, because the user consents to what is shown.
    */
   static String shown(String text) {
     StringBuilder shown = new StringBuilder();
@@ -61,12 +68,16 @@ final class UserCommand {
         .replaceAll("[\\p{Cc}\\p{Cf}]", "?");
   }
 
-  /** Whether it has exited or used up its time. */
+  /**
+   * Whether the command has exited or reached its time limit.
+   */
   boolean isOver() {
     return !process.isAlive() || System.nanoTime() - endNs > 0;
   }
 
-  /** Waits for the rest of its time. An interrupt does not end the wait, but stays set. */
+  /**
+   * Waits until the command exits, kills it at its time limit, and returns its exit code. An interrupt does not end the wait, but the interrupt flag stays set.
+   */
   int finish() {
     Process ended =
         process
@@ -76,12 +87,14 @@ final class UserCommand {
     return ended.isAlive() ? kill() : ended.exitValue();
   }
 
-  /** Ends it, if it is still running, and returns its exit code. */
+  /**
+   * Kills the command if it is still running, and returns its exit code.
+   */
   int kill() {
     if (!process.isAlive()) {
       return process.exitValue();
     }
-    // The shell goes first, so that it cannot start its next command.
+    // Kill the shell first, so that it cannot start its next command.
     var children = process.descendants().toList();
     process.destroyForcibly();
     children.forEach(ProcessHandle::destroyForcibly);

@@ -50,7 +50,9 @@ public final class BundlePair {
         .toList();
   }
 
-  /** Whether both measured a backend under one id. Shared constants and baselines do not count. */
+  /**
+   * Whether both bundles have a measurement of a backend with the same id. Shared constants and baselines do not count.
+   */
   public boolean sharesMeasurement() {
     return a.figures().all().stream()
         .anyMatch(
@@ -59,7 +61,9 @@ public final class BundlePair {
                     && a.isMeasured(first));
   }
 
-  /** Each measurement of the first bundle against the same one of the second's other backends. */
+  /**
+   * Pairs each measurement of the first bundle with the same measurement of other backends in the second bundle.
+   */
   public List<Row> counterparts() throws BundleException {
     Map<String, Cell> cells = a.cells();
     Collection<Cell> others = b.cells().values();
@@ -80,14 +84,18 @@ public final class BundlePair {
     return rows;
   }
 
-  /** Prefers the counterparts with the same min ISR. A majority protocol has no such setting. */
+  /**
+   * Returns the cells that correspond to a cell, preferring those with the same min ISR. The min ISR need not match, because a majority protocol has no such setting.
+   */
   private static List<Cell> counterparts(Cell cell, Collection<Cell> others) {
     List<Cell> all = others.stream().filter(one -> Pairing.areCounterparts(cell, one)).toList();
     List<Cell> closest = all.stream().filter(one -> one.minInSync() == cell.minInSync()).toList();
     return closest.isEmpty() ? all : closest;
   }
 
-  /** A figure of the first bundle against one of the second, under the first one's id. */
+  /**
+   * Compares a figure of the first bundle with one of the second. The row has the first figure's id.
+   */
   public Row row(CitedFigure first, CitedFigure second) {
     Row plain = new Row(first.id(), first, second, null);
     Double ratio = plain.ratio();
@@ -100,7 +108,8 @@ public final class BundlePair {
       return plain;
     }
     Comparison medians = FewRepetitions.compare(over, under, SEED);
-    // A JMH figure is a mean or is pooled, so one odd fork can move it out of this interval.
+    // Widen the interval to include the ratio of the figures. A JMH figure is a mean or is pooled,
+    // so one outlying fork can move it outside the interval of the medians.
     Interval found = medians.ratio();
     Interval wide =
         new Interval(Math.min(found.low(), ratio), found.estimate(), Math.max(found.high(), ratio));

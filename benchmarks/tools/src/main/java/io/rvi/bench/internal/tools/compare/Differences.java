@@ -44,7 +44,7 @@ final class Differences {
    */
   private static Map<String, String> conditions(Bundle bundle) throws BundleException {
     Map<String, String> conditions = new TreeMap<>();
-    // Bundles that predate these keys had their defaults.
+    // Bundles that predate these keys were run with their default values.
     conditions.putAll(Layouts.DEFAULTS);
     RunReport.parse(bundle, Conditions.CONFIG_PATH, Json::parse)
         .properties()
@@ -65,7 +65,8 @@ final class Differences {
 
     conditions.put("machine/cpuQuota", env.at("/machine/cpuQuota").asString("none recorded"));
 
-    // Methods change with the rules, such as how stored bytes are counted.
+    // Compare the rules version too, because methods change with it, such as how stored bytes are
+    // counted.
     conditions.put(
         "plan/rules",
         RunReport.parse(bundle, RunJson.PLAN_PATH, Json::parse).path("rules").asString("1"));

@@ -34,7 +34,8 @@ final class Side {
 
   Side(Bundle bundle) throws BundleException {
     this.bundle = bundle;
-    // Every bundle stores the protocols' costs in theory, which say nothing of an existing cluster.
+    // Every bundle stores the protocols' theoretical costs. Leave them out for existing clusters,
+    // to which they do not apply.
     boolean isAttached = bundle.has(RunFiles.ATTACH);
     this.figures =
         new FigureIndex(
@@ -64,12 +65,16 @@ final class Side {
     return figures;
   }
 
-  /** A latency in nanoseconds for each repetition or fork; null if they carry no interval. */
+  /**
+   * Returns a figure's latency in nanoseconds for each repetition or fork, or null if these values cannot support an interval.
+   */
   double @Nullable [] repetitions(FigureId id) {
     return repetitions.get(id);
   }
 
-  /** Whether it measures a backend, unlike theory, a setting, a baseline or a single trial. */
+  /**
+   * Whether a figure is a measurement of a backend, as opposed to a theoretical value, a setting, a baseline or a single trial.
+   */
   boolean isMeasured(CitedFigure figure) {
     if (figure.value() == null || figure.id().isSingleTrial()) {
       return false;

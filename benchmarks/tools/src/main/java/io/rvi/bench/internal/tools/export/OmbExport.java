@@ -169,7 +169,7 @@ public final class OmbExport {
                 .forEach(one -> root.withArrayProperty(name + one.getKey()).add(one.getValue())));
     String aggregated = "aggregated" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
     for (Map.Entry<String, JsonNode> one : statistics(allUs, all, isMs).properties()) {
-      root.withArrayProperty(name + one.getKey()); // Present even without samples.
+      root.withArrayProperty(name + one.getKey()); // The list exists even without samples.
       root.set(aggregated + one.getKey(), one.getValue());
     }
     ObjectNode quantiles = root.putObject(aggregated + "Quantiles");

@@ -59,8 +59,7 @@ public record LatencyModel(Bundle bundle, double ratePerSecond, List<Overhead> o
   }
 
   /**
-   * The overhead that applies to a design. Min ISR has no effect while all replicas are in sync, so
-   * a cell with another one serves if need be.
+   * Returns the overhead that applies to a design. Min ISR has no effect while all replicas are in sync, so a cell with a different min ISR is used if none matches.
    */
   public Optional<Overhead> overhead(Design design) {
     return overheads.stream()

@@ -10,14 +10,13 @@ import io.rvi.bench.model.Scenario.Load;
 import java.util.Optional;
 
 /**
- * What an implementation added to append latency: each measured percentile, less the one that
- * theory expected from the round trips and fsync times that were calibrated on the same machine.
+ * The append latency that an implementation adds. For each percentile, this is the measured value minus the value that theory predicts from the round trips and fsync times calibrated on the same machine.
  *
- * @param cell where it was measured
- * @param measuredP50 the stored figure, with its interval and marks
- * @param measuredP99 likewise
+ * @param cell the cell in which the overhead was measured
+ * @param measuredP50 the stored median, with its interval and marks
+ * @param measuredP99 the stored p99, with its interval and marks
  * @param window the replication messages in flight to one follower during the measurement
- * @param inFlight the appends that a client is known to have served at once
+ * @param inFlight the number of one client's appends that are known to be served concurrently
  */
 public record Overhead(
     Cell cell,
@@ -35,14 +34,18 @@ public record Overhead(
         : Protocol.MAJORITY;
   }
 
-  /** The same overhead under another replication window; 0 keeps the measured one. */
+  /**
+   * Returns a copy with another replication window. A value of 0 keeps the measured window.
+   */
   public Overhead withWindow(int other) {
     return other == 0
         ? this
         : new Overhead(cell, measuredP50, measuredP99, p50Ms, p99Ms, other, inFlight);
   }
 
-  /** Theory's latency with this overhead; empty if theory cannot sustain the load. */
+  /**
+   * Returns the theoretical latency plus this overhead, or empty if the load is not sustainable in theory.
+   */
   public Optional<Estimate> addedTo(Load load, Delays delays) {
     Outlook.Latency theory = Outlook.latency(load, delays, protocol(), cell.replicas());
     Double theoryP50 = theory.p50Ms();
@@ -50,7 +53,8 @@ public record Overhead(
     if (theoryP50 == null || theoryP99 == null) {
       return Optional.empty();
     }
-    // The overhead includes the leader's service time, so only the queueing that it causes stays.
+    // The overhead already includes the leader's service time. Subtract that time from the theory,
+    // and keep only the queueing that it causes.
     double serviceMs = delays.serviceS() * 1e3;
     double p50 = theoryP50 - serviceMs + p50Ms;
     double p99 = Math.max(p50, theoryP99 - serviceMs + p99Ms);
@@ -59,7 +63,8 @@ public record Overhead(
 
   /** The median above which more appends are in flight than the windows hold (Little's law). */
   private double p50LimitMs(Load load, Delays delays) {
-    // Theory covers the wait for a single fetch, and for no other full window.
+    // The theory models the wait when only one fetch may be in flight, but no other wait for a full
+    // window.
     boolean isWindowModelled =
         cell.replicas() == 1 || (protocol() == Protocol.IN_SYNC_SET && !delays.isFetchPipelined());
     return 1e3 * (isWindowModelled ? inFlight : Math.min(inFlight, window)) / load.ratePerSecond();

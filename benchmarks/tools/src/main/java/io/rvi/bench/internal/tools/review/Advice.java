@@ -16,29 +16,38 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The one run that would add most to a recommendation.
+ * Suggests the single run that would add the most evidence to a recommendation.
  *
- * <p>It has at most 20,000 records per second and records of 1 MiB. The advice says so if that is
- * too light to confirm the reader's p99 limit.
+ * <p>The run has at most 20,000 records per second, and records of at most 1 MiB. If that load is too light to confirm the reader's p99 limit, the advice says so.
  *
- * @param settings what it changes in the preset, as {@code key=value}
+ * @param settings the settings that the run changes in the preset, as {@code key=value}
  */
 record Advice(String purpose, List<String> settings) {
   private static final String PRESET = "designs";
 
-  /** The least that {@code recordBytes} accepts. */
+  /**
+   * The smallest value that {@code recordBytes} accepts.
+   */
   private static final int RECORD_BYTES_MIN = 32;
 
-  /** The most that {@code recordBytes} accepts with the default {@code record.bytes.max}. */
+  /**
+   * The largest value that {@code recordBytes} accepts with the default {@code record.bytes.max}.
+   */
   private static final int RECORD_BYTES_MAX = 1 << 20;
 
-  /** The most that {@code ratePerSecond} accepts. */
+  /**
+   * The largest value that {@code ratePerSecond} accepts.
+   */
   private static final int RATE_MAX = 20_000;
 
-  /** A run has at most as many replicas as there are names here. */
+  /**
+   * Placeholder host names. A suggested run has at most this many replicas.
+   */
   private static final List<String> HOSTS = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i");
 
-  /** Open limits come first, because theory has already settled the failures. */
+  /**
+   * Returns the advice for a design, or empty if no run would help. Undecided time limits take priority, because theory already determines which failures the design survives.
+   */
   static Optional<Advice> of(Recommendation design, Timing timing) {
     Times times = timing.times();
     Requirements wanted = timing.wanted();
@@ -51,7 +60,8 @@ record Advice(String purpose, List<String> settings) {
       subjects.add(wanted.survival().losesZone() ? Subject.ZONES : Subject.STALLS);
     }
     boolean isTimed = !subjects.isEmpty();
-    // No trial loses a zone and one more machine, so none can confirm that size.
+    // No trial loses a zone plus one more machine, so no run can confirm a size for that
+    // requirement.
     if (!isTimed && wanted.survival().zoneLoss() != ZoneLoss.ZONE_AND_CRASH) {
       subjects.addAll(design.evidence().missing());
     }
@@ -59,7 +69,8 @@ record Advice(String purpose, List<String> settings) {
     if (subjects.isEmpty() || sizing.replicas() > HOSTS.size()) {
       return Optional.empty();
     }
-    // Zone trials spare Kafka's controllers, so only rvi's ISR shows that a whole zone is survived.
+    // Zone trials leave Kafka's controllers running, so only rvi's ISR can show that the loss of a
+    // whole zone is survived.
     String backend =
         !isTimed && subjects.contains(Subject.ZONES)
             ? design.family().key
@@ -90,7 +101,8 @@ record Advice(String purpose, List<String> settings) {
     int ms = timing.timers().detectionMs(timing.wanted().stallMs());
     List<String> settings = new ArrayList<>(List.of("failureDetection=" + ms + "ms"));
     if (family == Family.ISR && timing.wanted().survival().losesZone()) {
-      // Otherwise, the producer waits at least 1 s for a silent broker, whatever the timer.
+      // Shorten the producer's timeouts too. Otherwise it waits at least 1 s for a silent broker,
+      // whatever the failure detection time.
       settings.add("kafka.producer.request.timeout.ms=" + ms * 5 / 3);
       settings.add("kafka.producer.socket.connection.setup.timeout.ms=" + ms * 5 / 3);
     }
@@ -117,7 +129,8 @@ record Advice(String purpose, List<String> settings) {
           switch (subject) {
             case LATENCY -> load(wanted.load());
             case STALLS -> List.of("outageReplicas=" + sizing.replicas());
-            // At the preset's rate, more partitions would hide the stall of the shortest timer.
+            // Limit the partitions. At the preset's rate, more of them would hide the short stall
+            // that the shortest timer gives.
             case ZONES -> List.of("partitions=" + Math.min(sizing.replicas(), 5));
             case POWER_LOSSES ->
                 List.of(
@@ -130,21 +143,25 @@ record Advice(String purpose, List<String> settings) {
     return settings;
   }
 
-  /** Each repetition is long enough for a p99, because a pooled one rejects nothing. */
+  /**
+   * Returns the settings for a latency load. Each repetition is long enough for its own p99, because a pooled p99 cannot rule out a design.
+   */
   private static List<String> load(Load load) {
     Load run = runnable(load);
     List<String> settings = new ArrayList<>();
     settings.add("ratePerSecond=" + (long) run.recordsPerSecond());
     if (load.isGiven()) {
       settings.add("recordBytes=" + run.recordBytes() + "B");
-      // The preset's second rate could far exceed the reader's bytes per second.
+      // Disable the preset's second rate, which could far exceed the reader's bytes per second.
       settings.add("highRatePerSecond=0");
     }
     settings.add("duration=40s");
     return settings;
   }
 
-  /** The load nearest to the reader's that a run accepts. */
+  /**
+   * Returns the load that is closest to the reader's load and within the limits of a run.
+   */
   private static Load runnable(Load load) {
     return new Load(
         Math.min(RATE_MAX, Math.max(100, Math.ceil(load.recordsPerSecond()))),

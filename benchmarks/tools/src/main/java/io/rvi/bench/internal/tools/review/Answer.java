@@ -53,12 +53,16 @@ public final class Answer {
     return all.stream().filter(one -> objection(one).isEmpty()).toList();
   }
 
-  /** The failures to survive. */
+  /**
+   * Returns the paragraph that states which failures must be survived.
+   */
   Block question() {
     return new Paragraph(wanted.question());
   }
 
-  /** None if no cluster survives the failures. */
+  /**
+   * Returns the table of recommendations, or an empty list if no cluster survives the failures.
+   */
   List<Block> table() {
     return all.isEmpty() ? List.of() : List.of(Recommendation.table(all, wanted));
   }
@@ -99,9 +103,9 @@ public final class Answer {
   }
 
   /**
-   * The answer with advice for the user, which the files for other readers leave out.
+   * Returns the answer for the terminal. Unlike the files, which are meant for other readers, it includes advice on further runs.
    *
-   * @param duration says how long a run with some settings takes
+   * @param duration describes how long a run with the given settings takes
    */
   public List<Block> forTerminal(Function<List<String>, String> duration) {
     Block blank = new Paragraph("");
@@ -135,8 +139,7 @@ public final class Answer {
   }
 
   /**
-   * The reader's own losses and those that broke a promise. Of the expected ones, only Kafka's
-   * concern a question, as the reason why it needs fsync for a power loss.
+   * Whether a data loss is relevant to this answer. Losses in the reader's own runs and losses that broke a guarantee always are. An expected loss is relevant only if Kafka had it and a power loss must be survived, because it shows why Kafka then needs fsync.
    */
   private boolean concerns(Loss loss) {
     return isAlarming(loss)
@@ -148,12 +151,16 @@ public final class Answer {
     return !loss.isExcused() || !loss.reading().source().isPublished();
   }
 
-  /** The reader's own losses and those that broke a promise, which no document may leave out. */
+  /**
+   * Describes the losses in the reader's own runs and the losses that broke a guarantee. Every document must include them.
+   */
   Sentence alarmingLosses() {
     return losses(Answer::isAlarming);
   }
 
-  /** What Kafka loses depends on its version. */
+  /**
+   * Describes the selected losses. For Kafka, the text also names the version, because what Kafka loses depends on it.
+   */
   private Sentence losses(Predicate<Loss> isShown) {
     List<Loss> losses = library.losses.stream().filter(isShown).toList();
     Sentence text = Loss.summary(losses);

@@ -9,14 +9,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Chooses the one chart of a review, from the runs that its text may quote. That is the latency if
- * the reader limits it, and otherwise the stalls, in which the protocols differ most.
+ * Chooses the main chart of a review, from the runs that the review's text may quote. The chart shows latency if the reader gave a latency limit. Otherwise it shows stalls, in which the protocols differ most.
  *
- * <p>Latencies are charted only if they were measured side by side. If no run is like the reader's
- * system, there is no chart.
+ * <p>Latencies are charted only if they were measured side by side. If no run resembles the reader's system, there is no chart.
  */
 record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) {
-  /** A chart of all designs is preferred. There is none if no run is like the reader's system. */
+  /**
+   * Returns the chart, preferring one that shows all designs. The result is empty if no run resembles the reader's system.
+   */
   Optional<Bars> bars() {
     List<Bars> charts =
         (wanted.p99Ms() > 0 ? Stream.of(latencies(), stalls()) : Stream.of(stalls(), latencies()))
@@ -54,7 +54,8 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
       groups.put("Leader crashes", read.apply("leader-kill.p50"));
     }
     String timers = FigureTable.detection(all);
-    // The table gives Kafka's default timer, so the title must say if the run had another.
+    // The table gives Kafka's default timer, so the title must name the run's timer in case it
+    // differs.
     String title =
         "Median write stall " + (timers.isEmpty() ? "after a failure" : "with " + timers);
     boolean hasKafka = all.stream().anyMatch(one -> Family.ISR.isProduct(one.cell()));
@@ -63,7 +64,9 @@ record AnswerChart(Library library, Requirements wanted, List<Nearest> designs) 
         .map(first -> new Bars(title, "trial", groups, hasKafka ? "controllers spared" : ""));
   }
 
-  /** The first time, and those that were measured side by side with it. */
+  /**
+   * Returns the first measurement and all others that were measured side by side with it.
+   */
   private <T> List<T> comparable(List<T> times, Function<T, Reading> reading) {
     return times.stream()
         .filter(

@@ -18,10 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The measurements of all designs, whether or not they are recommended.
- *
- * <p>Its figures are those of the measured size nearest to three replicas. Kafka's published times
- * in zones, and those with one request in flight, come from runs of their own, and stand only
- * beside a run with the same delay between zones, disk and load.
+ * <p>The figures are for the measured cluster size that is nearest to three replicas. Kafka's published times across zones, and its times with one request in flight, come from separate runs. They are shown only beside a run with the same delay between zones, the same disk and the same load.
  */
 final class Appendix {
   private final Library library;
@@ -75,7 +72,9 @@ final class Appendix {
     return blocks;
   }
 
-  /** The limits of the figures, and what each backend is. */
+  /**
+   * Returns the caveats on the figures, and a description of each backend.
+   */
   List<String> limits() {
     Stream<String> implementations =
         figures.designs().stream()

@@ -13,18 +13,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A chart of times. They come from the run of the first bar, or from its {@link
- * Library#ofKafkaAlone repetition with Kafka}.
+ * A bar chart of times. All bars come from the same run as the first bar, or from a {@link Library#ofKafkaAlone repetition of that run with Kafka}.
  *
- * @param sample what the figures' sample size counts, such as {@code cluster}
- * @param groups the bars, by the titles of their groups
+ * @param sample the unit that the figures' sample size counts, such as {@code cluster}
+ * @param groups the bars, keyed by the title of their group
  */
 record Bars(String title, String sample, Map<String, List<Reading>> groups, String conditions) {
   Stream<Reading> readings() {
     return groups.values().stream().flatMap(List::stream).filter(Reading::hasValue);
   }
 
-  /** Empty if there is no bar. */
+  /**
+   * Returns the chart, or empty if it has no bars.
+   */
   Optional<Conclusion> chart(String id) {
     return readings().findFirst().map(first -> chart(id, first));
   }

@@ -2,7 +2,9 @@ package io.rvi.bench.internal.tools.review;
 
 import java.util.List;
 
-/** What a review does not show. */
+/**
+ * The caveats of a review, which say what it does not show.
+ */
 final class Caveat {
   static final String SHORT_TIMERS = "Timers below 1 s risk false failovers.";
 
@@ -12,7 +14,9 @@ final class Caveat {
 
   static final String THROUGHPUT = "Sizes ignore throughput.";
 
-  /** The limits of the figures, which stand in the appendix. */
+  /**
+   * The caveats on the figures, which are shown in the appendix.
+   */
   static final List<String> OF_FIGURES =
       List.of(
           "A Kafka broker serves one producer's requests in turn. Over a slow link, much of Kafka's latency is that queue, not the protocol.",
@@ -20,12 +24,16 @@ final class Caveat {
 
   private Caveat() {}
 
-  /** The limits on a page, which advises timers as soon as its reader enters a stall limit. */
+  /**
+   * Returns the caveats for the HTML page. They always include the caveat on short timers, because the page suggests timers as soon as the reader enters a stall limit.
+   */
   static List<String> ofPage(Requirements wanted) {
     return of(wanted, true);
   }
 
-  /** The limits of an answer. */
+  /**
+   * Returns the caveats for one answer.
+   */
   static List<String> of(Requirements wanted) {
     return of(wanted, wanted.stallMs() > 0);
   }

@@ -17,10 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The controls of a page. It holds an answer for each choice, so it offers a few values, among them
- * those that it was made for.
+ * The input controls of the HTML page. The page holds a precomputed answer for every combination, so each control offers only a few values. These include the values that the page was generated for.
  */
-@SuppressWarnings("EnumOrdinal") // The released addresses number the zone and power losses.
+@SuppressWarnings("EnumOrdinal") // Released URLs use the ordinals of zone and power losses.
 record Controls(Requirements wanted) {
   /** Every choice of failures, by its key in {@code review.js}. */
   Map<String, Survival> failures() {

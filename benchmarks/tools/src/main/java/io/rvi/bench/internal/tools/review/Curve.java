@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * One line of a chart, with the readings that its points cite.
  *
- * @param line the kind of line, of which 0 is solid
- * @param readings by their positions on the horizontal axis, ascending
+ * @param line the line style, where 0 is solid
+ * @param readings the readings with their positions on the horizontal axis, in ascending order
  */
 record Curve(
     String panel,
@@ -20,7 +20,9 @@ record Curve(
     String name,
     int line,
     List<Map.Entry<Integer, Reading>> readings) {
-  /** A design's line is solid if it has the flush class with which its protocol is deployed. */
+  /**
+   * Returns a design's line style. The line is solid if the design has the flush class with which its protocol is usually deployed.
+   */
   static int lineOf(Cell cell) {
     return Family.isAsDeployed(cell) ? 0 : 1;
   }

@@ -25,20 +25,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What trials say of a sizing. They can confirm or veto it, on any hardware, but not change it.
- *
- * <p>Some trials are too weak to decide:
+ * The evidence that trials give for a sizing. Trials on any hardware can confirm or veto the sizing, but cannot change it. <p>Some trials are too weak to decide:
  *
  * <ul>
- *   <li>A count rules out nothing if it is a lower bound, has a mark, or is affected by a problem
- *       in its run.
- *   <li>A power-loss trial confirms nothing if the log could not be read back. From three replicas
- *       on, only the event {@code acker-last} confirms {@code power=one}.
- *   <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
- * </ul>
- *
- * <p>The terminal and {@code review.md} name every design that lost records in the reader's own
- * runs, or in breach of its promise. The appendix names every backend that lost records.
+ * <li>A count rules out nothing if it is a lower bound, has a mark, or is affected by a problem in its run.
+ * <li>A power-loss trial confirms nothing if the log could not be read back. From three replicas on, only the event {@code acker-last} confirms {@code power=one}.
+ * <li>No trial covers {@code zone+1}, and older zone trials cover only three replicas.
+ * </ul> <p>The terminal and {@code review.md} name every design that lost records in the reader's own runs, or in violation of its guarantees. The appendix names every backend that lost records.
  */
 final class Evidence {
   private final Library library;
@@ -79,7 +72,9 @@ final class Evidence {
     }
   }
 
-  /** The hardest trial of a required power loss. That of one machine needs three replicas. */
+  /**
+   * Returns the hardest trial for the required power loss. The trial for a power loss of one machine needs at least three replicas.
+   */
   static DurabilityEvent event(Sizing sizing, Survival wanted) {
     return wanted.powerLoss() == PowerLoss.ONE && sizing.replicas() >= 3
         ? DurabilityEvent.ACKER_LAST
@@ -110,7 +105,8 @@ final class Evidence {
 
   private void checkCrashes(int crashes) {
     IntFunction<String> words = count -> Figures.count(count, "crash", "crashes");
-    // A trial with fewer coordinators than the sizing has would stop too early.
+    // Use the trials that crash whole machines only if they had as many coordinators as the sizing.
+    // With fewer, writes would stop too early.
     List<Reading> machines =
         Layouts.zooKeeperServers(sizing.replicas()) >= sizing.coordinators()
             ? reaching(library.machineCrashes(), crashes, words)
@@ -125,7 +121,7 @@ final class Evidence {
   }
 
   private void checkZone(Survival wanted) {
-    // Trials lose one of three zones and nothing else.
+    // Trials only lose one of three zones, so any other zone requirement rests on theory.
     if (wanted.zoneLoss() == ZoneLoss.ZONE_AND_CRASH
         || !Sizing.placement(sizing.machines(), wanted.zones())
             .equals(Sizing.placement(sizing.machines(), Layouts.ZONES))) {
@@ -167,7 +163,9 @@ final class Evidence {
     return wereSpared && sizing.coordinators() > 0 ? " (controllers spared)" : "";
   }
 
-  /** The counts that are high enough. A lower one vetoes, unless it is a bound or in doubt. */
+  /**
+   * Returns the readings whose count is at least {@code needed}. A lower count vetoes the sizing, unless it is only a lower bound or is in doubt.
+   */
   private List<Reading> reaching(Stream<Reading> counts, int needed, IntFunction<String> words) {
     List<Reading> all = ofSize(counts);
     for (Reading one : all) {
@@ -183,7 +181,9 @@ final class Evidence {
     return all.stream().filter(one -> one.count() >= needed).toList();
   }
 
-  /** Only power losses depend on fsync, so other trials count with either flush class. */
+  /**
+   * Returns the readings that match the sizing, best match first. Readings of either flush class are included, because only power losses depend on fsync.
+   */
   private List<Reading> ofSize(Stream<Reading> readings) {
     return readings
         .filter(one -> one.hasValue() && Family.hasSize(one.cell(), sizing))
@@ -217,7 +217,9 @@ final class Evidence {
     return vetoes.stream().findFirst();
   }
 
-  /** The experiments that could confirm more. */
+  /**
+   * Returns the subjects for which further experiments could confirm more of the sizing.
+   */
   Set<Subject> missing() {
     return missing;
   }

@@ -2,14 +2,18 @@ package io.rvi.bench.internal.tools.review;
 
 import java.util.stream.Stream;
 
-/** A failure whose stall some trial measures. */
+/**
+ * A kind of failure for which trials measure the write stall.
+ */
 enum Failure {
   LEADER("leader-kill.max", "a leader crash"),
   FOLLOWER("follower-kill.max", "a follower crash"),
   NODE("node-kill.worst", "a crash"),
   ZONE("zone-loss.worst", "a zone loss");
 
-  /** The metric of the longest stall that it caused. */
+  /**
+   * The name of the metric for the longest stall that this failure caused.
+   */
   final String longestStall;
 
   final String words;
@@ -19,7 +23,9 @@ enum Failure {
     this.words = words;
   }
 
-  /** The failure that caused a longest stall. */
+  /**
+   * Returns the failure that belongs to a reading of a {@link #longestStall} metric.
+   */
   static Failure of(Reading stall) {
     return Stream.of(values())
         .filter(one -> one.longestStall.equals(stall.figure().id().metric()))

@@ -13,7 +13,9 @@ enum Family {
 
   final Protocol protocol;
 
-  /** Its name in JSON, which is also that of rvi's own backend. */
+  /**
+   * The protocol's name in JSON, which is also the name of rvi's own backend for it.
+   */
   final String key;
 
   final String title;

@@ -27,9 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The measurements of each backend and flush class, at the size nearest to the usual one. A row or
- * chart of times comes from a single run, because the times of different runs must not be compared.
- * A time of {@link Library#ofKafkaAlone Kafka alone} names its own run.
+ * The measurements of each backend and flush class, at the size nearest to the usual one. A row or chart of times comes from a single run, because the times of different runs must not be compared. A time from a {@link Library#ofKafkaAlone run of Kafka alone} is labelled with that run.
  */
 final class FigureTable {
   private final Library library;
@@ -95,12 +93,14 @@ final class FigureTable {
     List<Reading> all = library.read(Subject.POWER_LOSSES, event.label() + ".lost").toList();
     Predicate<Reading> raced = one -> one.source().leftOrderToChance(event);
     for (List<Reading> trials : Groups.by(all, raced::test)) {
-      // The published trials of both orders replace those in which the failures raced.
+      // Omit published trials that left the order of the failures to chance, if there are also
+      // trials with a controlled order.
       boolean isReplaced =
           trials.size() < all.size()
               && trials.stream().allMatch(raced.and(one -> one.source().isPublished()));
       if (!isReplaced) {
-        // A run that lost nothing does not cancel one that lost records, whichever is preferred.
+        // Sort losses first, so that a preferred run that lost nothing does not hide a run that
+        // lost records.
         row(
             "When " + Words.event(event, trials.get(0).source()),
             "",
@@ -161,7 +161,8 @@ final class FigureTable {
             "trial",
             withKafka(crashes.isEmpty() ? ofZones : ofCrashes),
             detection(crashes.isEmpty() ? zones : crashes)));
-    // A reader would otherwise expect such stalls from a cluster with default timers.
+    // Show the longest stalls too. Otherwise a reader would expect the stalls above from a cluster
+    // with default timers.
     addLongest("crashes", "leader-kill.max");
     addLongest("falls silent", "leader-paused.max");
     times(
@@ -249,7 +250,9 @@ final class FigureTable {
         .toList();
   }
 
-  /** The same from the first run that has any. */
+  /**
+   * Returns the first reading of each design, taken only from the first run that has any.
+   */
   private List<Reading> run(Stream<Reading> readings) {
     return Groups.by(readings.toList(), Reading::source).stream()
         .map(same -> shown(same.stream()))
@@ -293,7 +296,9 @@ final class FigureTable {
     }
   }
 
-  /** Adds Kafka's bar to each group of a run that lacks it. */
+  /**
+   * Adds a bar from a run of Kafka alone to each group that has no bar for Kafka.
+   */
   private Map<String, List<Reading>> withKafka(Map<String, List<Reading>> groups) {
     Map<String, List<Reading>> all = new LinkedHashMap<>();
     groups.forEach(
@@ -307,7 +312,9 @@ final class FigureTable {
     return all;
   }
 
-  /** Only a page has room for the interval. */
+  /**
+   * Formats a time with its notes. Its interval is shown only on the HTML page, which has room for it.
+   */
   static Sentence time(Reading reading) {
     CitedFigure figure = reading.source().details().shown(reading.figure());
     List<String> notes = reading.doubts();

@@ -32,12 +32,16 @@ final class Library {
   final List<Loss> losses;
   final List<ExistingCluster> existing;
 
-  /** A page asks for the nearest measurement of the same size under many requirements. */
+  /**
+   * Caches the nearest latency measurement, because a page asks for the same size under many requirements.
+   */
   final Map<List<Object>, Sentence> nearestLatencies = new HashMap<>();
 
   private final Map<List<Object>, List<Network>> byDistance = new HashMap<>();
 
-  /** Equally good sources keep their order, which should be the newest first. */
+  /**
+   * Sorts the sources by preference. Equally good sources keep their given order, which should be newest first.
+   */
   Library(List<Source> given) {
     sources = given.stream().sorted(PREFERRED).toList();
     networks = sources.stream().flatMap(source -> Network.of(source).stream()).toList();
@@ -50,7 +54,9 @@ final class Library {
     return Family.RAFT.includes(cell) || Family.ISR.includes(cell);
   }
 
-  /** Orders cells by how far they are from three replicas of which a majority acknowledges. */
+  /**
+   * Returns how far a cell is from the usual setup, which is three replicas with acknowledgement by a majority. The usual setup gives 0.
+   */
   static int oddity(Cell cell) {
     boolean isMajority =
         Replication.of(cell) == Replication.MAJORITY || cell.minInSync() == cell.replicas() / 2 + 1;
@@ -62,9 +68,7 @@ final class Library {
   }
 
   /**
-   * The same figure from a published run that measured only Kafka. Such a run repeats the zones or
-   * distances of another published run, in which Kafka was absent or had its default producer. It
-   * counts only if its links, disk and load were the same.
+   * Returns the same figure as {@code beside} from a published run that measured only Kafka. Such a run repeats the zones or distances of another published run, in which Kafka was absent or used its default producer settings. It is used only if both runs had the same links, disk and load.
    */
   Optional<Reading> ofKafkaAlone(Reading beside) {
     FigureId id = beside.figure().id();
@@ -94,12 +98,16 @@ final class Library {
         .findFirst();
   }
 
-  /** The crashes of replicas after which writes resumed. */
+  /**
+   * Returns the measured numbers of replica crashes after which writes resumed.
+   */
   Stream<Reading> crashes() {
     return counts("writes-resume.measured", "FailuresTolerated.writesResumeAfter");
   }
 
-  /** The same where the coordinators crashed with the replicas. */
+  /**
+   * Like {@link #crashes}, for trials in which the coordinators crashed together with the replicas.
+   */
   Stream<Reading> machineCrashes() {
     return read(Subject.FAILURE_COUNTS, "colocated.writes-resume.measured");
   }
@@ -118,9 +126,7 @@ final class Library {
   }
 
   /**
-   * The networks, with those most like the reader's first. Published runs without fsync come last,
-   * because they lack the Raft that is recommended, and both protocols should come from one run. A
-   * simulation of the reader's disk precedes other people's real disks.
+   * Returns the networks, with those most similar to the reader's network first. Published runs without fsync come last, because they lack the recommended Raft design, and the times of both protocols should come from one run. A simulation of the reader's disk is preferred to other people's real disks.
    */
   List<Network> nearest(Requirements wanted) {
     return byDistance.computeIfAbsent(
@@ -141,7 +147,9 @@ final class Library {
         && network.read("p50").stream().map(Reading::cell).noneMatch(Family::syncs);
   }
 
-  /** The experiment to run for a subject, on which all sources agree. */
+  /**
+   * Returns the name of the experiment that measures a subject. It is the same for all sources.
+   */
   String experiment(Subject subject) {
     return sources.get(0).experiment(subject);
   }

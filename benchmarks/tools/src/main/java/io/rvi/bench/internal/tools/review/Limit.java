@@ -14,12 +14,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The verdict for every value of a limit on a time, so that a page can look one up.
+ * The verdict for every possible value of a time limit, so that the HTML page can look it up.
  *
- * @param steps by the lowest limit, in milliseconds, to which each verdict applies
+ * @param steps the verdicts, keyed by the lowest limit in milliseconds to which each applies
  */
 record Limit(NavigableMap<Double, Verdict> steps) {
-  /** From best to worst. */
+  /**
+   * Whether a limit is met, undecided or missed, in order from best to worst.
+   */
   enum Status {
     MET,
     OPEN,
@@ -41,12 +43,14 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   /**
    * A time from one of the reader's own runs. It decides only limits outside its interval.
    *
-   * @param words a clause that states it
+   * @param words a clause that states the time
    * @param timerMs the failure detection time of a stall; 0 if no timer is known to shorten it
    */
   record Measured(
       CitedFigure figure, Sentence words, boolean canAdmit, boolean canReject, double timerMs) {
-    /** One bad cluster can determine a pooled percentile, so that rejects nothing. */
+    /**
+     * Creates a measured p99. A pooled percentile cannot rule out a design, because a single bad cluster can determine it.
+     */
     static Measured p99(Source source, CitedFigure figure, Sentence words) {
       boolean isSound =
           isSound(source, figure)
@@ -56,7 +60,9 @@ record Limit(NavigableMap<Double, Verdict> steps) {
           figure, words, isSound && !figure.atLeast(), isSound && !source.isPooled(figure), 0);
     }
 
-    /** Too few trials cannot admit a limit, but a stall that was seen exceeds every lower one. */
+    /**
+     * Creates a measured stall. With too few trials it cannot show that a limit is met, but an observed stall still shows that every lower limit is missed.
+     */
     static Measured stall(Source source, CitedFigure figure, Sentence words, double timerMs) {
       boolean isSound = source.doubts(figure).isEmpty();
       return new Measured(
@@ -80,15 +86,17 @@ record Limit(NavigableMap<Double, Verdict> steps) {
   }
 
   /**
-   * Combines theory with measurements. No measurement admits what theory rules out.
+   * Combines theory with measurements. No measurement can meet a limit that theory rules out.
    *
-   * @param theory its verdicts from a limit of 0 upwards
+   * @param theory the theoretical verdicts, for limits from 0 upwards
    */
   static Limit of(Map<Double, Verdict> theory, List<Measured> times) {
     return of(theory, times, 0);
   }
 
-  /** The same for stalls, which rule out a design only if no shorter timer is practical. */
+  /**
+   * Combines theory with measured stalls. A stall rules out a design only if no shorter timer is practical.
+   */
   static Limit of(Map<Double, Verdict> theory, List<Measured> times, int shortestTimerMs) {
     Limit prior = new Limit(new TreeMap<>(theory));
     NavigableMap<Double, Verdict> steps = new TreeMap<>(theory);
@@ -110,7 +118,7 @@ record Limit(NavigableMap<Double, Verdict> steps) {
             .filter(one -> one.canAdmit() && Figures.high(one.figure()) <= limitMs)
             .min(Comparator.comparingDouble(Measured::timerMs));
     Optional<Sentence> within = best.map(Measured::words);
-    // A stall says nothing against a shorter timer than its own.
+    // A stall measured with a long timer is no evidence against a shorter timer.
     double timerMs = Math.max(shortestTimerMs, best.map(Measured::timerMs).orElse(0.0));
     Optional<Sentence> over =
         times.stream()
@@ -143,7 +151,9 @@ record Limit(NavigableMap<Double, Verdict> steps) {
                                 .append(words.between(" ", ".")))));
   }
 
-  /** Empty for 0, which stands for no limit. */
+  /**
+   * Returns the verdict for a limit, or empty if the limit is 0, which means no limit.
+   */
   Optional<Verdict> at(double limitMs) {
     return limitMs == 0 ? Optional.empty() : Optional.of(step(limitMs));
   }

@@ -9,9 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The reader's writes, and the bytes of payload that a cluster moves and keeps for them. */
+/**
+ * The reader's write load, and the payload bytes that a cluster transfers and stores for it.
+ */
 public record Load(double recordsPerSecond, int recordBytes) {
-  /** The reader gave no load. */
+  /**
+   * The value used if the reader gave no load.
+   */
   public static final Load NONE = new Load(0, 0);
 
   private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
@@ -20,13 +24,17 @@ public record Load(double recordsPerSecond, int recordBytes) {
     return recordsPerSecond > 0;
   }
 
-  /** Whether a run had about this load or more, so that a limit met there is met here. */
+  /**
+   * Whether a run's load was roughly this load or heavier, so that a limit met in the run is also met under this load.
+   */
   boolean isCoveredBy(Load run) {
     return recordsPerSecond <= run.recordsPerSecond * Network.TOLERANCE
         && recordBytes <= run.recordBytes * Network.TOLERANCE;
   }
 
-  /** Whether a run had about this load or less, so that a limit missed there is missed here. */
+  /**
+   * Whether a run's load was roughly this load or lighter, so that a limit missed in the run is also missed under this load.
+   */
   boolean covers(Load run) {
     return !isGiven() || run.isCoveredBy(this);
   }
@@ -35,12 +43,16 @@ public record Load(double recordsPerSecond, int recordBytes) {
     return recordsPerSecond * recordBytes;
   }
 
-  /** What the leaders of all partitions together send to their followers. */
+  /**
+   * Returns the bytes per second that the leaders of all partitions together send to their followers.
+   */
   double leaderBytesPerSecond(Sizing sizing) {
     return bytesPerSecond() * (sizing.replicas() - 1);
   }
 
-  /** The part of that which leaves the leader's zone, if each replica leads equally often. */
+  /**
+   * Returns the bytes per second that leaders send to followers in other zones, assuming that each replica leads equally often.
+   */
   double crossZoneBytesPerSecond(Sizing sizing, int zones) {
     int replicas = sizing.replicas();
     int pairs =
@@ -48,17 +60,23 @@ public record Load(double recordsPerSecond, int recordBytes) {
     return bytesPerSecond() * pairs / replicas;
   }
 
-  /** Each replica writes every record once, and keeps it. */
+  /**
+   * Returns the bytes stored per day, assuming that each replica writes every record once and keeps it.
+   */
   double storedBytesPerDay(Sizing sizing) {
     return bytesPerSecond() * sizing.replicas() * Duration.ofDays(1).toSeconds();
   }
 
-  /** Such as {@code 40000 records/s of 1024 B}. */
+  /**
+   * Returns a description such as {@code 40000 records/s of 1024 B}.
+   */
   String words() {
     return Figures.plain(recordsPerSecond) + " records/s of " + recordBytes + " B";
   }
 
-  /** Three digits in decimal units, in which networks and disks are sold. */
+  /**
+   * Formats a byte count to three significant digits. It uses decimal units, in which networks and disks are sold.
+   */
   static String bytes(double count) {
     BigDecimal value = BigDecimal.valueOf(count).round(new MathContext(3));
     int unit = 0;

@@ -19,12 +19,14 @@ import java.util.stream.Stream;
 /**
  * Acknowledged records that some trial lost.
  *
- * @param outcome such as {@code lost 12 of 300 records}, which a page colours
+ * @param outcome a phrase such as {@code lost 12 of 300 records}, which the HTML page colours
  * @param when the failure, in words
  * @param isExcused whether its design does not promise to keep records through that failure
  */
 record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
-  /** The mildest failure that loses records says most about a design, so these come first. */
+  /**
+   * The events in which only one machine loses power. They are listed first, because the mildest failure that loses records says the most about a design.
+   */
   private static final List<DurabilityEvent> OF_ONE_MACHINE =
       List.of(
           DurabilityEvent.FOLLOWER,
@@ -65,7 +67,9 @@ record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
     return all.stream().filter(one -> Figures.value(one.reading.figure()) > 0).toList();
   }
 
-  /** Names every design that lost records, with an unexcused loss if it has one. */
+  /**
+   * Names every design that lost records. For each design, a loss that broke its guarantee is shown in preference to an expected one.
+   */
   static Sentence summary(List<Loss> losses) {
     Comparator<Loss> gravest =
         Comparator.comparing(Loss::isExcused)
@@ -101,7 +105,9 @@ record Loss(Reading reading, Sentence outcome, String when, boolean isExcused) {
         .append(outcome);
   }
 
-  /** The records lost in all trials of an event, and whether a log then stayed offline. */
+  /**
+   * Describes the records lost in all trials of an event, and whether a log then stayed offline.
+   */
   static Sentence inPowerLoss(Reading lost, DurabilityEvent event) {
     Function<String, Optional<Integer>> total =
         name -> lost.sibling(event.label() + name).map(Reading::count);

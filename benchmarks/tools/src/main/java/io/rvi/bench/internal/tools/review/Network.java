@@ -14,19 +14,25 @@ import java.util.stream.Stream;
  *
  * @param prefix the start of its latency metric names, before the percentile
  * @param roundTripMs the round trip, including any delay that the harness added
- * @param rate that of its latencies, in appends per second; 0 if it is unknown
+ * @param rate the rate at which the latencies were measured, in appends per second; 0 if it is unknown
  */
 record Network(Source source, Subject subject, String prefix, double roundTripMs, double rate) {
-  /** From this round trip on, replicas count as distant. Zones of one region are closer. */
+  /**
+   * The round trip at which replicas start to count as distant. Zones of one region are closer.
+   */
   static final double DISTANT_MS = 5;
 
   /** A measurement represents hardware whose times differ from its own by at most this factor. */
   static final double TOLERANCE = 1.25;
 
-  /** A smaller difference in a wait is lost in the spread of a p99. */
+  /**
+   * A difference in round trip or fsync time below this value is lost in the variation of a p99.
+   */
   private static final double NEGLIGIBLE_MS = 1;
 
-  /** A round trip is usually shorter than this on one site, and about this between zones. */
+  /**
+   * The typical round trip between zones. Within one site, it is usually shorter.
+   */
   private static final double ZONES_MS = 1;
 
   private Network(Source source, Subject subject, String prefix, double roundTripMs) {
@@ -36,7 +42,8 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
   /** The networks over which a bundle measured latency. */
   static List<Network> of(Source source) {
     double ownMs = source.millis(Conditions.ROUND_TRIP);
-    // The overhead includes the machine's own round trip. Not every bundle has measured it.
+    // The link overhead includes the machine's own round trip. Use the larger value, because not
+    // every bundle has measured the overhead.
     double proxiedMs = Math.max(ownMs, source.millis(Conditions.LINK_OVERHEAD));
     List<Network> all = new ArrayList<>();
     source
@@ -76,12 +83,16 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
         : read("floor.p50");
   }
 
-  /** The same links at the run's second rate. They have no readings if it had none. */
+  /**
+   * Returns these links at the run's second, higher rate. The result has no readings if the run had no second rate.
+   */
   Network atHighRate() {
     return new Network(source, subject, "high-rate." + prefix, roundTripMs, source.highRate());
   }
 
-  /** These links, and also those at the second rate if the reader's exceeds the first. */
+  /**
+   * Returns this network, and also {@link #atHighRate} if the reader's rate exceeds the run's first rate.
+   */
   Stream<Network> atRatesFor(Load load) {
     return load.recordsPerSecond() > rate * TOLERANCE
         ? Stream.of(this, atHighRate())
@@ -115,7 +126,9 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return isReal || isSimulated ? 0 : Math.max(ZONES_MS, roundTripMs);
   }
 
-  /** Whether its round trip, and its disk if a write waits for that, are like the reader's. */
+  /**
+   * Whether the run's round trip is similar to the reader's. If writes wait for an fsync, the fsync times must be similar too.
+   */
   boolean resembles(Requirements wanted, boolean syncs) {
     return (wanted.roundTripMs() == 0 || areSimilar(roundTripMs, wanted.roundTripMs()))
         && (!syncs
@@ -128,18 +141,24 @@ record Network(Source source, Subject subject, String prefix, double roundTripMs
     return Math.max(oneMs, otherMs) <= Math.max(leastMs + NEGLIGIBLE_MS, leastMs * TOLERANCE);
   }
 
-  /** Whether its disk is real, or simulates the reader's to within a factor of two. */
+  /**
+   * Whether the run's disk is real, or simulates the reader's fsync time to within a factor of two.
+   */
   boolean suitsDisk(Requirements wanted) {
     return !source.hasSimulatedDisk()
         || Math.abs(Math.log(wanted.fsyncMs() / source.millis(Conditions.FSYNC))) <= Math.log(2);
   }
 
-  /** Whether the reader's hardware is no slower, so that a limit met here is met there. */
+  /**
+   * Whether the reader's hardware is no slower than the run's, so that a limit met in the run is also met on the reader's hardware.
+   */
   boolean canAdmit(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> given <= measured * TOLERANCE);
   }
 
-  /** Whether the reader's hardware is no faster, so that a limit missed here is missed there. */
+  /**
+   * Whether the reader's hardware is no faster than the run's, so that a limit missed in the run is also missed on the reader's hardware.
+   */
   boolean canReject(Requirements wanted, boolean syncs) {
     return compare(wanted, syncs, (measured, given) -> measured <= given * TOLERANCE);
   }

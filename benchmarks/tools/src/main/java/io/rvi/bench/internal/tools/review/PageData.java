@@ -37,7 +37,9 @@ final class PageData {
     this.controls = controls;
   }
 
-  /** The text, with citations for its own figures and for those of the rest of the page. */
+  /**
+   * Returns the JSON text. It includes the citations of its own figures and of the figures in {@code others}, which are the rest of the page.
+   */
   String text(Stream<Sentence> others) {
     ObjectNode root = Json.object();
     ObjectNode answers = root.putObject("answers");
@@ -54,7 +56,9 @@ final class PageData {
     return root.toString();
   }
 
-  /** {@code [question, rows, times by protocol, choices by outcome]}. */
+  /**
+   * Returns one answer as the array {@code [question, rows, times by protocol, choices by outcome]}.
+   */
   private JsonNode answer(Survival survival) {
     List<Recommendation> all = Recommendation.of(library, survival);
     Requirements wanted = controls.wanted().with(survival);
@@ -73,7 +77,9 @@ final class PageData {
                     .mapToObj(outcome -> choice(all, outcome))));
   }
 
-  /** An outcome has two bits for each protocol: 1 if it misses a limit, and 2 if one is open. */
+  /**
+   * Returns the pool index of the conclusion for an outcome. An outcome has two bits per protocol: the value 1 means that a limit is missed, and 2 means that a limit is undecided.
+   */
   private int choice(List<Recommendation> all, int outcome) {
     List<Recommendation> left =
         all.stream()
@@ -88,7 +94,9 @@ final class PageData {
                 all, left, one -> (outcome & (2 << (2 * all.indexOf(one)))) != 0)));
   }
 
-  /** The times on each choice of hardware. Of the failures, only those of zones affect them. */
+  /**
+   * Returns the pool index of a sizing's times for each choice of hardware. Among the required failures, only the zone requirements affect these times.
+   */
   private int timing(Sizing sizing, Survival survival) {
     return timings.computeIfAbsent(
         List.of(sizing, survival.zones(), survival.zoneLoss()),
@@ -104,7 +112,9 @@ final class PageData {
         array(Stream.of(markup(times.opening()), steps(times.p99()), steps(times.stall()))));
   }
 
-  /** {@code [[lowest limit, bits of the outcome, reason]]}. */
+  /**
+   * Returns the pool index of the array {@code [[lowest limit, bits of the outcome, reason]]}.
+   */
   private int steps(Limit limit) {
     ArrayNode steps = NODES.arrayNode();
     limit

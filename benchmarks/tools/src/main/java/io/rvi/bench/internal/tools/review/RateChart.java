@@ -16,11 +16,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Latency against the offered rate, from the preferred sweep whose steps can show a capacity. */
+/**
+ * A chart of latency against the offered rate. It uses the preferred sweep among those whose steps are long enough to show a capacity.
+ */
 record RateChart(Source run, List<Curve> curves) {
   private static final String TITLE = "How latency grows with the rate";
 
-  /** Empty if no sweep has long enough steps and at least two rates that a design kept up with. */
+  /**
+   * Returns the chart, or empty if no sweep has long enough steps and at least two rates that a design sustained.
+   */
   static Optional<RateChart> of(Library library) {
     return library.sources.stream()
         .filter(source -> !source.hasSimulatedDisk() && hasLongSteps(source))
@@ -72,7 +76,9 @@ record RateChart(Source run, List<Curve> curves) {
     return ConditionsText.join(Words.design(cell), Words.size(cell), cell.recordBytes() + " B");
   }
 
-  /** Ends at a rate that one cluster missed, because only the better ones went beyond it. */
+  /**
+   * Returns the points of a cell's curve. The curve ends before the first rate that any cluster missed, because only the better clusters were measured beyond that rate.
+   */
   private static List<Map.Entry<Integer, Reading>> points(
       Source source, Cell cell, List<Integer> rates, String percentile) {
     List<Map.Entry<Integer, Reading>> points = new ArrayList<>();
@@ -81,7 +87,7 @@ record RateChart(Source run, List<Curve> curves) {
           source.read(Subject.RATES, rate + "." + percentile).stream()
               .filter(one -> one.cell().equals(cell) && one.hasValue())
               .findFirst();
-      // A low rate may have too few appends for a p99.
+      // Skip missing readings at the start, because a low rate may have too few appends for a p99.
       if (reading.isEmpty() && !points.isEmpty()) {
         break;
       }

@@ -14,7 +14,9 @@ import java.util.function.Function;
 
 /** A measured figure of one cell. It lacks a value only if its load missed the offered rate. */
 record Reading(Source source, Cell cell, CitedFigure figure) {
-  /** Kafka's defaults, which rvi replaces unless a run sets them. */
+  /**
+   * Kafka's default timers, which rvi overrides unless a run sets them explicitly.
+   */
   private static final Map<String, Integer> KAFKA_TIMERS_MS =
       Map.of(
           "broker.session.timeout", 9_000,
@@ -36,7 +38,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
         .findFirst();
   }
 
-  /** Such as {@code 100 appends/s}; empty if no load applies. */
+  /**
+   * Returns the figure's load, such as {@code 100 appends/s}, or an empty string if no load applies.
+   */
   String load() {
     return source.data().meanings().basis(figure).load();
   }
@@ -66,7 +70,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return flagged().say(load().isEmpty() ? "" : " at " + load());
   }
 
-  /** Such as {@code failure detection 600ms}; empty if the run does not say. */
+  /**
+   * Describes the run's timers, as in {@code failure detection 600ms}. Returns an empty string if the run does not state them.
+   */
   String detection() {
     if (hasKafkasTimers()) {
       return "Kafka's default timers";
@@ -85,7 +91,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
                         == timer.getValue());
   }
 
-  /** The same as a number; 0 if it is unknown. */
+  /**
+   * Returns the failure detection time in milliseconds, or 0 if it is unknown.
+   */
   double detectionMs() {
     try {
       return source.detection(cell.backend()).map(Source::parseMs).orElse(0.0);
@@ -99,7 +107,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
     return source.data().rules().losesWholeZone(cell.replicas());
   }
 
-  /** The caveat of a count of disk losses after which not every record was served; else empty. */
+  /**
+   * Returns a caveat for a count of disk losses if not every record was served afterwards, and otherwise an empty string.
+   */
   String outage() {
     if (sibling("permanent-loss.lost").filter(lost -> lost.count() > 0).isPresent()) {
       return "records were lost after the restart";
@@ -109,7 +119,9 @@ record Reading(Source source, Cell cell, CitedFigure figure) {
         : "";
   }
 
-  /** Why a power-loss trial without a loss does not show survival; empty if it does. */
+  /**
+   * Returns why a power-loss trial that lost nothing still does not prove that the design survives the event, or empty if it does prove that.
+   */
   Optional<String> flaw(DurabilityEvent event) {
     Function<String, Optional<Integer>> count =
         name -> sibling(event.label() + "." + name).map(Reading::count);

@@ -18,7 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The smallest cluster of one protocol, and what trials say of it. */
+/**
+ * The smallest cluster of one protocol that meets the requirements, and the evidence from trials.
+ */
 record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
   private static final String TWO_ZONES =
       "Neither protocol can do this: one of two zones holds at least half of the votes, and its loss"
@@ -29,7 +31,9 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
   private static final String UNCONFIRMED =
       " confirmed to meet the limits; that takes a run on the target machines.";
 
-  /** Raft and then ISR; none if the failures cannot be survived. */
+  /**
+   * Returns the recommendations for Raft and ISR, in that order. The list is empty if the failures cannot be survived.
+   */
   static List<Recommendation> of(Library library, Survival wanted) {
     return Stream.of(Family.values())
         .flatMap(family -> Sizing.smallest(family.protocol, wanted).stream())
@@ -136,7 +140,9 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
     return either("no stall", "stalls until the timer (Kafka: 9 s by default)");
   }
 
-  /** Such as {@code 3 replicas with fsync}. */
+  /**
+   * Describes what the cluster needs, such as {@code 3 replicas with fsync}.
+   */
   private String needs() {
     return Figures.count(sizing.replicas(), "replica", "replicas")
         + (sizing.fsync() ? " with fsync" : "")
@@ -146,8 +152,10 @@ record Recommendation(Sizing sizing, Evidence evidence, Risk risk) {
   }
 
   /**
-   * The answer in a few sentences, given which recommendations are not ruled out and which have an
-   * open limit.
+   * Returns the conclusion in a few sentences.
+   *
+   * @param left the recommendations that are not ruled out
+   * @param isOpen whether a recommendation has an undecided limit
    */
   static String choice(
       List<Recommendation> all, List<Recommendation> left, Predicate<Recommendation> isOpen) {

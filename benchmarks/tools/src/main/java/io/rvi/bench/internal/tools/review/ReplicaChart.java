@@ -24,7 +24,9 @@ final class ReplicaChart {
   private static final String TITLE = "What each replica count survives and costs";
   private static final String CRASHES = "Crashes survived";
 
-  /** Both protocols, with and without fsync. */
+  /**
+   * The number of designs: two protocols, each with and without fsync.
+   */
   private static final int DESIGNS = 4;
 
   private final Network timed;
@@ -41,7 +43,9 @@ final class ReplicaChart {
     addTimes("Our backends: p99", timed.read("p99"), ReplicaChart::design);
   }
 
-  /** Empty if no run timed several replica counts of rvi's own backends. */
+  /**
+   * Returns the chart, or empty if no run timed several replica counts of rvi's own backends.
+   */
   static Optional<ReplicaChart> of(Library library) {
     return library
         .byReplicas()
@@ -49,7 +53,9 @@ final class ReplicaChart {
         .filter(chart -> chart.times.stream().anyMatch(curve -> curve.readings().size() > 1));
   }
 
-  /** The min ISR of Raft is 0. */
+  /**
+   * Adds the curve of crashes survived for one protocol. {@code minInSync} is ignored for Raft.
+   */
   private void addCrashes(Library library, Family family, int minInSync, int line) {
     List<Map.Entry<Integer, Reading>> points =
         IntStream.rangeClosed(1, ReplicaTable.REPLICAS_MAX)
@@ -91,7 +97,9 @@ final class ReplicaChart {
     }
   }
 
-  /** A run may vary min ISR or the record size, but a line shows one design. */
+  /**
+   * Whether a cell belongs on the same line as {@code widest}. A run may vary min ISR or the record size, but each line shows one design.
+   */
   private static boolean isOnLineOf(Cell cell, Cell widest) {
     return cell.recordBytes() == widest.recordBytes()
         && cell.minInSync() == Math.min(widest.minInSync(), cell.replicas());
@@ -115,7 +123,8 @@ final class ReplicaChart {
   Conclusion chart() {
     Source run = timed.source();
     LinePlot.Axis across = new LinePlot.Axis("replicas", false);
-    // The conditions and the sample are those of the times, because the counts hold on any machine.
+    // State the conditions and sample size of the latency measurements only, because the crash
+    // counts hold on any machine.
     Chart ofTimes =
         new ConditionsText(run.data())
             .chart(

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a reader asks. Each time is in milliseconds, and 0 if the reader gave none.
+ * The reader's requirements. Each time is in milliseconds, and is 0 if the reader did not give it.
  *
- * @param roundTripMs the median between the reader's nodes
- * @param fsyncMs the median of the reader's disks
+ * @param roundTripMs the median round trip between the reader's nodes
+ * @param fsyncMs the median fsync time of the reader's disks
  */
 public record Requirements(
     Survival survival,
@@ -40,17 +40,23 @@ public record Requirements(
     return new Requirements(other, roundTripMs, fsyncMs, p99Ms, stallMs, load);
   }
 
-  /** The least time of a write, wherever its leader is. */
+  /**
+   * Returns a lower bound on the time of a write, wherever its leader is.
+   */
   double writeMs(Sizing sizing) {
     return waitMs(sizing, !canSkipRoundTrip(sizing));
   }
 
-  /** The same for a write that needs the round trip, as some do after any failover. */
+  /**
+   * Returns a lower bound on the time of a write that needs the round trip, as some writes do after any failover.
+   */
   double remoteWriteMs(Sizing sizing) {
     return waitMs(sizing, true);
   }
 
-  /** A follower syncs between receiving and acknowledging a record. */
+  /**
+   * Adds up the round trip and the fsync time, as far as they apply. They do not overlap, because a follower syncs between receiving and acknowledging a record.
+   */
   private double waitMs(Sizing sizing, boolean isRemote) {
     return BigDecimal.valueOf(isRemote && sizing.replicas() > 1 ? roundTripMs : 0)
         .add(BigDecimal.valueOf(sizing.fsync() ? fsyncMs : 0))
@@ -73,7 +79,9 @@ public record Requirements(
     return survival.zones() > 1;
   }
 
-  /** The failures, which are joined by "or" because each is judged on its own. */
+  /**
+   * Describes the failures to survive. They are joined by "or", because each is judged on its own.
+   */
   String question() {
     List<String> down = new ArrayList<>();
     List<String> lost = new ArrayList<>();

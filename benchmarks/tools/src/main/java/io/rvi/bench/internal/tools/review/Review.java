@@ -38,19 +38,25 @@ public final class Review {
   private static final String REPLICAS_CHART = PublishedReports.DIRECTORY + "/replicas.svg";
   private static final String RATES_CHART = PublishedReports.DIRECTORY + "/rates.svg";
 
-  /** The paths that {@link #indexCharts} can give. */
+  /**
+   * The paths that {@link #indexCharts} can return.
+   */
   public static final List<String> INDEX_CHARTS = List.of(REPLICAS_CHART, RATES_CHART);
 
   private static final String CHART = "recommended";
   private static final String TITLE = "Design review: log replication";
 
-  /** This follows from the protocols. The measured losses come after it. */
+  /**
+   * The headline, which follows from the protocols. The page shows the measured losses after it.
+   */
   private static final String FINDING =
       "A follower crash stalls a partition under ISR, as in Kafka, but not under Raft. In return, Raft needs fsync. Both need five machines to survive two crashes.";
 
   private final Library library;
 
-  /** A review of these sources. Among equally good ones, it prefers the earlier. */
+  /**
+   * Creates a review of these sources. Among equally good sources, the earlier one is preferred.
+   */
   public Review(List<Source> sources) {
     library = new Library(sources);
   }
@@ -61,7 +67,9 @@ public final class Review {
         && library.existing.isEmpty();
   }
 
-  /** One site, unless the sources measured latency only in zones. */
+  /**
+   * Returns the default requirements. They assume one site, unless the sources measured latency only across zones.
+   */
   public Requirements usual() {
     boolean isZoned =
         !library.networks.isEmpty()
@@ -77,7 +85,7 @@ public final class Review {
   }
 
   /**
-   * The page, the Markdown with its appendix, and their charts, by their paths.
+   * Returns the HTML page, the Markdown with its appendix, and their charts, keyed by path.
    *
    * @param origin says when and with which command they were written
    */
@@ -123,7 +131,9 @@ public final class Review {
     return files;
   }
 
-  /** The page of a directory of published bundles, which links to their reports. */
+  /**
+   * Returns the index page for a directory of published bundles. The page links to their reports.
+   */
   public String index() {
     Requirements wanted = usual();
     Answer answer = answer(wanted);
@@ -153,7 +163,9 @@ public final class Review {
     return HtmlRenderer.render(document("Raft versus ISR: results", blocks));
   }
 
-  /** The charts of the {@link #index} that documents show, by their paths from its directory. */
+  /**
+   * Returns the charts of the {@link #index} that the documentation shows, keyed by their paths relative to the index.
+   */
   public Map<String, String> indexCharts() {
     Map<String, String> files = new LinkedHashMap<>();
     ReplicaChart.of(library)
@@ -168,7 +180,9 @@ public final class Review {
     return new Sentence().file(source.name(), PublishedReports.address(id));
   }
 
-  /** {@code review.js} finds the parts that it replaces by the classes of their groups. */
+  /**
+   * Returns the question and the conclusion. {@code review.js} uses the CSS classes of these groups to find the parts that it replaces.
+   */
   private static Block lead(Answer answer) {
     return Group.of(
         "lead", Group.of("question", answer.question()), Group.of("choice", answer.choice()));
@@ -182,7 +196,9 @@ public final class Review {
     return new Group("answer-box", blocks);
   }
 
-  /** {@code drawn} are the points of the page's own charts, whose citations the form carries. */
+  /**
+   * Builds the interactive form. {@code drawn} holds the points of the page's own charts, whose citations are stored in the form's data.
+   */
   private Form form(Requirements wanted, Appendix appendix, Block box, Stream<Reading> drawn) {
     Controls controls = new Controls(wanted);
     Stream<Sentence> cited =

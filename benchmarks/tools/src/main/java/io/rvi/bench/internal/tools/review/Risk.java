@@ -49,7 +49,9 @@ record Risk(Sizing sizing, Survival wanted) {
             + " disk or power losses can lose records (Kafka: 1 power loss if all nodes fail)";
   }
 
-  /** A quorum that has lost its disks does not return by itself. */
+  /**
+   * Describes how many disk losses stop writes. A quorum that has lost its disks does not recover by itself.
+   */
   private String outage() {
     boolean isRaft = Family.of(sizing) == Family.RAFT;
     int voters = isRaft ? sizing.replicas() : sizing.coordinators();

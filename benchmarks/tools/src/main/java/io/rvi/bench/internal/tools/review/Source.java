@@ -31,9 +31,13 @@ import java.util.stream.Stream;
 
 /** A bundle that a review draws on. */
 public final class Source {
-  /** What can be slow to obtain, and is therefore asked only for the figures on a page. */
+  /**
+   * Details that can be slow to obtain, and are therefore requested only for the figures that a page shows.
+   */
   public interface Details {
-    /** A figure with the kind of its interval, which older bundles do not store. */
+    /**
+     * Returns the figure with the kind of its interval filled in, which older bundles do not store.
+     */
     CitedFigure shown(CitedFigure stored);
 
     /** The text that {@code rvi cite} prints. */
@@ -49,11 +53,11 @@ public final class Source {
   private final Map<List<String>, List<Reading>> readings = new HashMap<>();
 
   /**
-   * A source.
+   * Creates a source.
    *
-   * @param name what people call it, such as its preset
+   * @param name a name for readers, such as the run's preset
    * @param experiments the name of the experiment that measures each subject
-   * @param isPublished whether it comes with rvi, and so from other hardware than the reader's
+   * @param isPublished whether the bundle ships with rvi, and so was not measured on the reader's hardware
    */
   public Source(
       String name,
@@ -105,7 +109,9 @@ public final class Source {
     return event == DurabilityEvent.ACKER_WITH_LAGGARDS && !data.rules().ordersFailures();
   }
 
-  /** Such as {@code rvi:831fa4dd2a93}. */
+  /**
+   * Returns the bundle's citation key, such as {@code rvi:831fa4dd2a93}.
+   */
   String key() {
     return data.conditions().standing().citation();
   }
@@ -125,8 +131,7 @@ public final class Source {
   }
 
   /**
-   * The reader's valid runs come first, then the published ones, then the reader's others, and
-   * simulated disks last.
+   * Returns the source's rank, where lower is preferred. The order is the reader's valid runs, published runs, the reader's other runs, and finally runs with simulated disks.
    */
   int rank() {
     if (hasSimulatedDisk) {
@@ -183,7 +188,9 @@ public final class Source {
     return data.cells().stream().anyMatch(cell -> cell.topology().isRemote());
   }
 
-  /** A calibrated median, such as {@link Conditions#FSYNC}; 0 if it is unknown. */
+  /**
+   * Returns a calibrated median in milliseconds, such as {@link Conditions#FSYNC}, or 0 if it is unknown.
+   */
   double millis(String condition) {
     return data.conditions().value(condition).map(Source::parseMs).orElse(0.0);
   }
@@ -192,7 +199,9 @@ public final class Source {
     return SettingType.DURATION.parse(duration).toNanos() / 1e6;
   }
 
-  /** Such as {@code one host with 2 CPUs, fsync 0.36 ms}. */
+  /**
+   * Describes the run's hardware, as in {@code one host with 2 CPUs, fsync 0.36 ms}.
+   */
   String hardware() {
     return ConditionsText.join(machines(), disk());
   }
@@ -206,7 +215,9 @@ public final class Source {
                 + (processors == 0 ? "" : " with " + Figures.count(processors, "CPU", "CPUs")));
   }
 
-  /** The median fsync time or, since its stalls decide a p99, the whole simulated delay. */
+  /**
+   * Describes the disk by its median fsync time. For a simulated disk, gives the whole delay specification instead, because the injected stalls determine the p99.
+   */
   String disk() {
     if (hasSimulatedDisk) {
       String delay = data.conditions().value(FsyncDelay.KEY.key()).orElseThrow();
@@ -228,7 +239,9 @@ public final class Source {
     return number("highRatePerSecond").orElse(0.0);
   }
 
-  /** The record size of a run that has no cells to give it; 0 if it is unknown. */
+  /**
+   * Returns the configured record size, or 0 if it is unknown. This is for runs that have no cells to take the size from.
+   */
   int recordBytes() {
     try {
       return number("recordBytes")
@@ -247,7 +260,9 @@ public final class Source {
         .map(Double::parseDouble);
   }
 
-  /** The delay added each way; empty, because it is unknown, if a recorded one's file is gone. */
+  /**
+   * Returns the delay added in each direction. The result is empty if the delay is unknown, because it was a recorded delay whose file no longer exists.
+   */
   Optional<Delay> linkDelay() {
     try {
       return Optional.of(data.conditions().value("linkDelay").map(Delay::parse).orElse(Delay.NONE));
@@ -299,7 +314,9 @@ public final class Source {
         .filter(text -> !text.isEmpty());
   }
 
-  /** The same as a sentence, and for Kafka also the settings that its times depend on. */
+  /**
+   * Returns {@link #product} as a sentence. For Kafka, it adds the settings that its times depend on.
+   */
   Optional<String> implementation(String backend) {
     String settings =
         ConditionsText.join(

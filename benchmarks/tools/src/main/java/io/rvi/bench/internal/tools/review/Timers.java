@@ -17,32 +17,39 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The failure detection time that fits a limit on stalls.
+ * Finds the failure detection time that fits a limit on stalls.
  *
- * @param writeMs the least time of a write that needs the round trip
- * @param stalls those of the reader's runs that would be no shorter on the reader's hardware
+ * @param writeMs a lower bound on the time of a write that needs the round trip
+ * @param stalls the stalls from the reader's runs that would be no shorter on the reader's hardware
  * @param seen the longest stall of the most similar run
  */
 record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
-  /** The least that {@code failureDetection} accepts. */
+  /**
+   * The smallest value that {@code failureDetection} accepts.
+   */
   private static final int SHORTEST_MS = 100;
 
-  /** A failover takes the timer, perhaps a second election, and the client's retries. */
+  /**
+   * The expected length of a stall, as a multiple of the timer. A failover takes one timer period, perhaps a second election, and the client's retries.
+   */
   private static final int TIMERS_PER_STALL = 4;
 
-  /** A shorter timer would expire during an election, or after one late heartbeat. */
+  /**
+   * The shortest practical timer, as a multiple of the write time. A shorter timer would expire during an election, or after one late heartbeat.
+   */
   private static final int WRITES_PER_TIMER = 3;
 
   private static final List<Integer> USUAL_MS =
       List.of(SHORTEST_MS, 150, 250, 500, 750, 1_000, 1_500, 3_000);
 
   /**
-   * Kafka may need 2 s and an election to replace its controller, and then fences a broker within
-   * 9/8 of 9 s.
+   * The stall after a crash with Kafka's default timers. Kafka may need 2 s and an election to replace its controller, and then fences a broker within 9/8 of 9 s.
    */
   private static final double KAFKA_CRASH_MS = 15_000;
 
-  /** Kafka evicts a stuck follower within 3/2 of its lag limit of 30 s. */
+  /**
+   * The stall after a hang with Kafka's default timers. Kafka evicts a stuck follower within 1.5 times its lag limit of 30 s.
+   */
   private static final double KAFKA_HANG_MS = 46_000;
 
   /** The shortest timer that is practical on the reader's hardware. */
@@ -50,13 +57,17 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
     return (int) Math.max(SHORTEST_MS, Math.ceil(WRITES_PER_TIMER * writeMs));
   }
 
-  /** The longest usual timer that fits a limit, or else the shortest. */
+  /**
+   * Returns the longest usual timer that fits a stall limit, or the shortest practical timer if none fits.
+   */
   int detectionMs(double limitMs) {
     NavigableMap<Double, Integer> timers = byLimit();
     return Objects.requireNonNullElse(timers.floorEntry(limitMs), timers.firstEntry()).getValue();
   }
 
-  /** Each timer by the lowest limit that it fits. None fits a limit that it was seen to miss. */
+  /**
+   * Returns the timers, keyed by the lowest stall limit that each fits. Except for the shortest timer, these limits are raised if a measured stall was longer than expected for its timer.
+   */
   private NavigableMap<Double, Integer> byLimit() {
     int shortest = shortestMs();
     double factor =
@@ -70,7 +81,9 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
     return timers;
   }
 
-  /** The verdicts of theory, by the lowest limit to which each applies. */
+  /**
+   * Returns the theoretical verdicts, keyed by the lowest limit to which each applies.
+   */
   Map<Double, Verdict> verdicts(Sizing sizing, boolean losesZone) {
     if (sizing.machineFailures() == 0) {
       return Map.of(0.0, Verdict.missed(Sentence.of("one crash stops its writes.")));
@@ -91,7 +104,7 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
         .filter(ms -> ms > timers.firstKey())
         .forEach(limitMs -> steps.put(limitMs, advice(sizing, limitMs)));
     if (stalls.stream().anyMatch(one -> one.figure().atLeast())) {
-      return steps; // If a stall never ended, no limit can be assumed to cover it.
+      return steps; // A stall never ended, so no limit is known to cover it.
     }
     double ampleMs =
         stalls.stream()
@@ -137,7 +150,9 @@ record Timers(double writeMs, List<Measured> stalls, Optional<Reading> seen) {
     return new Verdict(Status.OPEN, text);
   }
 
-  /** A timer is called cautious only if no stall that was seen exceeded the limit. */
+  /**
+   * Returns the sentence that suggests a timer. It calls the timer cautious only if no observed stall exceeded the limit.
+   */
   private String suggestion(String setting, int timerMs, double limitMs) {
     if (allStalls().allMatch(one -> meets(one, limitMs))) {
       return "A cautious choice "

@@ -56,7 +56,8 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
     double writeMs = wanted.writeMs(sizing);
     Map<Double, Verdict> p99 = new HashMap<>();
     p99.put(0.0, Verdict.missed(Sentence.of("no p99 can be below " + Words.ms(writeMs) + ".")));
-    // The conclusion says that an open limit is not confirmed.
+    // No reason is given, because the conclusion already says that an undecided limit is not
+    // confirmed.
     p99.put(writeMs, Verdict.open(""));
     Sentence nearest =
         library.nearestLatencies.computeIfAbsent(
@@ -90,7 +91,7 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
   }
 
   /**
-   * The longest stall of the same cell and experiment. One that never ended outlasts all others.
+   * Returns the longest stall of the same cell and experiment. A stall that never ended counts as the longest.
    */
   private Reading longest(Reading stall) {
     return Stream.of(Failure.values())
@@ -116,7 +117,9 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         .flatMap(links -> own(links.read("p99")).map(p99 -> ownLatency(links, p99)));
   }
 
-  /** A run whose commits needed the round trip says nothing against a leader that can skip it. */
+  /**
+   * Converts a p99 from the reader's own run to evidence. It cannot rule out a design whose leader can skip the round trip, because the run's commits needed that round trip.
+   */
   private Measured ownLatency(Network network, Reading p99) {
     Sentence words = inRun(p99, " had a p99 of ", p99.atRate());
     boolean isPossible = Figures.value(p99.figure()) >= wanted.writeMs(sizing);
@@ -137,7 +140,9 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
         library.sources.stream().filter(Source::decides).map(Network::ofCrashes));
   }
 
-  /** A crash is milder than a zone loss, so it admits no limit that must hold for a zone. */
+  /**
+   * Converts the stalls from the reader's own run to evidence. A crash is milder than a zone loss, so a crash trial cannot meet a limit that must also hold for a zone loss.
+   */
   private Stream<Measured> ownStalls(Network network) {
     boolean isZones = network.subject() == Subject.ZONES;
     ZoneLoss required = wanted.survival().zoneLoss();
@@ -161,7 +166,9 @@ record Timing(Library library, Sizing sizing, Requirements wanted) {
             });
   }
 
-  /** The readings that may decide. Where a run has Kafka, rvi's ISR does not speak for it. */
+  /**
+   * Returns the readings that may decide a limit. If a run measured Kafka, its readings are used instead of those of rvi's ISR.
+   */
   private Stream<Reading> own(List<Reading> readings) {
     List<Reading> all =
         readings.stream()

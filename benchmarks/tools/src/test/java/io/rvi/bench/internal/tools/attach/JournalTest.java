@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a later run may take for leftovers. */
+/**
+ * Tests what a later run may treat as leftovers.
+ */
 final class JournalTest {
   private static final String RUN = "0123456789abcdef0123";
 

@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the user reads before consent, given a cluster's answers, which are made up. */
+/**
+ * Tests the proposal that the user reads before consenting. The cluster's responses are made up.
+ */
 final class ProposalTest {
   private final Path directory;
 

@@ -141,7 +141,8 @@ final class LatencyModelTest {
 
     assertThat(extrapolation.latency(new Design("isr", 3, 2, Flush.NONE, 0), 20, 0))
         .contains(oneFetch);
-    // The slower of two followers, whose median is a link's p71, and the overhead.
+    // Expect the round trip to the slower of two followers, whose median is the p71 of one link,
+    // plus the overhead.
     assertThat(
             extrapolation
                 .latency(new Design("isr", 3, 1, Flush.NONE, 8), 20, 0)
@@ -169,7 +170,7 @@ final class LatencyModelTest {
     assertThat(extrapolation.latency(new Design("isr", 3, 1, Flush.EACH, 0), 1, 1)).isEmpty();
     assertThat(extrapolation.latency(new Design("kafka", 3, 1, Flush.NONE, 0), 1, 1)).isEmpty();
     assertThat(LatencyModel.fit(distance)).isEmpty();
-    // Its latencies were measured over delayed links.
+    // This bundle's latencies were measured over delayed links.
     assertThat(LatencyModel.fit(published("20261220T125532Z-5922653b"))).isEmpty();
   }
 
@@ -180,7 +181,8 @@ final class LatencyModelTest {
         extrapolation.latency(synced, 0, 1).orElseThrow().p50Ms()
             - extrapolation.latency(synced, 0, 0.5).orElseThrow().p50Ms();
 
-    // Slightly more than the difference, because more appends find an fsync in flight.
+    // Latency grows by slightly more than the fsync time does, because more appends find an fsync
+    // in flight.
     assertThat(added).isBetween(0.5, 0.6);
     assertThat(extrapolation.latency(ISR, 1, 10)).isEqualTo(extrapolation.latency(ISR, 1, 1));
   }

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How measurements, all of which are made up, confirm or veto a sizing and decide its times. */
+/**
+ * Tests how measurements confirm or veto a sizing and decide its time limits. All measurements are made up.
+ */
 final class ReviewTest {
   private static final Cell KAFKA = MadeUpRun.cell("kafka", 3, 2, Flush.NONE);
   private static final Survival ZONE = new Survival(0, 1, 3, ZoneLoss.ZONE, PowerLoss.NONE);

@@ -32,7 +32,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of {@code rvi attach}: some of a run's, with defaults that suit a cluster in use. */
+/**
+ * The configuration of {@code rvi attach}. It has a subset of the keys of {@code rvi run}, with defaults that suit a cluster that is in use.
+ */
 public final class AttachConfig {
   private static final int ROUNDS = 10;
   private static final int SWEPT_RATE_MIN = 10;
@@ -61,7 +63,9 @@ public final class AttachConfig {
           "seed",
           "output");
 
-  /** One fault is the default, because rvi may not see whether other topics have recovered. */
+  /**
+   * The default values. There is only one fault trial, because rvi may be unable to see whether other topics have recovered.
+   */
   private static final Map<String, String> DEFAULTS =
       Map.of(
           "replicas", "3",
@@ -96,7 +100,7 @@ public final class AttachConfig {
   /**
    * Reads the keys, or throws a {@link ConfigException}.
    *
-   * @param watch null unless the run only watches
+   * @param watch how long to watch, or null if the run measures instead
    */
   public AttachConfig(
       TargetsFile file,
@@ -127,8 +131,7 @@ public final class AttachConfig {
   }
 
   /**
-   * The user's keys, weakest first. A run refuses the values in {@link #OFF}, so its reader gets
-   * none.
+   * Returns the user's assignments, lowest precedence first. The values in {@link #OFF} are handled here, because the reader for {@code rvi run} would reject them.
    */
   private List<Assignment> read(TargetsFile file, ConfigSources sources, RunConfigReader reader) {
     List<Assignment> all = new ArrayList<>();
@@ -186,7 +189,7 @@ public final class AttachConfig {
       throw new ConfigException(at("preset") + "attach has only the preset smoke");
     }
     if (values.containsKey("warmup")) {
-      // As in a run, a warm-up length of the user's replaces the automatic warm-up.
+      // As in rvi run, an explicit warm-up length replaces the automatic warm-up.
       putDefault("warmupMax", "0ms", Origin.Kind.DEFAULT);
     }
     if (preset != null) {
@@ -272,7 +275,9 @@ public final class AttachConfig {
     return (Duration) value(key);
   }
 
-  /** The steady load. A watch has no measured part. */
+  /**
+   * Returns the shape of the steady load. For a watch, it has no measured phase.
+   */
   public Shape shape() {
     Workload workload =
         new Workload(
@@ -292,7 +297,9 @@ public final class AttachConfig {
         ROUNDS);
   }
 
-  /** Null if the run has none. */
+  /**
+   * Returns the plan of the rate sweep, or null if the run has no sweep.
+   */
   public @Nullable RatePlan sweep() {
     return watch != null || isOff("rates")
         ? null
@@ -325,12 +332,16 @@ public final class AttachConfig {
     return numbers("recordBytes").get(0);
   }
 
-  /** How often a target's fault runs. */
+  /**
+   * Returns the number of times that a target's fault is run.
+   */
   public int faultTrials(Target target) {
     return watch != null || target.commands() == null ? 0 : number("outageTrials");
   }
 
-  /** The user's key overrides a driver file, which overrides the default. */
+  /**
+   * Returns a target's replica count. The user's key overrides a driver file, which overrides the default.
+   */
   public int replicas(Target target) {
     Integer ofDriver = target.replicas();
     return ofDriver == null || assignment("replicas").origin().isUsers()
@@ -358,7 +369,9 @@ public final class AttachConfig {
     return KEYS.stream().filter(values::containsKey).map(this::assignment).toList();
   }
 
-  /** What was asked for and does not take effect as written. */
+  /**
+   * Returns the configured settings that do not take effect as written.
+   */
   public List<Deviation> deviations() {
     return List.copyOf(deviations);
   }

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 
 /**
- * Reads Kafka's client properties, or a driver file of the OpenMessaging Benchmark. Both hold
- * secrets, and a mistake can move one anywhere in the file, so no message quotes their text.
+ * Reads Kafka's client properties, or a driver file of the OpenMessaging Benchmark. Both kinds of file hold secrets, and a mistake can put a secret anywhere in the file, so no message quotes the file's text.
  */
 final class ClientFile {
   private static final String SERVERS = "bootstrap.servers";
@@ -44,7 +43,9 @@ final class ClientFile {
   /** A provider's name and path, in a reference such as <code>${file:secrets:password}</code>. */
   private static final Pattern PROVIDED = Pattern.compile("\\$\\{([^}:]+):([^}:]+):");
 
-  /** What the file says of topics; {@code replicas} is null if it says nothing. */
+  /**
+   * The file's client configuration and topic settings. {@code replicas} is null if the file sets no replica count.
+   */
   record Content(ClientConfig client, @Nullable Integer replicas, Map<String, String> topic) {}
 
   private final Path path;
@@ -65,7 +66,9 @@ final class ClientFile {
     }
   }
 
-  /** The first line that has a key, outside comments; 1 if escapes disguise it. */
+  /**
+   * Returns the number of the first line that contains the key outside a comment, or 1 if the key cannot be found because it is written with escapes.
+   */
   int lineOf(String key) {
     Pattern word =
         Pattern.compile("^(?!\\s*[#!]).*(?<![\\w.-])" + Pattern.quote(key) + "(?![\\w.-])");
@@ -92,7 +95,8 @@ final class ClientFile {
             blocks.put(field.key(), load(text(field)));
         case "replicationFactor" -> replicas = replicas(field);
         case "name", "driverClass" -> {
-          // The target has a name, and the official clients replace the driver.
+          // Ignored: the target has its own name, and rvi uses the official clients instead of the
+          // driver.
         }
         case "reset" -> notes.accept(at() + "reset is ignored; rvi deletes only its own topics");
         default -> notes.accept(at() + "the unknown field on line " + field.line() + " is ignored");
@@ -144,7 +148,9 @@ final class ClientFile {
     return Integer.parseInt(text);
   }
 
-  /** A broker's refusal quotes topic settings, so they must be plain words and numbers. */
+  /**
+   * Validates the topic settings and returns them. They must be plain words and numbers, because a broker quotes them when it rejects a request.
+   */
   static Map<String, String> checked(
       Map<String, String> topic, Function<String, ConfigException> error) {
     if (topic.entrySet().stream()
@@ -211,7 +217,9 @@ final class ClientFile {
             });
   }
 
-  /** Looks beside this file, and then in the working directory, as Kafka's tools do. */
+  /**
+   * Looks for a referenced file beside this file, and then in the working directory, as Kafka's tools do.
+   */
   private Optional<String> find(String location) {
     try {
       Path given = Path.of(UserPaths.expand(location, home));

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One cluster to measure.
  *
- * @param file where its client settings come from
- * @param lineOf finds a key in that file
- * @param replicas null unless a driver file sets them
- * @param prefix starts the names of its topics
- * @param commands null if it gets no fault
+ * @param file the file that holds its client settings
+ * @param lineOf returns the line number of a key in that file
+ * @param replicas the replica count from a driver file, or null if no driver file sets one
+ * @param prefix the prefix of its topic names
+ * @param commands the fault and heal commands, or null if the target gets no fault
  */
 public record Target(
     String name,

@@ -25,7 +25,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The clusters that a file names, and the keys beside them. Its paths are relative to it. */
+/**
+ * The targets file, which lists the clusters and may also set configuration keys. Paths in the file are relative to the file's directory.
+ */
 public final class TargetsFile {
   private static final String TARGETS = "targets";
   private static final List<String> FIELDS =
@@ -33,7 +35,9 @@ public final class TargetsFile {
           "client", "driver", "protocol", "prefix", "fault", "heal", "classPath", "topicConfig");
   private static final Set<String> PATH_KEYS = Set.of(WorkloadKeys.FILE.key(), "output");
 
-  /** Charts have this many distinguishable styles. */
+  /**
+   * The limit is the number of distinguishable styles in a chart.
+   */
   private static final int TARGETS_MAX = 6;
 
   private final Path path;
@@ -74,7 +78,9 @@ public final class TargetsFile {
     return List.copyOf(targets);
   }
 
-  /** The other top-level keys, unchecked. */
+  /**
+   * Returns the top-level keys other than {@code targets}, which have not been validated yet.
+   */
   List<Input> keys() {
     return List.copyOf(keys);
   }
@@ -143,7 +149,9 @@ public final class TargetsFile {
     return fields;
   }
 
-  /** The target's own settings override a driver file's, and may be written like them. */
+  /**
+   * Merges the target's own topic settings over those of a driver file. The target may give them as a mapping, or in the driver file's text format.
+   */
   private Map<String, String> topicSettings(Map<String, String> ofDriver, @Nullable Entry field) {
     if (field == null) {
       return ofDriver;
@@ -201,7 +209,9 @@ public final class TargetsFile {
     return jars;
   }
 
-  /** Later messages quote the path, so it must not be the pasted content of a file. */
+  /**
+   * Resolves a path. Later messages quote the path, so this rejects a value that looks like the pasted content of a file.
+   */
   private Path resolve(Entry field) {
     if (text(field).lines().count() > 1) {
       throw error(field, field.key() + " must name a file; move these lines into one");

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
-/** The appends of one {@link Disturbance}, which went to the partitions in turn. */
+/**
+ * The appends of one {@link Disturbance}. They were sent to the partitions round robin.
+ */
 final class Appends {
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -51,7 +53,8 @@ final class Appends {
     if (found.course() != null) {
       pauses.add(line.intendedNs(), line.sentNs());
     }
-    // After the load's end, rvi closes its producers, which fails whatever they still hold.
+    // After the load ends, rvi closes its producers, which fails their pending appends. Those
+    // appends do not count as failed.
     boolean isAbandoned =
         found.course() != null
             && line.endedNs() >= Math.max(found.endNs(), found.course().closedNs());
@@ -80,7 +83,7 @@ final class Appends {
   }
 
   /**
-   * One leader's backlog can fill the shared buffer, so overflowed appends do not start a stall.
+   * Returns the times of one partition's appends. Appends that overflowed the producer's buffer are left out, so that they cannot start a stall: the backlog of a single leader can fill the shared buffer.
    */
   private long[] of(int partition, long[] timesNs, LongUnaryOperator clock) {
     return IntStream.iterate(partition, i -> i < size, i -> i + partitions)
@@ -89,7 +92,9 @@ final class Appends {
         .toArray();
   }
 
-  /** The longest stall of the disturbance, without the pauses of rvi itself. */
+  /**
+   * Returns the longest stall during the disturbance, excluding the time in which rvi itself was paused.
+   */
   long longestAwakeNs(long untilNs) {
     return Gap.max(gaps(found.beginNs(), untilNs, pauses::awakeNs)).lengthNs();
   }

@@ -41,7 +41,7 @@ public final class AttachAnalysis implements Registration, ExperimentAnalysis {
   @Override
   public void judge(RunData run, RunVerdict verdict) {
     List<Measured> targets = Measured.of(run);
-    // A maintenance usually concerns one target, and the others are its control.
+    // A maintenance usually affects only one target, and the other targets serve as its control.
     boolean sawAnything = StallTrial.of(run).stream().anyMatch(StallTrial::isConfirmed);
     for (Measured one : targets) {
       CellVerdict cell = verdict.cell(NAME, one.name(), one.name());

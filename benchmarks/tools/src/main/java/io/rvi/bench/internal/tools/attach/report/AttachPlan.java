@@ -9,18 +9,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clusters that {@code rvi attach} measured. The run's plan holds the load, and has no cells.
- *
- * <p>Earlier versions of {@code attach.json} differ in these ways:
+ * The clusters that {@code rvi attach} measured. The run's plan holds the load, and has no cells. <p>Earlier versions of {@code attach.json} differ in these ways:
  *
  * <ul>
- *   <li>Version 1 has no clock times. Its stalls include the heal, its failed appends include rvi's
- *       own, and a leader move or a pause of rvi confirms its faults. {@code report --renew} adds
- *       whether writes waited for the heal.
- *   <li>Version 2 counts a full buffer as a stall, counts no failure after the load's end, and
- *       counts writes as stopped even before {@code request.timeout.ms}.
- *   <li>Up to version 3, an unconfirmed fault or watch has no stall, and a load does not record the
- *       brokers that led no partition.
+ * <li>Version 1 has no wall-clock times. Its stalls include the time of the heal, and its failed appends include those that rvi's own producer rejected. A leader move or a pause of rvi is enough to confirm a fault. {@code report --renew} adds whether writes waited for the heal.
+ * <li>Version 2 counts a full buffer as a stall, ignores failures after the end of the load, and counts writes as stopped even before {@code request.timeout.ms} has passed.
+ * <li>Up to version 3, an unconfirmed fault or watch has no stall, and a load does not record the brokers that led no partition.
  * </ul>
  *
  * @param sweep null if the run had none
@@ -29,14 +23,20 @@ public record AttachPlan(
     int version, List<Target> targets, int recordBytes, @Nullable RatePlan sweep) {
   public static final int VERSION = 4;
 
-  /** The name of this record's file in {@code config/}, and of each target's in {@code raw/}. */
+  /**
+   * The file name of this record in {@code config/}, and of each target's findings in {@code raw/}.
+   */
   public static final String FILE = "attach.json";
 
   /** Where a fact comes from. */
   public enum Source {
-    /** The cluster said so. */
+    /**
+     * The cluster reported the fact.
+     */
     REPORTED,
-    /** The user's files say so, or leave it at the client's default. */
+    /**
+     * The user's files declare the fact, or leave it at the client's default.
+     */
     DECLARED,
     UNKNOWN
   }
@@ -45,7 +45,7 @@ public record AttachPlan(
   public record Fact(String name, String value, Source source) {}
 
   /**
-   * What an acknowledgement guarantees; null where that is unknown.
+   * What an acknowledgement guarantees. A component is null if it is unknown.
    *
    * @param copies the fewest replicas that hold an acknowledged record
    */
@@ -56,10 +56,10 @@ public record AttachPlan(
       @Nullable Boolean uncleanElection) {}
 
   /**
-   * One cluster, without anything that locates it.
+   * One cluster, without any information that would reveal its location.
    *
-   * @param producer the settings that bear on the results
-   * @param requestNs the median time of a metadata request, which shows how far away it is
+   * @param producer the producer settings that affect the results
+   * @param requestNs the median time of a metadata request, which shows how far away the cluster is
    */
   public record Target(
       String name,

@@ -4,16 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One load during a fault or a watched maintenance. Times are since the start of the load, whose
- * appends go to the partitions in turn.
+ * One load during a fault or a watched maintenance. Times are measured from the start of the load. Its appends go to the partitions round robin.
  *
- * @param beginNs when the fault's command started, or the watch began; the load before that is the
- *     control
- * @param changes those of the topic's placement, up to a limit
- * @param throttled whether a quota delayed the load, which ended it
- * @param commands null for a watch
- * @param lost the acknowledged records that were missing afterwards
- * @param course null in version 1, whose figures therefore keep their earlier rules
+ * @param beginNs when the fault command started or the watch began; the load before that time is the control
+ * @param changes the changes in the topic's placement, up to a maximum number
+ * @param throttled whether a quota throttled the load and thereby ended it
+ * @param commands the outcome of the fault and heal commands, or null for a watch
+ * @param lost the number of acknowledged records that were missing afterwards
+ * @param course further timeline data; null in format version 1, whose figures are therefore still derived by the earlier rules
  */
 public record Disturbance(
     long beginNs,
@@ -23,7 +21,9 @@ public record Disturbance(
     @Nullable Commands commands,
     long lost,
     @Nullable Course course) {
-  /** How two successive views of the topic and its brokers differ. Version 1 has no roles. */
+  /**
+   * How two successive views of the topic and its brokers differ. {@code roles} is null in format version 1.
+   */
   public record Change(
       long atNs,
       List<Integer> left,
@@ -31,7 +31,9 @@ public record Disturbance(
       int leaders,
       int inSyncSets,
       @Nullable Roles roles) {
-    /** Whether more happened than leader moves, which clusters make routinely. */
+    /**
+     * Whether brokers or in-sync sets changed. Leader moves do not count, because clusters make them routinely.
+     */
     public boolean affectsReplicas() {
       return left.size() + joined.size() + inSyncSets > 0;
     }
@@ -42,17 +44,17 @@ public record Disturbance(
       List<Integer> formerLeaders, List<Integer> fellBehind, List<Integer> caughtUp) {}
 
   /**
-   * The longest stall of some partitions of one leader that ended together.
+   * The longest stall among partitions that had the same leader and resumed together.
    *
-   * @param broker led them when it began
-   * @param isOpen whether the load ended first
-   * @param isOwn whether rvi itself was paused for much of it
+   * @param broker the broker that led the partitions when the stall began
+   * @param isOpen whether the load ended before the stall did
+   * @param isOwn whether rvi itself was paused for much of the stall
    */
   public record Stall(
       long endNs, long lengthNs, int broker, int partitions, boolean isOpen, boolean isOwn) {}
 
   /**
-   * What else the timeline shows.
+   * Further data for the timeline of a disturbance.
    *
    * @param startedAt the clock time of the load's start, in ISO 8601 with an offset
    * @param healNs when the heal started; null for a watch
@@ -78,9 +80,9 @@ public record Disturbance(
   /**
    * The outcome of the user's fault and heal commands.
    *
-   * @param resumed whether every partition acknowledged again before the heal
-   * @param absentReplicas the most replicas that a partition lacked at that time
-   * @param recovered whether all replicas were in sync and acknowledged after the heal
+   * @param resumed whether every partition acknowledged appends again before the heal
+   * @param absentReplicas the highest number of replicas that any partition lacked just before the heal
+   * @param recovered whether all replicas were in sync, and appends were acknowledged, after the heal
    */
   public record Commands(
       int faultExitCode,
@@ -89,7 +91,9 @@ public record Disturbance(
       int absentReplicas,
       boolean recovered) {}
 
-  /** The prefix of its metric names, which is also the name of its file of operations. */
+  /**
+   * Returns the prefix of the disturbance's metric names, which is also the name of its operations file.
+   */
   public String label() {
     return commands == null ? "watch" : "fault";
   }

@@ -63,7 +63,9 @@ record LatencyTables(List<Measured> targets) {
         : figure;
   }
 
-  /** The marks of a ratio between two clusters that may promise different things. */
+  /**
+   * Returns the marks for a ratio between two clusters whose durability or producer settings may differ.
+   */
   static List<Mark> differences(AttachPlan.Target one, AttachPlan.Target other) {
     List<Function<Durability, @Nullable Object>> parts =
         List.of(

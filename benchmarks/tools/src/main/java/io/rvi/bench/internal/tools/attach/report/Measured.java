@@ -14,7 +14,9 @@ import java.util.function.ToLongFunction;
 record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFindings found) {
   private record All(List<Measured> targets) {}
 
-  /** The targets in the order of their file; none if another command made the bundle. */
+  /**
+   * Returns the targets in the order of the targets file, or an empty list if the bundle is not from {@code rvi attach}.
+   */
   static List<Measured> of(RunData run) {
     return run.derived(
             All.class,
@@ -38,7 +40,9 @@ record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFi
     return target.name();
   }
 
-  /** The start of its figures' ids. */
+  /**
+   * Returns the prefix of the ids of this target's figures.
+   */
   String prefix() {
     return AttachAnalysis.NAME + "/" + name() + "/";
   }
@@ -52,12 +56,16 @@ record Measured(RunData run, AttachPlan plan, AttachPlan.Target target, TargetFi
     return found.records().stream().mapToLong(kind).sum();
   }
 
-  /** Its repetitions of the steady load. */
+  /**
+   * Describes the measurement that consists of this target's repetitions of the steady load.
+   */
   Measurement loads() {
     return onCluster(Measurement.ofLoads(AttachAnalysis.NAME, name(), found.loads().size()));
   }
 
-  /** Some trials under the steady load. */
+  /**
+   * Describes a measurement that consists of {@code count} trials under the steady load.
+   */
   Measurement trials(long count) {
     return onCluster(Measurement.ofTrials(AttachAnalysis.NAME, name(), count).atPlannedRate());
   }

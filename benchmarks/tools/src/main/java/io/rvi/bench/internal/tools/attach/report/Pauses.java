@@ -4,14 +4,20 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The times in which rvi itself stood still, as its late appends show. */
+/**
+ * The periods in which rvi itself was paused, detected from appends that were sent late.
+ */
 public final class Pauses {
   private static final long LATE_NS = 50_000_000;
 
-  /** The total length of all pauses up to the end of each. */
+  /**
+   * Maps the end time of each pause to the total length of all pauses up to that time.
+   */
   private final NavigableMap<Long, Long> totals = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
-  /** Takes the appends in their order. */
+  /**
+   * Adds an append. Appends must be added in the order in which they were sent.
+   */
   public void add(long intendedNs, long sentNs) {
     if (sentNs - intendedNs >= LATE_NS) {
       Map.Entry<Long, Long> last = totals.lastEntry();
@@ -19,7 +25,9 @@ public final class Pauses {
     }
   }
 
-  /** A time on a clock that stops during the pauses. {@link Long#MAX_VALUE} stays as it is. */
+  /**
+   * Converts a time to a clock that stops during the pauses. {@link Long#MAX_VALUE} is returned unchanged.
+   */
   public long awakeNs(long ns) {
     long awakeNs = ns == Long.MAX_VALUE ? ns : ns - totals.floorEntry(ns).getValue();
     Map.Entry<Long, Long> next = totals.higherEntry(ns);

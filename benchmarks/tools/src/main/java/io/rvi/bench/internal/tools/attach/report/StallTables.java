@@ -30,7 +30,9 @@ record StallTables(List<Measured> targets) {
   private static final String METHOD =
       "A stall is the longest time in which an append waited and its partition acknowledged nothing. It depends on the producer's timeouts, which the facts list.";
 
-  /** One target's trials, of which there is at least one. */
+  /**
+   * The trials of one target. There is at least one trial.
+   */
   private record Row(Measured of, List<StallTrial> trials) {
     String label() {
       return trials.get(0).found().label();
@@ -99,14 +101,18 @@ record StallTables(List<Measured> targets) {
       return marked(median, confirmed().isEmpty() ? trials : confirmed()).withMarks(quota());
     }
 
-    /** A quota that throttled any trial marks them all, as released bundles have it. */
+    /**
+     * Returns the quota mark if any trial was throttled. The mark then applies to all trials, as it does in released bundles.
+     */
     private List<Mark> quota() {
       return trials.stream().anyMatch(one -> one.found().throttled())
           ? List.of(Mark.QUOTA)
           : List.of();
     }
 
-    /** The replicas that every fault removed without stopping writes or losing a record. */
+    /**
+     * Returns the number of replicas whose loss the cluster survived in every fault trial, without stopping writes or losing a record. The result is empty if there was no fault trial.
+     */
     Optional<Figure> survived() {
       return trials.stream()
           .flatMap(

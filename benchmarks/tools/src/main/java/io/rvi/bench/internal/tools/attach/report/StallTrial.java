@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * The write stalls of one {@link Disturbance}, computed from its operations.
  *
- * @param stalls by partition
+ * @param stalls the longest stall of each partition
  * @param controlNs the longest gap on any partition before the disturbance began
  * @param awakeNs the longest stall without the pauses of rvi itself
  * @param isCutShort whether writes had not resumed when the heal began
@@ -32,18 +32,22 @@ record StallTrial(
     long awakeNs,
     boolean isCutShort,
     Appends.Totals appends) {
-  /** A shorter stall may be a pause of the client, and so confirms nothing by itself. */
+  /**
+   * The minimum length of a stall that confirms a disturbance by itself. A shorter stall may be a pause of the client.
+   */
   private static final Duration CONFIRMING_STALL = Duration.ofSeconds(1);
 
   private static final int CONFIRMING_FACTOR = 5;
 
   /**
-   * A time in which an append waited, and its partition acknowledged nothing.
+   * A period in which an append was waiting and its partition acknowledged nothing.
    *
-   * @param isOpen whether writes had not resumed at the end, so that it is only a lower bound
+   * @param isOpen whether writes had not resumed by the end, so that the length is only a lower bound
    */
   record Gap(long lengthNs, boolean isOpen) {
-    /** The longest of some gaps, which is open if any of them is. */
+    /**
+     * Returns the longest of the gaps. The result is open if any of the gaps is open.
+     */
     static Gap max(List<Gap> gaps) {
       return new Gap(
           gaps.stream().mapToLong(Gap::lengthNs).max().orElseThrow(),
@@ -53,7 +57,7 @@ record StallTrial(
     /**
      * The longest gap in one partition's appends that ends after {@code fromNs}.
      *
-     * @param ackedNs {@link Long#MAX_VALUE} for an append that failed
+     * @param ackedNs the acknowledgement times, with {@link Long#MAX_VALUE} for an append that failed
      */
     static Gap longest(long[] sentNs, long[] ackedNs, long fromNs, long untilNs) {
       NavigableSet<Long> acks = new TreeSet<>(List.of(Long.MIN_VALUE, untilNs));
@@ -69,7 +73,8 @@ record StallTrial(
         longest = end > fromNs ? Math.max(longest, length) : longest;
         open = end == untilNs ? Math.max(open, length) : open;
       }
-      // The last appends of any load are still in flight at its end.
+      // A short gap at the end does not make the result open, because the last appends of any load
+      // are still in flight when it ends.
       return new Gap(longest, open > 0 && open >= Math.min(longest, CONFIRMING_STALL.toNanos()));
     }
   }
@@ -105,16 +110,18 @@ record StallTrial(
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    // The wait for writes can also run out because of a quota or a pause of rvi.
+    // The wait for writes can also time out because of a quota or a pause of rvi. Exclude those
+    // cases.
     boolean isCutShort =
         found.commands() != null
             && !found.commands().resumed()
             && !found.throttled()
             && appends.longestAwakeNs(found.endNs()) > shape.resumeMax().toNanos() / 2;
-    // A stall that only the heal ended says how long rvi waited, so it is a lower bound.
+    // If only the heal ended a stall, its length just shows how long rvi waited. Cut it off at the
+    // heal, as a lower bound.
     Long healNs = found.course() == null ? null : found.course().healNs();
     long untilNs = isCutShort && healNs != null ? Math.min(healNs, found.endNs()) : found.endNs();
-    // The first half of the control holds the producer's start.
+    // Skip the first half of the control period, which includes the producer's start-up.
     long controlNs = Gap.max(appends.gaps(found.beginNs() / 2, found.beginNs())).lengthNs();
     return new StallTrial(
         target,
@@ -131,7 +138,9 @@ record StallTrial(
     return Gap.max(stalls);
   }
 
-  /** Until its request times out, rvi's own producer may be what keeps writes from resuming. */
+  /**
+   * Whether the fault stopped writes. The stall must exceed the request timeout, because until then rvi's own producer may be what keeps writes from resuming.
+   */
   boolean isStopped() {
     long timeoutNs = AttachPlan.requestTimeout(of.target().producer()).toNanos();
     return isCutShort && (of.plan().version() < 3 || awakeNs > timeoutNs);
@@ -141,7 +150,9 @@ record StallTrial(
     return Pauses.distort(longest().lengthNs(), awakeNs);
   }
 
-  /** Whether a broker or replica came or went, or writes stalled far longer than in the control. */
+  /**
+   * Whether the disturbance had a visible effect: a broker or replica left or joined, or writes stalled far longer than in the control period.
+   */
   boolean isConfirmed() {
     long leastNs = Math.max(CONFIRMING_STALL.toNanos(), CONFIRMING_FACTOR * controlNs);
     return found.changes().stream().anyMatch(one -> one.affectsReplicas() || found.course() == null)

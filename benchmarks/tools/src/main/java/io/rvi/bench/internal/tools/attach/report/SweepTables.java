@@ -79,8 +79,7 @@ record SweepTables(List<Measured> targets) {
   }
 
   /**
-   * It is only a lower bound if the cap, a quota or the client ended the sweep, and not the
-   * cluster.
+   * Returns the highest rate that the cluster sustained. This is only a lower bound if the sweep was ended by the rate cap, a quota or the client rather than by the cluster.
    */
   private static Figure sustained(Measured one) {
     List<Row> rows = rows(one);
@@ -102,7 +101,7 @@ record SweepTables(List<Measured> targets) {
     if (length.compareTo(RateGroups.STEP_MIN) < 0 || !last.plan().carries(rate)) {
       marks.add(Mark.SHORT_STEPS);
     }
-    // A late sender can fail a rate that the cluster would have sustained.
+    // If the sender was late, a rate can fail although the cluster would have sustained it.
     if (!last.isHeld() && last.percentile(LoadFinding::p99).marks().contains(Mark.SENDER_LATE)) {
       marks.add(Mark.SENDER_LATE);
     }

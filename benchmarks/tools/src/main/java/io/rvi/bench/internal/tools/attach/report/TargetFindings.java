@@ -8,12 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What was recorded of one existing cluster.
  *
- * @param loads one for each repetition of the latency measurement
- * @param throttled whether a quota delayed the load at its first rate, which ended it
- * @param records the read-back of each topic
+ * @param loads one finding for each repetition of the latency measurement
+ * @param throttled whether a quota throttled the load at its first rate and thereby ended it
+ * @param records the result of reading back each topic
  * @param failure why the run ended early; null if this cluster was not the cause
- * @param idle the brokers that led no partition in at least one repetition or in the sweep; null
- *     before version 4
+ * @param idle the brokers that led no partition in at least one repetition or in the sweep; null before format version 4
  */
 public record TargetFindings(
     List<LoadFinding> loads,
@@ -32,10 +31,12 @@ public record TargetFindings(
   /**
    * One rate of the sweep.
    *
-   * @param load null if it was stopped early, because of a quota or else a growing backlog
+   * @param load the result, or null if a quota or a growing backlog stopped the load early
    */
   public record Rung(int rate, boolean throttled, @Nullable LoadFinding load) {
-    /** The name of its file of operations, without its extension. */
+    /**
+     * Returns the name of the operations file for a rate, without its extension.
+     */
     public static String file(int rate) {
       return "rung-" + rate;
     }

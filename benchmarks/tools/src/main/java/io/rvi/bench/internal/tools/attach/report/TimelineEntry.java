@@ -16,7 +16,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** One line of a timeline, worded alike during the run and in its report. */
+/**
+ * One line of a timeline, which has the same wording during the run and in the report.
+ */
 public record TimelineEntry(long atNs, String text) {
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("HH:mm:ss.SXXX", Locale.ROOT);
@@ -29,7 +31,9 @@ public record TimelineEntry(long atNs, String text) {
     return new TimelineEntry(atNs, "the heal command started");
   }
 
-  /** What the cluster reported. */
+  /**
+   * Creates the entry for a change that the cluster reported.
+   */
   public static TimelineEntry of(Change change) {
     Roles roles = change.roles();
     String leaders = Figures.count(change.leaders(), "leader", "leaders");
@@ -54,7 +58,9 @@ public record TimelineEntry(long atNs, String text) {
                     : leaders + " moved from " + brokers(roles.formerLeaders(), "")));
   }
 
-  /** What the producers saw. */
+  /**
+   * Creates the entry for a stall that the producers saw.
+   */
   public static TimelineEntry of(Stall stall) {
     return new TimelineEntry(
         stall.endNs(),
@@ -80,7 +86,9 @@ public record TimelineEntry(long atNs, String text) {
     return all;
   }
 
-  /** Such as {@code brokers 1 and 2 left}; empty if there are none. */
+  /**
+   * Returns a phrase such as {@code brokers 1 and 2 left}, or an empty string if there are no ids.
+   */
   public static String brokers(Collection<Integer> ids, String predicate) {
     return ids.isEmpty()
         ? ""
