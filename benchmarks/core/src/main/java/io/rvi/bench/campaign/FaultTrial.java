@@ -125,8 +125,7 @@ public final class FaultTrial {
   }
 
   /**
-   * The load runs for its planned length and until the last fault ends, so none hits an idle
-   * cluster.
+   * Injects the faults under load. The load runs for at least its planned length and until the last fault ends, so that no fault hits an idle cluster.
    */
   private FaultOutcome injectFaults(Cluster cluster, FaultRunner runner, CheckedLoad load)
       throws StartException, InterruptedException {
@@ -164,7 +163,8 @@ public final class FaultTrial {
     }
     for (NodeId node : cluster.nodes()) {
       if (cluster.status(node).state() != NodeStatus.State.STOPPED) {
-        // The last nodes have no quorum, so a graceful shutdown could be slow.
+        // Nodes are killed because the last ones have no quorum, which could slow a graceful
+        // shutdown.
         cluster.kill(node);
       }
     }

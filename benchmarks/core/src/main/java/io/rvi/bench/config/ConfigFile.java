@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A configuration file as it was read. A pipe can be read only once, and a file may change. */
+/**
+ * The content of a configuration file. It is kept in memory, because a pipe can be read only once and a file may change.
+ */
 public final class ConfigFile {
   private static final int BYTES_MAX = 1 << 20;
 
@@ -39,7 +41,9 @@ public final class ConfigFile {
     throw new ConfigException("file " + path + ": " + complaint);
   }
 
-  /** This valid configuration as it may be shared: unchanged unless it may hold a secret. */
+  /**
+   * Returns a copy that is safe to share, in which secrets are hidden. A file that cannot hold a secret is copied unchanged. The configuration must be valid.
+   */
   public ConfigFile withoutSecrets() {
     return new ConfigFile(path, SharedFile.of(this));
   }

@@ -48,12 +48,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lays the sources over each other: for each key the strongest text and its origin. */
+/**
+ * Merges the configuration sources. For each key, it keeps the value with the highest precedence and the origin of that value.
+ */
 final class ConfigLayers implements HostKeys.Values {
-  /** The settings that a run sets once for all backends; {@code flush} is an axis instead. */
+  /**
+   * The settings that a run sets once for all backends. They exclude {@code flush}, which is a dimension of the run's grid.
+   */
   static final List<Setting<?>> COMMON = withoutFlush(CommonSettings.all());
 
-  /** The nodes that a preview keeps in this JVM: five of each backend, and three for fsync. */
+  /**
+   * The number of nodes that the preset {@code brief} runs in this JVM: five of each backend. The default run ({@link #FIRST_LOOK_NODES}) adds three of each for fsync.
+   */
   private static final int BRIEF_NODES = 10;
 
   private static final int FIRST_LOOK_NODES = 16;
@@ -88,7 +94,9 @@ final class ConfigLayers implements HostKeys.Values {
     this(builtIn, sources, file, List.of(), overridden, listRemedy, problems);
   }
 
-  /** The same over some keys that the caller has read from a file of its own. */
+  /**
+   * Merges the sources, and also the {@code weakest} inputs, which the caller has read from a file of its own and which every source overrides.
+   */
   ConfigLayers(
       Collection<LogBackend> builtIn,
       ConfigSources sources,
@@ -110,7 +118,7 @@ final class ConfigLayers implements HostKeys.Values {
     available = List.copyOf(BackendPath.addTo(builtIn));
     names.add("", accepted(SharedKeys.of(available)));
     addKeys(available, selected(inputs));
-    // A backend's block whose keys are all commented out.
+    // Ignore a backend's block if all of its keys are commented out.
     inputs.removeIf(
         input ->
             backends.contains(SettingType.NAME.parse(input.key()))
@@ -122,7 +130,7 @@ final class ConfigLayers implements HostKeys.Values {
     deviations.addAll(values.overridden());
     for (String key : given.keySet()) {
       if (!names.all().containsKey(key)) {
-        // A key that passes through is listed from now on.
+        // Register this pass-through key, so that from now on it is listed like a declared key.
         String prefix = key.substring(0, key.indexOf('.') + 1);
         names.addYielding(prefix, List.of(names.find(key).orElseThrow().setting()));
       }
@@ -144,8 +152,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A
-   * backend's own key wins, unless it comes from a weaker source.
+   * Replaces each {@linkplain SharedKeys shared key} with the keys of the backends that will run. A backend's own key wins, unless it comes from a source with lower precedence.
    */
   void share(Collection<String> selected, Problems problems) {
     for (Setting<?> shared : SharedKeys.of(available)) {
@@ -186,8 +193,7 @@ final class ConfigLayers implements HostKeys.Values {
   }
 
   /**
-   * Expands the paths that are read where the home directory is unknown: a backend's own, and those
-   * of recorded delays. The run's other paths are expanded where they are used.
+   * Expands {@code ~} in a backend's own paths and in the paths of recorded delays, because the code that reads them does not know the home directory. The run's other paths are expanded where they are used.
    */
   private String withHome(String key, String text) {
     if (backends.contains(key.split("\\.", 2)[0]) && text.startsWith("~/")) {
@@ -235,17 +241,19 @@ final class ConfigLayers implements HostKeys.Values {
       }
     }
     if (preset == Preset.THREE_ZONES && value(RunKeys.TOPOLOGY).isRemote()) {
-      // The delay stands in for the links between zones, which real hosts have.
+      // The delay simulates the links between zones, and remote hosts have real ones.
       texts.remove("linkDelay");
     }
     if (given.containsKey("experiment")) {
-      // A preset saves this time only among its own experiments.
+      // A preset skips these trials to save time, but only if it also chooses the experiments.
       texts.remove("slowMatchedWindows");
     }
     return texts;
   }
 
-  /** Also records the {@link #lostShortcuts}. */
+  /**
+   * Whether this many nodes of the selected backends can run in this JVM. If one backend prevents that for the others, this is recorded in {@link #lostShortcuts}.
+   */
   private boolean fitsOneJvm(Preset preset, Collection<LogBackend> all, int nodes) {
     if (Runtime.getRuntime().maxMemory() < nodes * MemoryBudget.EMBEDDED_NODE_BYTES
         || value(RunKeys.TOPOLOGY).isRemote()
@@ -272,14 +280,15 @@ final class ConfigLayers implements HostKeys.Values {
     return apart.isEmpty();
   }
 
-  /** Says so if one backend changes how a preview of latency measures the others. */
+  /**
+   * Returns a deviation if one backend cannot run in this JVM, and so forces a latency preview to run all backends as separate processes.
+   */
   List<Deviation> lostShortcuts() {
     return lostShortcuts;
   }
 
   /**
-   * Any further key selects separate processes, even at its default value, so that a series of runs
-   * over its values is measured in one way.
+   * Whether the user set only keys that allow the default run to stay in one JVM. Any other key selects separate processes, even at its default value, so that a series of runs that vary the key is measured in the same way.
    */
   private boolean isFirstLook() {
     return FIRST_LOOK_KEYS.containsAll(given.keySet());
@@ -296,7 +305,9 @@ final class ConfigLayers implements HostKeys.Values {
         .orElse(0);
   }
 
-  /** Keeps a preset's list within the wanted values, and takes the first if none is left. */
+  /**
+   * Restricts a list that the user did not set to the wanted values. If none of its values remains, the first wanted value is used.
+   */
   <T> void narrow(Setting<List<T>> key, List<T> wanted) {
     if (!isUsers(key) && !wanted.isEmpty() && !wanted.containsAll(value(key))) {
       List<T> kept = value(key).stream().filter(wanted::contains).toList();
@@ -306,7 +317,9 @@ final class ConfigLayers implements HostKeys.Values {
     }
   }
 
-  /** A reference backend that is not selected must not make a key of another ambiguous. */
+  /**
+   * Registers the keys of all backends. A reference backend that is not selected has lower priority, so that it cannot make another backend's key ambiguous.
+   */
   private void addKeys(Collection<LogBackend> all, List<String> selected) {
     List<LogBackend> yielding = new ArrayList<>();
     for (LogBackend backend : all) {
@@ -320,7 +333,9 @@ final class ConfigLayers implements HostKeys.Values {
     yielding.forEach(one -> names.addYielding(one.name() + ".", accepted(one.settings())));
   }
 
-  /** Looks ahead at the backends of the run. Invalid values are reported with all other keys. */
+  /**
+   * Returns the selected backends before the other keys are parsed. Invalid values are ignored here, and reported later together with those of the other keys.
+   */
   private static List<String> selected(List<Input> inputs) {
     KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND, RunKeys.PRESET));
     List<Input> own = inputs.stream().filter(input -> only.find(input.key()).isPresent()).toList();
@@ -331,13 +346,15 @@ final class ConfigLayers implements HostKeys.Values {
         texts.getOrDefault(RunKeys.BACKEND.key(), RunKeys.BACKEND.defaultText()));
   }
 
-  /** Lays the workload file, if there is one, over the preset and under the user's keys. */
+  /**
+   * Applies the workload file, if there is one. It overrides the preset, but not the user's keys.
+   */
   private void loadWorkload(Map<Setting<?>, String> overridden, Problems problems) {
     String path = value(WorkloadKeys.FILE);
     if (path.equalsIgnoreCase(WorkloadKeys.NO_FILE)) {
       return;
     }
-    // JMH checks its own partition counts against the consumers.
+    // If JMH parameters set the partition count, JMH checks it against the consumer count.
     int partitions =
         overridden.containsKey(WorkloadKeys.PARTITIONS)
             ? Integer.MAX_VALUE
@@ -352,7 +369,7 @@ final class ConfigLayers implements HostKeys.Values {
               partitions,
               problems);
       given.putAll(workload.values());
-      // JMH checks the length of a load whose rate or times its parameters set.
+      // If JMH parameters set the rate, warm-up or duration, JMH checks the length of the load.
       if (Stream.of(RunKeys.RATE_PER_SECOND, RunKeys.WARMUP, RunKeys.DURATION)
           .noneMatch(overridden::containsKey)) {
         workload.shorten(
@@ -378,7 +395,9 @@ final class ConfigLayers implements HostKeys.Values {
     return settings.stream().filter(one -> !one.key().equals(CommonSettings.FLUSH.key())).toList();
   }
 
-  /** Weakest first. */
+  /**
+   * Returns the inputs of the file, the environment and the command line, from lowest to highest precedence.
+   */
   private static List<Input> inputs(
       ConfigSources sources, @Nullable ConfigFile file, Problems problems) {
     List<Input> inputs = new ArrayList<>(file == null ? List.of() : Input.of(file));
@@ -401,7 +420,9 @@ final class ConfigLayers implements HostKeys.Values {
     return inputs;
   }
 
-  /** {@code backendPath} is read first, because its backends add keys. */
+  /**
+   * Loads the backends on {@code backendPath}. That key is read first, because its backends add keys.
+   */
   private void loadBackends(List<Input> inputs, Problems problems) {
     KeyNames only = new KeyNames().add("", List.of(RunKeys.BACKEND_PATH));
     List<Input> own = inputs.stream().filter(input -> only.find(input.key()).isPresent()).toList();
@@ -446,7 +467,9 @@ final class ConfigLayers implements HostKeys.Values {
     return given.getOrDefault(key, new Sourced("", DEFAULT)).origin();
   }
 
-  /** How a message names a key and where its text came from. */
+  /**
+   * Returns the prefix of an error message, which names the key and the origin of its value.
+   */
   String at(String key) {
     return Problems.at(key, origin(key));
   }
@@ -460,12 +483,16 @@ final class ConfigLayers implements HostKeys.Values {
     return origin(setting.key()).isUsers();
   }
 
-  /** The texts that were set for one backend, with the lowest min ISR of a sweep. */
+  /**
+   * Returns the values that were set for one backend. If several min ISR values are listed, the lowest is used.
+   */
   Map<String, String> textsOf(String backend) {
     return sweepOf(backend).get(0);
   }
 
-  /** The texts that were set for one backend, once for each min ISR in ascending order. */
+  /**
+   * Returns the values that were set for one backend, as one map for each listed min ISR in ascending order.
+   */
   List<Map<String, String>> sweepOf(String backend) {
     Map<String, String> texts = givenTo(backend);
     String minInSync = texts.get(Cell.MIN_IN_SYNC);
@@ -480,7 +507,9 @@ final class ConfigLayers implements HostKeys.Values {
     return sweep;
   }
 
-  /** The texts common to all backends, then the backend's own. */
+  /**
+   * Returns the values that were set for all backends, overridden by those set for this backend.
+   */
   private Map<String, String> givenTo(String backend) {
     Map<String, String> texts = new TreeMap<>();
     names
@@ -517,7 +546,9 @@ final class ConfigLayers implements HostKeys.Values {
     return assignments;
   }
 
-  /** A selected backend's copy of a common key is shown only if it was set. */
+  /**
+   * Whether a backend's key is displayed. The backend must be selected, and its prefixed copy of a common key is shown only if that copy was set.
+   */
   private boolean isShown(String key, Setting<?> setting, Collection<String> selected) {
     boolean copy = COMMON.stream().anyMatch(common -> common.key().equals(setting.key()));
     return selected.contains(key.substring(0, key.indexOf('.')))

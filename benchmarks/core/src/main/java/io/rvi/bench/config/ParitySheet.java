@@ -134,8 +134,7 @@ public record ParitySheet(List<Row> rows) {
   }
 
   /**
-   * Whether an item differs only because a product cannot follow the shared settings. If any
-   * backend-specific key contributes to the difference, it is attributed to the user instead.
+   * Whether an item differs only because a third-party product or a backend that lacks a feature cannot follow the shared settings. If any backend-specific key contributes to the difference, it is attributed to the user instead.
    */
   private static boolean isProductsLimit(ParityItem item, List<Statement> all) {
     return all.stream().map(one -> one.text(item)).distinct().count() > 1
@@ -165,7 +164,7 @@ public record ParitySheet(List<Row> rows) {
   /**
    * The parity items that a backend reports.
    *
-   * @param shared what it would report without the keys that were set for it alone
+   * @param shared the items that the backend would report if its backend-specific keys were not set
    */
   private record Statement(
       LogBackend backend, Map<ParityItem, String> items, Map<ParityItem, String> shared) {
@@ -211,7 +210,7 @@ public record ParitySheet(List<Row> rows) {
     }
 
     /**
-     * An external program may be unable to match any item. A missing feature excuses only its own.
+     * Whether the backend may be unable to match an item. This holds for every item of an external program. For other backends, it holds only for the items that depend on a missing feature.
      */
     boolean isLimited(ParityItem item) {
       Set<Feature> explaining =
@@ -230,7 +229,7 @@ public record ParitySheet(List<Row> rows) {
   private static Map<ParityItem, String> stated(
       RunConfig config, LogBackend backend, Settings given) {
     Map<ParityItem, Set<String>> texts = new TreeMap<>();
-    // A single node has no failure to detect.
+    // Skip single-node clusters if there are others, because they have no failure to detect.
     List<Integer> all = EffectiveSettings.nodeCounts(config);
     List<Integer> counts = all.stream().filter(nodes -> nodes > 1 || all.size() == 1).toList();
     for (Flush flush : new BackendSupport(backend).among(config.grid().flushes())) {

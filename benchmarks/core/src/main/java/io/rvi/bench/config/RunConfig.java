@@ -131,7 +131,8 @@ public record RunConfig(
   /** The payload sizes to measure, in ascending order. */
   public List<Integer> recordSizes() {
     List<Integer> listed = value(RunKeys.RECORD_BYTES).stream().sorted().toList();
-    // A program that builds its own configuration may set the load without the key.
+    // A program that builds its own configuration may set the load's record size without setting
+    // the key. The load's size then wins.
     return listed.get(0) == load.recordBytes() ? listed : List.of(load.recordBytes());
   }
 
@@ -142,7 +143,9 @@ public record RunConfig(
         : Math.max(nodeHeapBytes, value(RunKeys.NODE_HEAP));
   }
 
-  /** The factor on the JIT compilation thresholds of nodes under load. */
+  /**
+   * The factor by which the JIT compilation thresholds of nodes under load are multiplied.
+   */
   public double thresholdScaling() {
     return value(RunKeys.COMPILE_THRESHOLD_PERCENT) / 100.0;
   }

@@ -134,7 +134,7 @@ public record ScenarioFile(
   }
 
   /**
-   * Finds the assumed limits in the text of {@code assumed}, as earlier releases did.
+   * Creates a scenario file whose assumed limits are derived from the text of {@code assumed}, as in earlier releases.
    *
    * @deprecated use {@link #read(Path)}, which knows the keys themselves
    */
@@ -201,7 +201,9 @@ public record ScenarioFile(
     }
   }
 
-  /** The limits whose keys pass a test. */
+  /**
+   * Returns the names of the capacity limits (disk, leader, link) whose keys match the predicate.
+   */
   private static List<String> limits(Predicate<String> isAssumed) {
     return Map.of("leader", SERVICE, "link", LINK_RATE, "disk", median("fsync")).entrySet().stream()
         .filter(limit -> isAssumed.test(limit.getValue().key()))
@@ -210,7 +212,9 @@ public record ScenarioFile(
         .toList();
   }
 
-  /** Whether the round trip is too long for failure detection. As in a run, four must fit. */
+  /**
+   * Whether the round trip is too long for failure detection. As in a run, four median round trips must fit into the detection time.
+   */
   private boolean outlastsDetection() {
     Delay trip = scenario.delays().linkRtt();
     return Collections.max(replicas) > 1
@@ -239,7 +243,7 @@ public record ScenarioFile(
   }
 
   /**
-   * A delay given as one value is its median, and so a constant. Min and max become p0 and p100.
+   * Normalizes the key of a delay. A delay given as a single value becomes its median, and is therefore constant. The suffixes min and max become p0 and p100.
    */
   private static Input withDelayKey(Input input) {
     String key =
@@ -267,7 +271,8 @@ public record ScenarioFile(
           MIN_IN_SYNC.key(),
           min.get() + " exceeds replicas " + replicas.get(0) + "; lower it or drop that count");
     }
-    // Resolved here only to reject impossible sizes while their file and line are known.
+    // The quorum sizes are resolved here only to reject impossible ones while their file and line
+    // are known.
     replicas.forEach(count -> QuorumKeys.resolve(plain, count));
     // A capacity that the file omits must not limit the load, so its default grows with the rate.
     double ampleRate = ASSUMED_HEADROOM * given.get(RATE);
@@ -314,7 +319,9 @@ public record ScenarioFile(
     return new ScenarioFile(replicas, scenario, effective, assumed, limits(defaults::contains));
   }
 
-  /** Whether a quantile takes the place of a median or its spread. */
+  /**
+   * Whether {@code text} is a quantile key of the same delay as {@code key}, and so replaces that delay's median or spread.
+   */
   private static boolean replaces(String text, String key) {
     Matcher quantile = Quantiles.KEY.matcher(text);
     return quantile.matches() && key.startsWith(quantile.group(1) + ".");

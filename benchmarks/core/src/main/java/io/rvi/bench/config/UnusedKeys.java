@@ -68,7 +68,9 @@ final class UnusedKeys {
     }
   }
 
-  /** A shared key is unused if every selected experiment has a key of its own in its place. */
+  /**
+   * Reports each shared key that is unused because every selected experiment reads a key of its own instead.
+   */
   private void replaced() {
     for (String key : new TreeSet<>(selected.get(0).replacedKeys().keySet())) {
       if (!layers.origin(key).isUsers()

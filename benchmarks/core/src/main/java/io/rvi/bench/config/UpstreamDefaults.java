@@ -8,8 +8,7 @@ import java.util.Map;
  */
 final class UpstreamDefaults {
   /**
-   * Apache Kafka 3.9.0 in ZooKeeper mode. No key stands for {@code num.replica.fetchers=1}: one
-   * fetch of Kafka's carries all partitions from a broker, whereas each ISR partition has its own.
+   * Apache Kafka 3.9.0 in ZooKeeper mode. No key corresponds to {@code num.replica.fetchers=1}: one Kafka fetch carries all partitions from a broker, whereas ISR fetches each partition separately.
    */
   static final Map<String, String> KAFKA =
       Map.ofEntries(
@@ -26,14 +25,14 @@ final class UpstreamDefaults {
           Map.entry("isr.batchBytes", "16KiB"),
           Map.entry("isr.pendingBytes", "32MiB"),
           Map.entry("isr.request.deadline", "2min"),
-          // Linger is already equal, but configurations that change it rely on the allowance.
+          // Linger is already equal. It stays allowed because existing configurations change it.
           Map.entry("allow", "linger,batchBytes,pendingBytes,request.deadline,failureDetection"));
 
   /** Apache Ratis 3.3.0. */
   static final Map<String, String> RATIS =
       Map.ofEntries(
-          // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The second class
-          // keeps the result ids that this preset has always produced.
+          // Ratis acknowledges after an fsync unless unsafe-flush is enabled. The second flush
+          // class keeps the result ids that this preset has always produced.
           Map.entry("flush", "group, none"),
           Map.entry("raft.appender.eager", "false"),
           Map.entry("raft.appender.shared", "false"),

@@ -26,17 +26,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Translates an OpenMessaging Benchmark workload into run keys, and names what it cannot.
- *
- * <p>{@code partitionsPerTopic}, {@code producersPerTopic} and {@code consumerPerSubscription} set
- * {@code partitions}, {@code producers} and {@code consumers}. {@code messageSize} sets {@code
- * recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is 0 or above 20,000.
- * {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets {@code
- * warmup}, which replaces the automatic warm-up.
- *
- * <p>The file's topics are merged into one topic, and its subscriptions into one consumer group.
- * The counts are capped at the limits of their keys, and the times are shortened so that a load has
- * at most 4,000,000 appends.
+ * Translates an OpenMessaging Benchmark workload into run keys, and reports the fields that it cannot translate.
+ * <p>{@code partitionsPerTopic}, {@code producersPerTopic} and {@code consumerPerSubscription} set {@code partitions}, {@code producers} and {@code consumers}. {@code messageSize} sets {@code recordBytes}, and {@code producerRate} sets {@code ratePerSecond} unless it is 0 or above 20,000. {@code testDurationMinutes} sets {@code duration}, and {@code warmupDurationMinutes} sets {@code warmup}, which replaces the automatic warm-up.
+ * <p>The file's topics are merged into one topic, and its subscriptions into one consumer group. The counts are capped at the limits of their keys, and the times are shortened so that a load has at most 4,000,000 appends.
  */
 final class WorkloadFile {
   private static final String TOPICS = "topics";
@@ -59,7 +51,9 @@ final class WorkloadFile {
   private static final String PAYLOAD = "payloads are always random bytes";
   private static final String BACKLOG = "consumers read from the start and build no backlog";
 
-  /** A field without a key. Values that match {@code harmless} ask for what rvi does anyway. */
+  /**
+   * A workload field that has no corresponding key. Values that match {@code harmless} are not reported, because they ask for what rvi does anyway.
+   */
   private record Unsupported(String field, String harmless, String reason) {}
 
   private static final List<Unsupported> UNSUPPORTED =
@@ -87,8 +81,8 @@ final class WorkloadFile {
   /**
    * Reads a file and reports its invalid values to {@code problems}.
    *
-   * @param override the key or parameter with which the user set a key, if any; it wins
-   * @param partitions the partitions if the file sets none or is overridden
+   * @param override returns the key or JMH parameter through which the user set a key, if any. That value overrides the file
+   * @param partitions the partition count to use if the file sets none or its count is overridden
    */
   WorkloadFile(
       ConfigFile file,
@@ -128,7 +122,9 @@ final class WorkloadFile {
     return input.origin().kind() == Origin.Kind.FILE && input.key().equals(PARTITIONS);
   }
 
-  /** The texts that it sets, by key. */
+  /**
+   * The values that the workload file sets, by key.
+   */
   Map<String, Sourced> values() {
     return values;
   }
@@ -139,8 +135,7 @@ final class WorkloadFile {
   }
 
   /**
-   * Shortens the file's times until a load at this rate fits into the client's memory. The rate
-   * stays, because it decides the latency. The warm-up gives way only down to half of the load.
+   * Shortens the file's warm-up and duration until a load at this rate fits into the client's memory. The rate is kept, because it determines the latency. The warm-up is shortened first. If the file also sets the duration, the warm-up is not cut below half of the available time.
    */
   void shorten(int rate, Duration warmUp, Duration measured) {
     Duration room = Duration.ofSeconds(KeyChecks.APPENDS_MAX / rate);
@@ -154,7 +149,9 @@ final class WorkloadFile {
     var unused = shorten(RunKeys.DURATION, DURATION, measured, left, rate);
   }
 
-  /** Returns the time in effect. A time that the file did not set is left alone. */
+  /**
+   * Shortens the warm-up or the duration to {@code max}, and returns the resulting time. A time that the file did not set is left unchanged.
+   */
   private Duration shorten(
       Setting<Duration> key, String field, Duration time, Duration max, int rate) {
     long seconds = max.toSeconds();
@@ -174,7 +171,7 @@ final class WorkloadFile {
   private void add(Input input) {
     String field = FIELDS.stream().filter(input.key()::equalsIgnoreCase).findAny().orElse("");
     if (field.isEmpty()) {
-      // Forks of the benchmark add fields of their own.
+      // An unknown field is not an error, because forks of the benchmark add fields of their own.
       String hint = Settings.suggestion(input.key(), FIELDS).replaceFirst("; known: .*", "");
       note(input, Kind.UNKNOWN, "not honoured: unknown field" + hint);
     } else if (!(input.value() instanceof YamlNode.Empty) && fields.put(field, input) != null) {
@@ -182,7 +179,9 @@ final class WorkloadFile {
     }
   }
 
-  /** Backends replicate each partition by itself, so one topic can stand for several. */
+  /**
+   * Sets the partition, producer and consumer counts. Backends replicate each partition independently, so one topic can replace several.
+   */
   private void mapLayout(int otherwise) {
     long topics = number(TOPICS).orElse(1);
     if (topics > 1) {
@@ -241,7 +240,9 @@ final class WorkloadFile {
     }
   }
 
-  /** Most published rates are meant for several machines, so those files must still be usable. */
+  /**
+   * Sets the rate. An unsupported rate is noted instead of rejected, because most published workloads have rates meant for several machines and must still be usable.
+   */
   private void mapRate(long rate) {
     Setting<Integer> key = RunKeys.RATE_PER_SECOND;
     String complaint = key.check().apply((int) rate);

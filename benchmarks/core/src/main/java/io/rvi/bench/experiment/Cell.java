@@ -45,7 +45,9 @@ public record Cell(
 
   /** A backend's protocol, whether its clusters include ZooKeeper, and its other traits. */
   public record Declaration(ReplicationProtocol protocol, boolean zooKeeper, List<Trait> traits) {
-    /** Copies the list, which older plans lack. */
+    /**
+     * Copies the list of traits, which is missing in older plans.
+     */
     public Declaration {
       traits = traits == null ? List.of() : List.copyOf(traits);
     }
@@ -58,7 +60,9 @@ public record Cell(
 
   /** A property of a backend that a plan's steps, estimates or report depend on. */
   public enum Trait {
-    /** Its servers are another product's. */
+    /**
+     * The backend runs the servers of a third-party product.
+     */
     EXTERNAL,
     /** Its servers are not JVMs. */
     NATIVE,
@@ -74,13 +78,19 @@ public record Cell(
     NO_PLACEMENT,
     /** A stopped node's log cannot be read. */
     NO_OFFLINE_READING,
-    /** Its failure detection time cannot be set, so its outages compare with no other's. */
+    /**
+     * The backend's failure detection time cannot be set, so its outages are not comparable with those of other backends.
+     */
     FIXED_DETECTION,
     /** Its group expels crashed nodes, which lowers the quorum. */
     NO_FIXED_MEMBERSHIP,
-    /** Its nodes run in JVMs of rvi, but no two in the same one. */
+    /**
+     * The backend's nodes run in JVMs that rvi starts, and each node needs its own JVM.
+     */
     NEEDS_OWN_JVM,
-    /** After all in-sync replicas have crashed, it elects the last leader, whatever that holds. */
+    /**
+     * After all in-sync replicas have crashed, the backend elects the last leader, even if that replica has lost records.
+     */
     ELECTS_LAST_LEADER
   }
 
@@ -106,7 +116,8 @@ public record Cell(
 
   public Cell {
     if (declaration == null) {
-      // Plans stored before rules version 3 have none, and were judged by this rule.
+      // Plans stored before rules version 3 have no declaration. This is the rule by which they
+      // were judged.
       boolean inSync =
           backend.equals("isr") || "in-sync".equals(settings.get("memory.replication"));
       declaration =
@@ -127,7 +138,9 @@ public record Cell(
     }
   }
 
-  /** Trials take their waits from {@code failureDetection}, so it must be the real time. */
+  /**
+   * Returns the settings with {@code failureDetection} replaced by the backend's fixed detection time, if it has one. Trials derive their waits from that setting, so it must be the real time.
+   */
   private static Map<String, String> inEffect(String name, Map<String, String> given) {
     Map<String, String> settings = new TreeMap<>(given);
     try {
@@ -138,7 +151,7 @@ public record Cell(
             .ifPresent(time -> settings.put(CommonSettings.FAILURE_DETECTION.key(), time));
       }
     } catch (SettingException unknownBackend) {
-      // Starting the cluster reports it.
+      // The unknown backend is reported when the cluster starts.
     }
     return settings;
   }
@@ -156,7 +169,9 @@ public record Cell(
     }
   }
 
-  /** Whether theory applies: otherwise the cell has no prediction, baseline or claim. */
+  /**
+   * Whether the backend declares a replication protocol. If it does not, theory does not apply, and the cell has no prediction, baseline or claim.
+   */
   public boolean declaresProtocol() {
     return declaration.protocol() != ReplicationProtocol.UNDECLARED;
   }

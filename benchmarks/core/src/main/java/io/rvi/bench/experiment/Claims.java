@@ -28,7 +28,9 @@ public record Claims(List<Claim> claims) {
     /** The run has no data on it. */
     NOT_RUN;
 
-    /** Such as {@code not run}. */
+    /**
+     * The status in words, such as {@code not run}.
+     */
     public String words() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
@@ -38,12 +40,11 @@ public record Claims(List<Claim> claims) {
    * One claim.
    *
    * @param id such as C01
-   * @param seen the observation with its numbers; if the claim was not tested, why not or how to
-   *     test it
+   * @param seen the observation with its numbers; if the claim was not tested, why not or how to test it
    * @param trials the number of trials behind the observation
    * @param data the derived files that hold the data
    * @param direction whether a predicted effect exists; null if the claim has no separate size
-   * @param size whether it is as large as predicted; null in the same case
+   * @param size whether it is as large as predicted; null if the claim has no separate size
    */
   public record Claim(
       String id,
@@ -71,7 +72,9 @@ public record Claims(List<Claim> claims) {
       this(id, claim, status, expected, seen, trials, data, null, null);
     }
 
-    /** Such as {@code confirmed}, or {@code direction confirmed, size refuted}. */
+    /**
+     * The verdict in words, such as {@code confirmed} or {@code direction confirmed, size refuted}.
+     */
     public String verdict() {
       return direction == null || size == null || direction.status == size.status
           ? status.words()

@@ -1,6 +1,8 @@
 package io.rvi.bench.experiment;
 
-/** How replicas are killed in a crash trial; repetitions go through these in turn. */
+/**
+ * How replicas are killed in a crash trial; successive repetitions cycle through the variants.
+ */
 public enum CrashVariant {
   /** One at a time, starting with the current leader. */
   IN_TURN_LEADER_FIRST,

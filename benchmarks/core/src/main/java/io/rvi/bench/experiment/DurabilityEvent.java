@@ -35,11 +35,17 @@ public enum DurabilityEvent {
 
   /** The guarantee for acknowledged records. */
   public enum Promise {
-    /** None is lost. */
+    /**
+     * No acknowledged record is lost.
+     */
     KEPT,
-    /** They may be lost; theory does not say how many. */
+    /**
+     * Acknowledged records may be lost, and theory does not say how many.
+     */
     MAY_BE_LOST,
-    /** Those that the leader alone acknowledged are lost. */
+    /**
+     * The records that the leader alone acknowledged are lost.
+     */
     LOST
   }
 
@@ -49,7 +55,9 @@ public enum DurabilityEvent {
     this.replicasMin = replicasMin;
   }
 
-  /** Such as {@code ack-set}. */
+  /**
+   * The event's name, such as {@code ack-set}.
+   */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -80,10 +88,7 @@ public enum DurabilityEvent {
   }
 
   /**
-   * The guarantee of a cell's protocol and flush class. Without fsync, records survive a power loss
-   * only through other replicas' copies, and through ISR's rule that a replica that may have lost
-   * data rejoins as a new one. That rule does not help a backend that {@link
-   * Cell.Trait#ELECTS_LAST_LEADER} once the intact replicas have crashed too.
+   * The guarantee of a cell's protocol and flush class. Without fsync, records survive a power loss only through other replicas' copies, and through ISR's rule that a replica that may have lost data rejoins as a new one. Once the intact replicas have crashed too, that rule does not help a backend with the trait {@link Cell.Trait#ELECTS_LAST_LEADER}.
    */
   public Promise promise(Cell cell) {
     if (this == UNCLEAN_ELECTION) {

@@ -7,12 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Trials of the data lost to power losses and unsafe settings, each on its own cluster.
  *
- * @param cells each skips the events that do not apply to it
- * @param events without duplicates
- * @param trials of each event in each cell, 1 or more
- * @param records the number acknowledged with all replicas up, and again by the event's
- *     acknowledging replicas
- * @param writeBack null if no trial waits for it, and in plans older than rules version 5
+ * @param cells the cells to test; each skips the events that do not apply to it
+ * @param events the events to inject, without duplicates
+ * @param trials the number of trials of each event in each cell, 1 or more
+ * @param records the number of records written with all replicas up; as many are then written with only the event's acknowledging replicas up
+ * @param writeBack the write-back period of the page cache; null if no trial waits for write-back, and in plans older than rules version 5
  */
 public record DurabilityPlan(
     List<Cell> cells,

@@ -39,7 +39,7 @@ public record Figure(
     requireFinite(value);
     requireFinite(low);
     requireFinite(high);
-    marks = marks == null ? List.of() : List.copyOf(marks); // Absent in bundle format 1.
+    marks = marks == null ? List.of() : List.copyOf(marks); // Bundle format 1 does not store the kind of interval.
     intervalKind = Objects.requireNonNullElse(intervalKind, IntervalKind.CONFIDENCE);
   }
 
@@ -78,7 +78,9 @@ public record Figure(
     return new Figure(value, unit, null, null, true, forks, "");
   }
 
-  /** No value. */
+  /**
+   * A figure without a value; the reason becomes its remark.
+   */
   public static Figure missing(String unit, String reason) {
     return new Figure(null, unit, null, null, false, 0, reason);
   }
@@ -99,7 +101,9 @@ public record Figure(
         value, unit, low, high, atLeast, forks, remark, Mark.union(marks, more), intervalKind);
   }
 
-  /** Such as {@code 1.23 ms}, {@code >= 10000 ms} or {@code n/a}; three significant digits. */
+  /**
+   * Formats the figure with three significant digits, such as {@code 1.23 ms}, {@code >= 10000 ms} or {@code n/a}.
+   */
   public String text() {
     return valueText() + Mark.suffix(marks);
   }

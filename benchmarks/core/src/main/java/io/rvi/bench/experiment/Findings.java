@@ -22,7 +22,7 @@ public record Findings(
     List<RateFinding> rate,
     boolean complete) {
   /** Copies the lists. A bundle that predates an experiment lacks its list. */
-  @SuppressWarnings("ConstantValue") // JSON without the list gives null.
+  @SuppressWarnings("ConstantValue") // A list that is missing from the JSON arrives as null.
   public Findings {
     cells = List.copyOf(cells);
     floors = List.copyOf(floors);

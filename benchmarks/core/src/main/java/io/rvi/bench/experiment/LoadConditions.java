@@ -10,15 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param measuredNs from the start of the measured part to the end of its last operation
  * @param senderRealTime whether the sender's thread had real-time priority
  * @param senderCores the average number of cores that the sender's thread used; null if unknown
- * @param harnessCores the same for the whole sending process, including the client's threads and
- *     any embedded nodes; null if unknown
+ * @param harnessCores the average number of cores that the whole sending process used, including the client's threads and any embedded nodes; null if unknown
  * @param leaderMoves the growth of the partition's epoch during the load; null if unknown
  * @param jvms pauses of the harness and of each node that is a process
- * @param processors the CPU use of those processes; null unless the kernel counted it for all of
- *     them, and in older bundles
+ * @param processors the CPU use of those processes; null unless the kernel counted it for all of them, and in older bundles
  * @param cores the CPUs available to those processes; null if not recorded
  * @param machines replaces {@code cores} where the processes ran on hosts; otherwise null
- * @param steal what the hypervisor took from the harness's machine; null if not recorded
+ * @param steal the CPU time that the hypervisor took from the harness's machine; null if not recorded
  */
 public record LoadConditions(
     long measuredNs,
@@ -38,23 +36,24 @@ public record LoadConditions(
   /**
    * Steal time during a load.
    *
-   * @param share of all CPU time, in the rounds that count
-   * @param repeatedRounds further rounds, which had too much of it and do not count; 0 from rules
-   *     version 7
-   * @param ticks on the CPUs that the harness may use; null before rules version 7
+   * @param share the stolen share of all CPU time, in the rounds that count
+   * @param repeatedRounds the rounds that were discarded because of too much steal time; always 0 from rules version 7 on
+   * @param ticks the kernel's counters for the CPUs that the harness may use; null before rules version 7
    */
   public record Steal(
       double share,
       int repeatedRounds,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Ticks ticks) {
-    /** Without ticks. */
+    /**
+     * Creates a record without tick counters.
+     */
     public Steal(double share, int repeatedRounds) {
       this(share, repeatedRounds, null);
     }
   }
 
   /**
-   * CPU time that was wanted and withheld.
+   * The kernel's counters of CPU time that was used, and that a hypervisor or a quota withheld.
    *
    * @param stolen clock ticks that the hypervisor took
    * @param busy clock ticks in which the CPUs ran something

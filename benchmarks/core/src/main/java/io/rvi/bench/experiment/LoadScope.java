@@ -5,10 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cells get a load test, and how often, if that differs from the rest of the plan. A
- * percentile's interval needs more fresh clusters than a count of crashes survived.
+ * Which cells get a load test, and how often, if that differs from the rest of the plan. A percentile's interval needs more fresh clusters than a count of crashes survived.
  *
- * @param cells their names
+ * @param cells the names of the cells that get a load test
  * @param repetitions the number of fresh clusters per cell, 1 or more
  * @param oneJvm true if their nodes run in the client's JVM while under load; otherwise null
  * @param highRatePerSecond the rate of a second open loop on the same clusters; null for none
@@ -34,7 +33,9 @@ public record LoadScope(
     this(cells, repetitions, oneJvm, null);
   }
 
-  /** With each cell's own topology. */
+  /**
+   * A scope in which each cell runs in its own topology.
+   */
   public LoadScope(List<String> cells, int repetitions) {
     this(cells, repetitions, null);
   }

@@ -5,23 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one disk-loss trial. It writes one topic while all replicas are in sync, and
- * another while only the fewest replicas that may acknowledge are up. It then stops all replicas,
- * wipes their directories one at a time, and reads what is left after each loss.
+ * The results of one disk-loss trial. It writes one topic while all replicas are in sync, and another while only the fewest replicas that may acknowledge are up. It then stops all replicas, wipes their directories one at a time, and reads what is left after each loss.
  *
  * @param ackSet the replicas that acknowledged the second topic, leader first
  * @param cutOff the replicas that were down at that time
- * @param order in which directories were emptied, the acknowledging set first
+ * @param order the order in which the replicas' directories were wiped, the acknowledging set first
  * @param ackedFull records that all replicas had when they were acknowledged or soon after
  * @param ackedLeast records that the smallest set acknowledged
  * @param stages what was left after each number of losses, starting with zero
  * @param proofs the evidence that each fault took effect
- * @param leftBehind the result of restarting only the replicas in {@code cutOff}; null if not
- *     tested
- * @param revived the result of restarting the survivors after as many losses as theory allows; null
- *     if not tested
- * @param replaced what a second, healthy cluster did after all its replicas but one had lost their
- *     disks and restarted empty; null when that was not tried
+ * @param leftBehind the result of restarting only the replicas in {@code cutOff}; null if not tested
+ * @param revived the result of restarting the survivors after as many losses as theory allows; null if not tested
+ * @param replaced what a second, healthy cluster did after all its replicas but one had lost their disks and restarted empty; null when that was not tried
  */
 public record LossFinding(
     long seed,
@@ -77,8 +72,8 @@ public record LossFinding(
    *
    * @param losses disks that count as lost so far
    * @param read the replicas whose disks were read to their end
-   * @param lostFull acked records of the first topic that none of them has
-   * @param lostLeast acked records of the second topic that none of them has
+   * @param lostFull acked records of the first topic that none of those disks has
+   * @param lostLeast acked records of the second topic that none of those disks has
    */
   public record Stage(int losses, List<NodeId> read, long lostFull, long lostLeast) {
     public Stage {

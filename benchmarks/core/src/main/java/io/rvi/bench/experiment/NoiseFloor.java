@@ -15,7 +15,9 @@ import java.util.Optional;
 public final class NoiseFloor {
   private NoiseFloor() {}
 
-  /** Measures it in about a second; empty if the load failed. */
+  /**
+   * Measures the harness's own latency, which takes about a second. Returns empty if the load failed.
+   */
   public static Optional<Noise> measure(Lab lab, Path scratch, int recordBytes)
       throws InterruptedException {
     return HarnessNoise.measure(lab, scratch, recordBytes);

@@ -29,7 +29,9 @@ public enum OutageEvent {
   /** Each node in turn shuts down gracefully, restarts and catches up. */
   ROLLING_RESTART;
 
-  /** Such as {@code leader-kill}. */
+  /**
+   * The event's name, such as {@code leader-kill}.
+   */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fork the index of the cluster, from 0
  * @param detectionMs the backend's configured failure detection time
- * @param trials in order, all under the same load
+ * @param trials the trials in order, all under the same load
  * @param audit the checker's verdict on every append of the load; null when the load did not end
- * @param counts the load's operations by outcome; null in the same case
+ * @param counts the load's operations by outcome; null when the load did not end
  * @param failure why trials are missing; null when all were run
  */
 public record OutageFinding(
@@ -35,7 +35,7 @@ public record OutageFinding(
    * @param voidBecause why the trial does not count; null when it does
    * @param victimControlled whether the affected leader was also the controller
    * @param gap the gap in the load's acknowledgements; null if the trial does not count
-   * @param setup what preceded it; null before rules 5
+   * @param setup the conditions under which the event was injected; null before rules version 5
    */
   public record Trial(
       OutageEvent event,
@@ -77,9 +77,8 @@ public record OutageFinding(
    * @param healedNs when healing began, which ends the observation
    * @param levelNs when all replicas were in sync again
    * @param epochSeenNs when a replica first reported a later epoch; null if not watched or not seen
-   * @param leaderSeenNs when a leader of a later epoch was first seen; null in the same case
-   * @param lookEveryMaxNs the longest polling interval until then, which is the precision of those
-   *     two times
+   * @param leaderSeenNs when a leader of a later epoch was first seen; null if not watched or not seen
+   * @param lookEveryMaxNs the longest polling interval until then, which is the precision of {@code epochSeenNs} and {@code leaderSeenNs}
    */
   public record Times(
       long injectedNs,
@@ -94,12 +93,10 @@ public record OutageFinding(
    * The longest gap between acknowledgements after an event.
    *
    * @param fromNs the last acknowledgement before the gap
-   * @param toNs the first one after it or, unless {@code ended}, the end of the observation
+   * @param toNs the first acknowledgement after the gap, or the end of the observation if {@code ended} is false
    * @param ended whether writes resumed before the fault was healed
-   * @param bandNs the highest response time that counts as recovered: twice the maximum of the half
-   *     second before the event
-   * @param backNs from the event until all appends were within {@code bandNs} again; null if that
-   *     was not observed
+   * @param bandNs the highest response time that counts as recovered: twice the maximum of the half second before the event
+   * @param backNs from the event until all appends were within {@code bandNs} again; null if that was not observed
    * @param healGapNs the longest gap between healing and all replicas being in sync
    */
   public record Gap(

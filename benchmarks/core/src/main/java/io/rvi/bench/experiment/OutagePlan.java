@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The outages to measure. Events share a cluster, and each is healed before the next.
  *
  * @param ratePerSecond the append rate, which determines the resolution of an outage
- * @param events null for all kinds
+ * @param events the events to inject; null for all kinds
  */
 public record OutagePlan(
     List<Scope> cells, double ratePerSecond, @Nullable List<OutageEvent> events) {
@@ -22,14 +22,10 @@ public record OutagePlan(
   }
 
   /**
-   * The trials of a cell. A second scope of the same cell adds other events on further clusters,
-   * each with the full number of trials.
+   * The trials of a cell. A second scope of the same cell adds other events on further clusters, each with the full number of trials.
    *
    * @param clusters fresh clusters, 1 or more; trials are spread over them
-   * @param trials per applicable kind of event, over all clusters, 1 or more. In a cell's first
-   *     scope, the control, {@code LEADER_CUT_OFF}, {@code ZOOKEEPER_SERVER_LOST} and {@code
-   *     ROLLING_RESTART} get a third as many, and {@code QUORUM_AND_FOLLOWER_LOST} at most three
-   *     per cluster
+   * @param trials the number of trials per applicable kind of event, over all clusters, 1 or more. In a cell's first scope, the control, {@code LEADER_CUT_OFF}, {@code ZOOKEEPER_SERVER_LOST} and {@code ROLLING_RESTART} get a third as many, and {@code QUORUM_AND_FOLLOWER_LOST} at most three per cluster
    * @param events a subset of the plan's events; null for all of them
    */
   public record Scope(Cell cell, int clusters, int trials, @Nullable List<OutageEvent> events) {

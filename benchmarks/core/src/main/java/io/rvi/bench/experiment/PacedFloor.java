@@ -24,7 +24,7 @@ public record PacedFloor(LoadResult before, LoadResult after) {
    * @deprecated use the JMH benchmark {@code OpenLoopLatency}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The recommended replacement is not part of the API.
   public static LoadResult measure(Cell cell, Path base, double ratePerSecond, Duration measured)
       throws IOException, InterruptedException {
     return new Baselines(ImpliedTestbed.get(), base).paced(cell, ratePerSecond, measured);
@@ -38,7 +38,9 @@ public record PacedFloor(LoadResult before, LoadResult after) {
         && after.percentile(quantile).carried();
   }
 
-  /** Both runs' mean response time at a quantile between 0 and 1, from the intended start. */
+  /**
+   * The response time at a quantile between 0 and 1, averaged over both runs. It is measured from each operation's intended start.
+   */
   public double ns(double quantile) {
     Percentile first = before.percentile(quantile);
     Percentile second = after.percentile(quantile);

@@ -153,7 +153,9 @@ public record Plan(
     return RunConditions.of(this);
   }
 
-  /** The same plan, with what theory expects of each cell's latency on this machine. */
+  /**
+   * Returns this plan with predictions of each cell's latency, based on this machine's calibration.
+   */
   public Plan withCalibration(Calibration found) {
     List<Prediction> all = new ArrayList<>(predictions);
     Repetitions repeated = Repetitions.of(this);
@@ -163,7 +165,9 @@ public record Plan(
     return with(steps, all, differences, rules, extras);
   }
 
-  /** This plan with its stored predictions, which depend on the machine that ran it. */
+  /**
+   * Returns this plan with the given stored predictions, which depend on the machine that ran it.
+   */
   public Plan withPredictions(List<Prediction> written) {
     return with(steps, written, differences, rules, extras);
   }

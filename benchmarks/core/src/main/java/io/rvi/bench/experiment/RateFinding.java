@@ -37,7 +37,7 @@ public record RateFinding(String cell, int fork, List<Rung> rungs, @Nullable Str
    * @deprecated use {@code rvi verify}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The recommended replacement is not part of the API.
   public boolean isClimbOf(RatePlan plan) {
     return RateClimb.isClimb(this, plan);
   }

@@ -5,11 +5,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A sweep of rising rates on each cluster, which measures latency by offered rate and the highest
- * sustained rate.
+ * A sweep of rising rates on each cluster, which measures latency by offered rate and the highest sustained rate.
  *
  * @param ladder appends per second, ascending; the sweep ends at the first rate that is missed
- * @param length of the load at each rate; its first third does not count
+ * @param length the length of the load at each rate; its first third does not count
  * @param warmUp the minimum warm-up before each rate
  * @param latencyMax the highest p99 at which a rate counts as sustained
  * @param steps the number of further rates that narrow down the limit afterwards; 0 for none

@@ -2,14 +2,22 @@ package io.rvi.bench.experiment;
 
 import io.rvi.spi.ReplicationProtocol;
 
-/** The replicas that a leader waits for before it acknowledges, which decides the theory. */
+/**
+ * The replicas that a leader waits for before it acknowledges, which determines what theory predicts.
+ */
 public enum Replication {
-  /** For every member of the in-sync set. */
+  /**
+   * The leader waits for every member of the in-sync set.
+   */
   IN_SYNC_SET,
-  /** For a majority of the replicas. */
+  /**
+   * The leader waits for a majority of the replicas.
+   */
   MAJORITY;
 
-  /** The declared rule. Check {@link Cell#declaresProtocol} first: the fallback is a majority. */
+  /**
+   * Returns the rule that the cell's backend declares, or {@link #MAJORITY} if it declares none. Check {@link Cell#declaresProtocol} first.
+   */
   public static Replication of(Cell cell) {
     return cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET
         ? IN_SYNC_SET

@@ -19,7 +19,9 @@ public final class Runner {
   private final TrialRunner runner;
   private final Progress progress;
 
-  /** {@code baselineDirectory} is an existing directory on the lab's file system. */
+  /**
+   * Creates a runner. {@code baselineDirectory} must be an existing directory on the lab's file system.
+   */
   public Runner(
       Lab lab,
       Path baselineDirectory,

@@ -33,7 +33,9 @@ public record Shape(
     @Nullable Workload workload,
     @Nullable Integer rounds) {
 
-  /** With a cluster for each cell. */
+  /**
+   * A shape in which each cell has its own cluster.
+   */
   public Shape(
       double ratePerSecond,
       Duration warmUp,

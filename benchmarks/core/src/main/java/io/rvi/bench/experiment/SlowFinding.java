@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param detectionMs the backend's configured failure detection time
  * @param levels the slowdowns in order, all under the same load
  * @param audit the checker's verdict on every append of the load; null when the load did not end
- * @param counts the load's operations by outcome; null in the same case
+ * @param counts the load's operations by outcome; null when the load did not end
  * @param failure why levels are missing; null when all were tried
  * @param warmUp the warm-up before the load; null if not recorded
  */
@@ -63,10 +63,10 @@ public record SlowFinding(
    * @param proof the evidence that the fault took effect
    * @param voidBecause why it does not count; null when it does
    * @param rolesBefore changes of the leader and the in-sync set before the slowdown
-   * @param rolesDuring the same during the slowdown
+   * @param rolesDuring changes of the leader and the in-sync set during the slowdown
    * @param before the appends that were due before it
    * @param during the appends that were due during it
-   * @param settled those that were due at least one failure detection time after it began
+   * @param settled the appends that were due at least one failure detection time after it began
    */
   public record Level(
       SlowLevel level,

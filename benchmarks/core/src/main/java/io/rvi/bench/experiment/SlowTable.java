@@ -61,7 +61,7 @@ public record SlowTable(List<Row> rows) {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The recommended replacement is not part of the API.
   public static SlowTable of(Plan plan, Findings findings) {
     return SlowTables.of(plan, findings);
   }

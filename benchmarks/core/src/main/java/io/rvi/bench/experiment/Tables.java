@@ -18,7 +18,7 @@ public final class Tables {
    * @deprecated use {@code Derived.of}
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // The target is not API.
+  @SuppressWarnings("InlineMeSuggester") // The recommended replacement is not part of the API.
   public static DecisionTable of(Plan plan, Findings findings) {
     return DecisionTables.of(plan, findings);
   }

@@ -185,7 +185,7 @@ public final class FlawedBackends {
   }
 
   /**
-   * Declares an in-sync set, and so tolerates fewer crashes than declared if it uses majorities.
+   * Declares the in-sync-set protocol. If it is configured to use majorities, it tolerates fewer crashes than it declares.
    */
   public static final class ClaimsInSync extends Flawed {
     public static final String NAME = "claims-in-sync";

@@ -20,7 +20,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The pooled p99 against a sort of all operations. */
+/**
+ * Compares the pooled p99 with the result of sorting all operations.
+ */
 final class PooledPercentileTest {
   private static final long SEED = 7;
   private static final LoadFigures RULES = new LoadFigures(SEED, true, 6);
@@ -123,7 +125,9 @@ final class PooledPercentileTest {
         .containsExactly(Mark.CPU_STARVED);
   }
 
-  /** Ascending times of 1 to 2 ms; those of the first fork are longer by a factor. */
+  /**
+   * Returns sorted times of 1 to 2 ms for each fork. The first fork's times are multiplied by {@code factor}.
+   */
   private static List<long[]> forks(int count, int operations, int factor) {
     Random random = new Random(SEED);
     return IntStream.range(0, count)

@@ -22,7 +22,9 @@ public final class SampleLoads {
     return load(p50Ns, p99Ns, false, null);
   }
 
-  /** A punctual load after warm-ups with the given outcomes. */
+  /**
+   * A load without sender lateness. The arguments say whether its latency and throughput warm-ups became steady.
+   */
   public static LoadFinding warmed(boolean latency, boolean throughput) {
     return with(
         late(0, 0), Map.of("warmUp", curve(latency), "throughputWarmUp", curve(throughput)));

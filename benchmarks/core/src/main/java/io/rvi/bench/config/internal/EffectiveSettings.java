@@ -98,7 +98,9 @@ public final class EffectiveSettings {
         .collect(Collectors.toMap(key -> key, key -> text(values.getOrDefault(key, List.of()))));
   }
 
-  /** The lab's ZooKeeper grants no session shorter than its tick. */
+  /**
+   * Rejects a tick that the lab's ZooKeeper cannot use. That ZooKeeper grants no session timeout shorter than its tick.
+   */
   private static void checkTick(
       LogBackend backend, Settings settings, Map<String, String> derived) {
     String session = derived.get("zookeeper.session.timeout");
@@ -117,7 +119,9 @@ public final class EffectiveSettings {
     }
   }
 
-  /** Such as {@code 306ms}, or {@code 306ms at nodes=3; 351ms at nodes=5}. */
+  /**
+   * Formats a derived value, such as {@code 306ms}, or {@code 306ms at nodes=3; 351ms at nodes=5} if it varies.
+   */
   private static String text(List<Value> all) {
     boolean byNodes = variesWithin(all, Value::flush);
     boolean byFlush = variesWithin(all, Value::nodes);

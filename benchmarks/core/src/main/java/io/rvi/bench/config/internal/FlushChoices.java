@@ -14,8 +14,7 @@ public final class FlushChoices {
   private static final String EVERY = "every";
 
   /**
-   * Experiment {@code deployment} lists and checks it, and {@code distance} and {@code rate} borrow
-   * it.
+   * The key {@code deployments}. The experiment {@code deployment} declares and validates it, and the experiments {@code distance} and {@code rate} read it too.
    */
   public static final Setting<List<String>> KEY =
       new Setting<>(
@@ -28,7 +27,9 @@ public final class FlushChoices {
 
   private FlushChoices() {}
 
-  /** Refuses a choice that is malformed, or that the user made for something outside the run. */
+  /**
+   * Rejects a malformed choice, and a user's choice of a backend and flush class that the run does not include.
+   */
   public static void check(RunConfig config) {
     List<String> flushes = Stream.of(Flush.values()).map(FlushChoices::label).toList();
     for (String choice : choices(config)) {
@@ -37,7 +38,7 @@ public final class FlushChoices {
         throw config.refusal(
             KEY, "\"" + choice + "\" is not backend/flush with a class among " + flushes);
       }
-      // A preset's choices must not get in the way of -P backend or -P flush.
+      // A preset's choices are not checked, so that -P backend and -P flush can narrow the run.
       if (config.origin(KEY).isUsers()
           && config.grid().points().stream().noneMatch(point -> label(point).equals(choice))) {
         throw config.refusal(
@@ -46,7 +47,9 @@ public final class FlushChoices {
     }
   }
 
-  /** The chosen points, and all points of a backend that has no chosen one among them. */
+  /**
+   * Returns the points that the key selects. If it selects none of a backend's points, all of that backend's points are kept.
+   */
   public static List<Grid.Point> among(RunConfig config, List<Grid.Point> points) {
     List<String> choices = choices(config);
     List<Grid.Point> chosen = points.stream().filter(one -> choices.contains(label(one))).toList();
@@ -59,10 +62,10 @@ public final class FlushChoices {
   }
 
   /**
-   * The run's classes that the user chose for a backend; only the run's first if there are none.
+   * Returns the run's flush classes that the user chose for a backend, or only the run's first flush class if the user chose none.
    */
   public static List<Flush> orFirst(RunConfig config, String backend) {
-    // A preset makes its choices for its own experiments.
+    // Ignore a preset's choices, which are meant only for that preset's own experiments.
     List<String> choices = config.origin(KEY).isUsers() ? choices(config) : List.of();
     List<Flush> chosen =
         config.grid().flushes().stream()

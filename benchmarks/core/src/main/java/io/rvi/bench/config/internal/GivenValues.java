@@ -15,18 +15,28 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Inputs checked against their settings, by full key and in standard spelling. */
+/**
+ * Validates inputs against their settings, and holds the normalized values by full key.
+ */
 public final class GivenValues {
-  /** A text and where it came from. */
+  /**
+   * A value as text, with its origin.
+   */
   public record Sourced(String text, Origin origin) {}
 
-  /** Says what to do about several values of a key that takes one. */
+  /**
+   * Advises a user who gave several values for a key that accepts only one.
+   */
   public interface ListRemedy {
-    /** The end of a message; each of the two or more values is valid by itself. */
+    /**
+     * Returns the advice that ends the error message. There are two or more values, and each is valid by itself.
+     */
     String of(String key, List<String> values);
   }
 
-  /** The remedy of a command that cannot compare values. */
+  /**
+   * The advice for a command that cannot compare several values.
+   */
   public static final ListRemedy ONLY_ONE = (key, values) -> "give one";
 
   /** Longer texts are not split, which bounds the time that the pattern below can take. */
@@ -39,16 +49,17 @@ public final class GivenValues {
   private final List<Deviation> overridden = new ArrayList<>();
 
   /**
-   * Keeps the valid inputs and reports the others. A later input overrides an earlier one, whose
-   * value is then not checked.
+   * Keeps the valid inputs and reports the others. A later input overrides an earlier one, whose value is then not checked.
    *
-   * @param keyAdvice what to say of an unknown key that resembles no known one
+   * @param keyAdvice the advice for an unknown key that resembles no known key
    */
   public GivenValues(KeyNames names, List<Input> inputs, Problems problems, String keyAdvice) {
     this(names, inputs, problems, keyAdvice, ONLY_ONE);
   }
 
-  /** The same for a command that can compare several values of a key in another way. */
+  /**
+   * Keeps the valid inputs and reports the others. If a single-valued key has several values, {@code remedy} says how the command can compare them instead.
+   */
   public GivenValues(
       KeyNames names, List<Input> inputs, Problems problems, String keyAdvice, ListRemedy remedy) {
     Map<String, Input> winners = new LinkedHashMap<>();
@@ -95,7 +106,9 @@ public final class GivenValues {
     }
   }
 
-  /** The valid values that a text lists for a key that takes one; empty if it is no such list. */
+  /**
+   * If the text lists several valid values for a key that accepts only one, returns those values. Otherwise returns an empty list.
+   */
   private static List<String> severalValues(KeyNames.Match match, String text) {
     Setting<?> setting = match.setting();
     if (text.length() > LIST_LENGTH_MAX || Secrets.isKey(match.key())) {
@@ -140,7 +153,9 @@ public final class GivenValues {
     }
   }
 
-  /** The inputs that lost to another value. */
+  /**
+   * The inputs that another value overrode.
+   */
   public List<Deviation> overridden() {
     return overridden;
   }
@@ -150,7 +165,9 @@ public final class GivenValues {
     return values;
   }
 
-  /** Their texts alone. */
+  /**
+   * The valid values as text by key, without their origins.
+   */
   public Map<String, String> texts() {
     Map<String, String> texts = new TreeMap<>();
     values.forEach((key, value) -> texts.put(key, value.text()));

@@ -94,7 +94,9 @@ public final class HostKeys {
           "app.kubernetes.io/name=rvi-host",
           "The label selector of the pods on which the nodes run.");
 
-  /** All of them. They describe the user's machines, so a bundle holds none. */
+  /**
+   * All host keys. They describe the user's machines, so none is stored in a bundle.
+   */
   public static final List<Setting<?>> ALL =
       List.of(
           HOSTS,
@@ -129,10 +131,14 @@ public final class HostKeys {
     /** The effective value of a key. */
     <T> T value(Setting<T> key);
 
-    /** How a message names a key and where its value came from. */
+    /**
+     * Returns the prefix of an error message, which names the key and the origin of its value.
+     */
     String at(Setting<?> key);
 
-    /** A local path without its leading {@code ~}. */
+    /**
+     * Expands a leading {@code ~} in a local path.
+     */
     String expand(String path);
   }
 
@@ -180,14 +186,14 @@ public final class HostKeys {
                 return UserPaths.expand(path, home);
               }
             },
-            // Reading the configuration has reported these.
+            // The notes were already reported when the configuration was read.
             (key, note) -> {});
   }
 
   /**
-   * Reads the list, the inventory or the pods, or throws a {@link ConfigException}.
+   * Reads the hosts from the host list, the inventory or the Kubernetes pods, or throws a {@link ConfigException}.
    *
-   * @param notes told of a key that is honoured only in part, and why
+   * @param notes receives each key that is honoured only in part, with the reason
    */
   public static List<HostSpec> hosts(
       Topology topology, Values values, BiConsumer<Setting<?>, String> notes) {

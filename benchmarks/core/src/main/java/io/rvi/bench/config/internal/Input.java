@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 
 /** One key and its value, both as typed. */
 public record Input(String key, YamlNode value, Origin origin) {
-  /** Far more than there are settings. */
+  /**
+   * The limit on the keys in a file, which is far above the number of settings.
+   */
   private static final int KEYS_MAX = 10_000;
 
   /** A value that was typed outside a file. */
@@ -46,7 +48,9 @@ public record Input(String key, YamlNode value, Origin origin) {
     return new Input(other, value, origin);
   }
 
-  /** A list's items are joined with commas, unless the setting's default is itself a YAML list. */
+  /**
+   * Returns the value as text for a setting. A list's items are joined with commas, unless the setting's default is itself a YAML list.
+   */
   String textFor(Setting<?> setting) {
     if (value instanceof YamlNode.Sequence list) {
       return setting.defaultText().startsWith("[")

@@ -5,8 +5,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JMH options that a configuration sets; each is null if it sets none. JMH serializes its
- * options for each fork.
+ * The JMH options that a configuration sets. An option that it does not set is null. The record is serializable because JMH serializes its options for each fork.
  */
 public record JmhIterations(
     @Nullable Integer forks, @Nullable Phase warmUp, @Nullable Phase measurement)
@@ -17,7 +16,7 @@ public record JmhIterations(
   /**
    * The iterations of the warm-up or of the measurement.
    *
-   * @param count null if each benchmark keeps the count that it declares
+   * @param count the number of iterations; null if each benchmark keeps the count that it declares
    * @param each the length of one iteration
    */
   public record Phase(@Nullable Integer count, Duration each) implements Serializable {}

@@ -7,11 +7,12 @@ import java.util.Set;
  * What a JMH command line selects and sets, which decides how a configuration applies to it.
  *
  * @param benchmarks the selected benchmarks; empty if they are unknown
- * @param options those of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code
- *     -w} that the command line has
+ * @param options which of JMH's options {@code -f}, {@code -i}, {@code -r}, {@code -wi} and {@code -w} are on the command line
  */
 public record JmhRequest(List<Benchmark> benchmarks, Set<String> options) {
-  /** For a caller that takes only parameters. */
+  /**
+   * The request of a caller that needs only the JMH parameters, and does not know the benchmarks.
+   */
   public static final JmhRequest UNKNOWN = new JmhRequest(List.of(), Set.of());
 
   /**

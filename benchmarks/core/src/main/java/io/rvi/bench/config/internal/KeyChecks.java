@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
 
 /** Types and checks that configuration keys share. A check returns "" for a valid value. */
 public final class KeyChecks {
-  /** Keeps the per-append records of one load within the client's heap. */
+  /**
+   * The most appends in one load. The limit keeps the data recorded for each append within the client's heap.
+   */
   public static final int APPENDS_MAX = 4_000_000;
 
   private KeyChecks() {}
@@ -86,7 +88,9 @@ public final class KeyChecks {
     }
   }
 
-  /** Throws a {@link SettingException} if such a cluster could not start, or commit no record. */
+  /**
+   * Throws a {@link SettingException} if such a cluster could not start or could not commit a record.
+   */
   public static void checkCluster(
       LogBackend backend, Settings settings, int replicas, int recordBytes) {
     int bytesMax = settings.get(CommonSettings.RECORD_BYTES_MAX);
@@ -117,7 +121,7 @@ public final class KeyChecks {
                 + ": no append could ever be acknowledged; lower it or drop that replica count");
       }
     }
-    // Deriving the remaining settings finds the backend's own contradictions.
+    // Deriving the remaining settings throws if the backend's settings contradict each other.
     backend.derivedSettings(settings, replicas);
   }
 

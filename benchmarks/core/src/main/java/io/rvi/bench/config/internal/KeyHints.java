@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 /** Says what to write instead of an unknown key. */
 public final class KeyHints {
   /**
-   * The nearest keys of Kafka and the OpenMessaging Benchmark, folded. They are not accepted,
-   * because they do not mean quite the same: {@code batch.size}, for one, counts record headers.
+   * Maps keys of Kafka and the OpenMessaging Benchmark, in lower case and without separators, to the nearest rvi keys. They are only suggested and not accepted, because their meanings differ slightly. For example, {@code batch.size} counts record headers.
    */
   private static final Map<String, String> OTHER_TOOLS =
       Map.of(
@@ -33,7 +32,9 @@ public final class KeyHints {
   private static final Pattern MIN_ISR =
       Pattern.compile("(isr|kafka)?min(imum)?(isrs?|insync(replicas)?)");
 
-  /** People think of fsync as a switch, and the flush classes do not name it. */
+  /**
+   * The advice on flush values. Users expect fsync to be an on/off switch, and the names of the flush classes do not mention it.
+   */
   public static final String FLUSH_VALUES = "group to run with fsync, or none to run without it";
 
   private static final Pattern RATIS =
@@ -66,7 +67,9 @@ public final class KeyHints {
     return "no such key" + hint(typed, names).orElse("; " + otherwise);
   }
 
-  /** The key that was probably meant, as the end of a message. */
+  /**
+   * Returns the end of an error message that suggests the key that was probably meant, if there is one.
+   */
   static Optional<String> hint(String typed, KeyNames names) {
     UnaryOperator<String> shown =
         typed.startsWith(KeyNames.VARIABLE_PREFIX) ? KeyNames::variable : key -> key;
@@ -84,13 +87,15 @@ public final class KeyHints {
         .or(() -> near(typed, names.all().values().stream().map(Setting::key).toList()));
   }
 
-  /** The keys for which people and other tools use this name. */
+  /**
+   * Returns the rvi keys that users or other tools know under the typed name.
+   */
   public static Stream<String> synonyms(String typed) {
     String folded = KeyNames.fold(typed);
     Matcher minIsr = MIN_ISR.matcher(folded);
     if (minIsr.matches()) {
       String prefix = minIsr.group(1) == null ? "" : minIsr.group(1) + ".";
-      // A prediction has only the second key.
+      // A scenario file for rvi predict has only the second key.
       return Stream.of(prefix + "min.insync.replicas", "minInSync");
     }
     return OTHER_TOOLS.entrySet().stream()

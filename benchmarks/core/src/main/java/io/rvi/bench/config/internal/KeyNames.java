@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the setting that a typed key means. Letter case and separators do not matter, a backend's
- * prefix may be left out, and a duration's key may end in a unit, as Kafka's do. A spelling that
- * fits several settings means none. A key that passes through needs its prefix and exact spelling.
+ * Finds the setting that a typed key means. Letter case and separators do not matter, a backend's prefix may be left out, and a duration's key may end in a unit, as Kafka's do. An ambiguous spelling matches no setting. A key that is passed through to a backend must have its prefix and exact spelling.
  */
 public final class KeyNames {
   /** What the name of an environment variable starts with. */
@@ -36,9 +34,13 @@ public final class KeyNames {
   private final Map<String, List<Match>> byShortName = new HashMap<>();
   private final Map<String, Setting<?>> passThroughByPrefix = new HashMap<>();
 
-  /** A setting, its full key, and the unit that the typed key adds; empty if it adds none. */
+  /**
+   * A matched setting with its full key. {@code unit} is the unit at the end of the typed key, or empty if it has none.
+   */
   public record Match(String key, Setting<?> setting, String unit) {
-    /** The standard spelling of a value, or a {@link SettingException}. */
+    /**
+     * Returns the standard spelling of a value, or throws a {@link SettingException} if it is invalid.
+     */
     public String normalize(String text) {
       try {
         return withUnit(text);
@@ -50,7 +52,7 @@ public final class KeyNames {
         if (!Secrets.isKey(key)) {
           throw e;
         }
-        // The complaint quotes the value.
+        // Replace the original message, because it quotes the secret value.
         throw new SettingException(
             key,
             "rvi cannot use this value, and does not show a secret; remove the key or change it");
@@ -63,7 +65,7 @@ public final class KeyNames {
       }
       boolean common = CommonSettings.all().contains(setting);
       if (text.strip().matches("[+0.]+") && setting.defaultText().equals("0ms") && !common) {
-        // A backend's zero default stands for "derived" or "no limit"; Kafka's 0 does not.
+        // A backend's default of zero means "derived" or "no limit", whereas 0 in Kafka does not.
         throw new SettingException(key, "0 is ambiguous; give a positive number or remove the key");
       }
       return setting.normalize(text.strip() + unit);
@@ -80,7 +82,9 @@ public final class KeyNames {
     return add(prefix, settings, false);
   }
 
-  /** As {@link #add}, but leaves the spellings without a prefix to settings added earlier. */
+  /**
+   * Like {@link #add}, but if a key without its prefix matches a setting that was added earlier, the earlier setting wins.
+   */
   public KeyNames addYielding(String prefix, List<Setting<?>> settings) {
     return add(prefix, settings, true);
   }
@@ -145,7 +149,7 @@ public final class KeyNames {
     String prefix = key.substring(0, key.indexOf('.') + 1);
     return Optional.ofNullable(passThroughByPrefix.get(prefix))
         .flatMap(any -> any.passing(key.substring(prefix.length())))
-        // A run sets this one as an axis; it must not reach a backend by the back door.
+        // Flush is a dimension of the run's grid, so it must not be passed through to a backend.
         .filter(setting -> !setting.key().equals(CommonSettings.FLUSH.key()))
         .map(setting -> new Match(key, setting, ""));
   }
@@ -154,7 +158,9 @@ public final class KeyNames {
     return byFullName.getOrDefault(fold(typed), byShortName.getOrDefault(fold(typed), List.of()));
   }
 
-  /** Why a key is not found, and what to write instead; {@code otherwise} if nothing is near. */
+  /**
+   * Explains why a key is not found, and what to write instead. The advice is {@code otherwise} if no known key is similar.
+   */
   public String complaint(String typed, String otherwise) {
     return KeyHints.complaint(typed, this, otherwise);
   }

@@ -29,7 +29,9 @@ public final class Lifetimes {
         : SettingType.DURATION.parse(text);
   }
 
-  /** In seconds. A duration of centuries does not fit in a long of nanoseconds. */
+  /**
+   * Converts a duration to seconds. It avoids nanoseconds, because centuries of them overflow a long.
+   */
   public static double seconds(Duration duration) {
     return duration.getSeconds() + duration.getNano() / 1e9;
   }

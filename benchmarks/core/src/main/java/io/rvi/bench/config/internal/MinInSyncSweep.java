@@ -12,7 +12,9 @@ import java.util.List;
 public final class MinInSyncSweep {
   private MinInSyncSweep() {}
 
-  /** A backend's setting as a configuration accepts it. */
+  /**
+   * Returns a backend's setting in the form that a configuration accepts: a list for min ISR, and otherwise unchanged.
+   */
   public static Setting<?> accepted(Setting<?> setting) {
     return setting.key().equals(Cell.MIN_IN_SYNC) ? listOf(setting) : setting;
   }
@@ -31,7 +33,9 @@ public final class MinInSyncSweep {
                 .orElseGet(() -> KeyChecks.validateList(values)));
   }
 
-  /** The values of an accepted text, ascending. */
+  /**
+   * Parses a list of min ISR values, and sorts them in ascending order.
+   */
   public static List<Integer> values(String text) {
     return KeyChecks.listOf(SettingType.INT).parse(text).stream().sorted().toList();
   }

@@ -3,7 +3,9 @@ package io.rvi.bench.config.internal;
 import io.rvi.spi.Setting;
 import io.rvi.spi.SettingType;
 
-/** The latency experiment's key for nodes in the client's JVM, which other work must respect. */
+/**
+ * Holds the key that makes the latency experiment run its nodes in the client's JVM. Code outside that experiment must respect the key too.
+ */
 public final class OneJvm {
   public static final Setting<Boolean> KEY =
       Setting.of(

@@ -43,13 +43,15 @@ public final class OpenEnds {
   }
 
   /**
-   * A figure that the quantiles do not determine. {@code predict --json} prints it as it stands.
+   * A figure that the quantiles do not determine. {@code predict --json} prints this record directly.
    */
   public record Mark(Forecast.Design design, int replicas, Figure figure, Relation relation) {}
 
   private OpenEnds() {}
 
-  /** The marks of some forecasts, given their scenario and its values by key. */
+  /**
+   * Returns the figures of these forecasts that the quantiles do not determine. {@code values} holds the scenario's values by key.
+   */
   public static List<Mark> of(
       List<Forecast> forecasts, Scenario scenario, Map<String, String> values) {
     Optional<Quantiles> link = open("linkRtt", values);
@@ -91,7 +93,8 @@ public final class OpenEnds {
 
   private static Optional<Relation> relation(double predicted, List<Double> others) {
     if (Double.isInfinite(predicted)) {
-      // There is no figure to mark. The mark of the highest rate says if saturation is in doubt.
+      // A saturated design has no latency to mark. The mark on its highest rate shows whether the
+      // saturation is uncertain.
       return Optional.empty();
     }
     boolean mayBeMore = others.stream().anyMatch(other -> other > predicted * (1 + TOLERANCE));

@@ -19,8 +19,7 @@ public final class Quantiles {
   public static final Pattern KEY = Pattern.compile("(linkRtt|fsync)\\.p(\\d+(?:\\.\\d+)?)");
 
   /**
-   * The share of an open end that {@link #shortest} and {@link #longest} change. The model's table
-   * of a distribution is coarse, and would blur a step into the given quantile next to it.
+   * The fraction of the range below the first or above the last quantile that {@link #shortest} and {@link #longest} change. It is below 1 because the model tabulates a distribution coarsely, so a step right next to a given quantile would distort that quantile.
    */
   private static final double CHANGED_SHARE = 0.9;
 
@@ -29,7 +28,9 @@ public final class Quantiles {
 
   private final String name;
 
-  /** The values as written, by share. There are at least two, and they do not decrease. */
+  /**
+   * The values as written, by quantile (0 to 1). There are at least two, and they do not decrease.
+   */
   private final NavigableMap<Double, String> texts;
 
   private Quantiles(String name, NavigableMap<Double, String> texts) {
@@ -80,7 +81,9 @@ public final class Quantiles {
     return Lifetimes.seconds(SettingType.DURATION.parse(text));
   }
 
-  /** In seconds: linear between the quantiles, and equal to the nearest one outside them. */
+  /**
+   * Returns the delay distribution in seconds. It is linear between the quantiles, and equal to the nearest quantile outside them.
+   */
   public Delay delay() {
     NavigableMap<Double, String> all = new TreeMap<>(texts);
     all.putIfAbsent(0.0, texts.firstEntry().getValue());
@@ -89,7 +92,9 @@ public final class Quantiles {
         all.values().stream().mapToDouble(Quantiles::seconds).toArray());
   }
 
-  /** The ends that {@link #delay} assumes, each as a key and its value. */
+  /**
+   * Returns the p0 and p100 that {@link #delay} assumes because the file omits them, each as a key and its value.
+   */
   public List<String> assumed() {
     List<String> assumed = new ArrayList<>();
     if (texts.firstKey() > 0) {
@@ -108,7 +113,9 @@ public final class Quantiles {
     return u -> u < from ? 0 : given.quantile(u);
   }
 
-  /** As {@link #delay}, but endless above the last quantile. */
+  /**
+   * As {@link #delay}, but unbounded above the last quantile.
+   */
   Delay longest() {
     Delay given = delay();
     double to = 1 - CHANGED_SHARE * (1 - texts.lastKey());

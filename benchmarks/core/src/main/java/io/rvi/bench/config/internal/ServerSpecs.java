@@ -40,7 +40,9 @@ public final class ServerSpecs {
     unread = Input.of(ConfigFile.read(file));
   }
 
-  /** A node's spec, or a {@link ConfigException}. */
+  /**
+   * Returns a node's spec as JSON, or throws a {@link ConfigException} if the file is invalid.
+   */
   public static String node(Path file, String home, Consumer<String> notes) {
     ServerSpecs spec = new ServerSpecs(UserPaths.expand(file, home));
     spec.require(Setting.of("backend", SettingType.NAME, "isr", ""));
@@ -58,7 +60,9 @@ public final class ServerSpecs {
     return spec.finish(home, notes, "; backend keys belong under settings");
   }
 
-  /** A ZooKeeper server's spec, or a {@link ConfigException}. */
+  /**
+   * Returns a ZooKeeper server's spec as JSON, or throws a {@link ConfigException} if the file is invalid.
+   */
   public static String zooKeeper(Path file, String home, Consumer<String> notes) {
     ServerSpecs spec = new ServerSpecs(UserPaths.expand(file, home));
     spec.require(Setting.of("client", ADDRESS, EXAMPLE, ""));
@@ -77,7 +81,8 @@ public final class ServerSpecs {
     require(ID);
     require(DATA_DIR);
     problems.throwIfAny();
-    // Unknown fields have always been allowed, and JSON has no other form of comment.
+    // Unknown fields only cause a note. They have always been allowed, and they are the only way to
+    // write a comment in JSON.
     unread.forEach(
         input ->
             notes.accept(

@@ -14,7 +14,9 @@ public final class SharedFile {
 
   private SharedFile() {}
 
-  /** A valid file's own bytes or, if it may hold a secret, its keys with the secrets hidden. */
+  /**
+   * Returns the bytes of a valid file unchanged. If the file may hold a secret, returns a listing of its keys and values with the secrets hidden instead.
+   */
   public static byte[] of(ConfigFile file) {
     List<Input> inputs = Input.of(file);
     String text = withoutHarmlessNames(YamlReader.decode(file.bytes()), inputs);
@@ -31,7 +33,9 @@ public final class SharedFile {
     return hasSecret ? copy.toString().getBytes(StandardCharsets.UTF_8) : file.bytes();
   }
 
-  /** In a nested block, a name such as {@code token} may end a key that holds no secret. */
+  /**
+   * Masks key names that look secret but are not, so that the search for secrets ignores them. In a nested block, a name such as {@code token} may be the last part of a key that holds no secret.
+   */
   private static String withoutHarmlessNames(String original, List<Input> inputs) {
     List<String> lines = new ArrayList<>(original.lines().toList());
     for (Input input : inputs) {

@@ -18,7 +18,9 @@ public final class SharedKeys {
 
   private SharedKeys() {}
 
-  /** A setting for each key that some backend has, to find and parse it by. */
+  /**
+   * Returns one setting for each shared key that some backend has. The setting is used to look up the key and to parse its value.
+   */
   public static List<Setting<?>> of(Collection<LogBackend> backends) {
     return KEYS.stream()
         .<Setting<?>>flatMap(

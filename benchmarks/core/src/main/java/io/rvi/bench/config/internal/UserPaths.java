@@ -17,7 +17,9 @@ public final class UserPaths {
         key, SettingType.TEXT, defaultText, meaning, text -> complaint(text, "directory"));
   }
 
-  /** The same for a file. */
+  /**
+   * A key whose value is a file; {@link #expand} gives its path.
+   */
   public static Setting<String> file(String key, String defaultText, String meaning) {
     return new Setting<>(
         key, SettingType.TEXT, defaultText, meaning, text -> complaint(text, "file"));
@@ -39,7 +41,9 @@ public final class UserPaths {
     return home + text.substring(1);
   }
 
-  /** The same for a path, as in {@code --config=~/run.yaml}. */
+  /**
+   * Replaces a leading {@code ~} in a path with the home directory, as in {@code --config=~/run.yaml}.
+   */
   public static Path expand(Path path, String home) {
     return Path.of(expand(path.toString(), home));
   }

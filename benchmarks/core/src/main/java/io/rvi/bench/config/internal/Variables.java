@@ -10,15 +10,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Tells rvi's keys from other variables that happen to start with {@code RVI_}. */
+/**
+ * Distinguishes rvi's keys from other environment variables that happen to start with {@code RVI_}.
+ */
 public final class Variables {
-  /** What Kubernetes sets for a service whose name is or starts with rvi. */
+  /**
+   * Matches the variables that Kubernetes sets for a service whose name is or starts with rvi.
+   */
   private static final Pattern OF_SERVICE =
       Pattern.compile("RVI_(.*_)?(SERVICE_(HOST|PORT.*)|PORT(_\\d+_(TCP|UDP|SCTP).*)?)");
 
   private Variables() {}
 
-  /** The variables with the prefix. A blank one is unset, because CI passes blank inputs. */
+  /**
+   * Returns the variables that start with {@code RVI_}. A blank variable counts as unset, because CI systems pass omitted inputs as blank.
+   */
   public static List<Input> of(Map<String, String> environment) {
     return new TreeMap<>(environment)
         .entrySet().stream()

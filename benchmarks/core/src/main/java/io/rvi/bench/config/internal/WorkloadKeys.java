@@ -52,7 +52,9 @@ public final class WorkloadKeys {
 
   private WorkloadKeys() {}
 
-  /** A run's layout, or a {@code ConfigException}. */
+  /**
+   * Returns a run's layout, or throws a {@code ConfigException} if it is invalid.
+   */
   public static Layout layout(RunConfig config) {
     int partitions = config.value(PARTITIONS);
     int consumers = config.value(CONSUMERS);
@@ -62,7 +64,9 @@ public final class WorkloadKeys {
     return new Layout(partitions, config.value(PRODUCERS), consumers);
   }
 
-  /** The complaint about more consumers than partitions. */
+  /**
+   * The error message for more consumers than partitions.
+   */
   public static String tooManyConsumers(int consumers, int partitions) {
     return (consumers + " exceeds partitions, " + partitions)
         + ", so some would have nothing to read; lower consumers or raise partitions";

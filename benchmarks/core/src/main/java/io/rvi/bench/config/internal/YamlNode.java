@@ -6,7 +6,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A YAML value with aliases resolved. Scalars stay as typed: only a key knows its value's type. */
+/**
+ * A YAML value with aliases resolved. Scalars stay text, because the type of a value depends on its key.
+ */
 public sealed interface YamlNode {
   /** A key without a value, or {@code null}. */
   record Empty() implements YamlNode {}
@@ -23,7 +25,9 @@ public sealed interface YamlNode {
   /** A key, the line that it is on, and its value. */
   record Entry(String key, int line, YamlNode value) {}
 
-  /** The same as JSON, with every scalar as a string. */
+  /**
+   * Converts this value to JSON, with every scalar as a string.
+   */
   default JsonNode toJson() {
     JsonNodeFactory json = JsonNodeFactory.instance;
     if (this instanceof Sequence sequence) {

@@ -41,10 +41,14 @@ public final class YamlReader {
   private static final int DEPTH_MAX = 32;
   private static final int KEY_LENGTH_MAX = 200;
 
-  /** The characters that all aliases together may stand for. */
+  /**
+   * The limit on the total number of characters that aliases expand to.
+   */
   private static final int EXPANDED_MAX = 1 << 20;
 
-  /** What Jinja, Helm and similar tools replace, outside quotes and comments. */
+  /**
+   * Matches a template placeholder of Jinja, Helm or a similar tool outside quotes and comments.
+   */
   private static final Pattern PLACEHOLDER = Pattern.compile("^[^#'\"]*\\{[{%]");
 
   private static final String UNFILLED =
@@ -53,7 +57,9 @@ public final class YamlReader {
   private static final String QUOTE_SECRET =
       "check the indentation, and put the secret value in single quotes";
 
-  /** Lines that explain a syntax error better than the parser does, with their remedies. */
+  /**
+   * Patterns of common mistakes, each with a remedy that is clearer than the parser's error.
+   */
   private static final List<Map.Entry<Pattern, String>> MISTAKES =
       List.of(
           Map.entry(PLACEHOLDER, UNFILLED),
@@ -112,7 +118,9 @@ public final class YamlReader {
     }
   }
 
-  /** UTF-8, or UTF-16 with a byte order mark; throws an {@link IllegalArgumentException}. */
+  /**
+   * Decodes UTF-8, or UTF-16 with a byte order mark. Throws an {@link IllegalArgumentException} for invalid input.
+   */
   public static String decode(byte[] bytes) {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     boolean utf16 = bytes.length > 1 && (in.getChar(0) == 0xFEFF || in.getChar(0) == 0xFFFE);
@@ -138,7 +146,7 @@ public final class YamlReader {
       return at + "replace the tab with spaces";
     }
     if (hasSecret(text, line)) {
-      // The parser's own message may quote a part of the value.
+      // Omit the parser's own message, because it may quote a part of the secret.
       return findMistake(text, line).orElse(at + QUOTE_SECRET);
     }
     String context =
@@ -258,7 +266,9 @@ public final class YamlReader {
     return new Mapping(List.copyOf(entries.values()));
   }
 
-  /** A block's own keys win over merged ones, and earlier merged blocks over later ones. */
+  /**
+   * Applies a YAML merge key. A block's own keys win over merged ones, and earlier merged blocks win over later ones.
+   */
   private void merge(YamlNode source, Map<String, Entry> entries) {
     if (source instanceof Mapping mapping) {
       mapping.entries().forEach(entry -> entries.putIfAbsent(entry.key(), entry));
@@ -269,7 +279,9 @@ public final class YamlReader {
     }
   }
 
-  /** Charges an alias for everything that it stands for. */
+  /**
+   * Counts everything that an alias expands to against the size and depth limits.
+   */
   private void expand(YamlNode node, int depth) {
     expanded += 1 + (node instanceof Scalar scalar ? scalar.text().length() : 0);
     checkLimits(depth);

@@ -24,12 +24,16 @@ public final class Analyses {
 
   private Analyses() {}
 
-  /** All of them, in registration order. */
+  /**
+   * All analyses, in registration order.
+   */
   public static List<ExperimentAnalysis> all() {
     return ALL;
   }
 
-  /** What all of them contribute, in registration order. */
+  /**
+   * Concatenates the lists that {@code part} returns for each analysis, in registration order.
+   */
   public static <T> List<T> collect(Function<ExperimentAnalysis, List<T>> part) {
     return ALL.stream().map(part).flatMap(List::stream).toList();
   }
@@ -42,7 +46,7 @@ public final class Analyses {
   /** The name of the experiment that measures each subject of a design review. */
   public static Map<Subject, String> bySubject() {
     Map<Subject, String> names = new EnumMap<>(Subject.class);
-    // The ids of scores start with the name of their command, not with that of an experiment.
+    // The ids of JMH scores start with the command name "jmh", not with the name of an experiment.
     names.put(Subject.JMH, "jmh");
     ALL.forEach(one -> one.subject().ifPresent(subject -> names.putIfAbsent(subject, one.name())));
     return names;
@@ -54,7 +58,9 @@ public final class Analyses {
     return collect(experiment -> experiment.predictions(declared));
   }
 
-  /** Judges a run; {@code isFsyncFree} says that it waited for fsync on an in-memory disk. */
+  /**
+   * Judges a run. {@code isFsyncFree} means that the run used fsync on an in-memory disk, where it costs nothing.
+   */
   public static RunVerdict judge(RunData run, String preset, boolean isFsyncFree) {
     RunVerdict verdict = RunVerdict.of(run, preset, isFsyncFree);
     all().forEach(experiment -> experiment.judge(run, verdict));

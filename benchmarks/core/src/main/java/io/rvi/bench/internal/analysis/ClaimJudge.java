@@ -6,7 +6,9 @@ import io.rvi.bench.internal.figures.RunData;
 import java.util.List;
 import java.util.ServiceLoader;
 
-/** Judges the frozen claims. They span several experiments, so that module provides the judge. */
+/**
+ * Judges the frozen claims. They span several experiments, so the experiments module provides the implementation.
+ */
 public interface ClaimJudge {
   /** The verdicts on a run, sorted by id. */
   List<Claim> judge(RunData run);

@@ -18,16 +18,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The reports of published bundles as this version writes them. They stand outside the bundles,
- * whose own reports are sealed with the wording of the version that measured them.
+ * The reports of published bundles as this version writes them. They are stored outside the bundles, because a bundle's own report is sealed and keeps the wording of the version that measured it.
  */
 public final class PublishedReports {
-  /** Their directory, beside those of the bundles. */
+  /**
+   * The directory of the reports, which is next to the bundles' directories.
+   */
   public static final String DIRECTORY = "reports";
 
   private PublishedReports() {}
 
-  /** The address of a bundle's report, from the directory of the bundles. */
+  /**
+   * The address of a bundle's report, relative to the directory that holds the bundles.
+   */
   public static String address(String id) {
     return DIRECTORY + "/" + encoded(id) + "/" + ReportDocument.MARKDOWN;
   }

@@ -1,10 +1,11 @@
 package io.rvi.bench.internal.analysis;
 
 /**
- * The one entry that an experiment has in {@code META-INF/services}. An {@code Experiment} is one,
- * and so is a tool that only stores bundles of its own.
+ * An experiment's single entry in {@code META-INF/services}. Every {@code Experiment} is a registration, and so is a tool that only stores bundles of its own.
  */
 public interface Registration {
-  /** Says what its stored data mean. */
+  /**
+   * Returns the analysis that interprets the stored data.
+   */
   ExperimentAnalysis analysis();
 }

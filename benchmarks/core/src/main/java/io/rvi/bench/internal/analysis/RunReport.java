@@ -86,12 +86,16 @@ public final class RunReport {
     }
   }
 
-  /** The part of every registered experiment, in their order. */
+  /**
+   * The report of every registered experiment, in registration order.
+   */
   public static List<ExperimentReport> reports() {
     return Analyses.all().stream().map(ExperimentAnalysis::report).toList();
   }
 
-  /** The findings that do not follow from the raw files, each naming its file. */
+  /**
+   * Returns a message for each finding that the raw files do not support. Each message names its file.
+   */
   public List<String> check() {
     RawCheck check = new RawCheck(run);
     reports.forEach(report -> report.check(run, check));
@@ -115,13 +119,17 @@ public final class RunReport {
         : figures.stream().map(SampleLimits::remove).toList();
   }
 
-  /** Derived data for display, with the limits of samples that earlier rules did not store. */
+  /**
+   * Returns stored derived data for display. It adds the {@link SampleLimits} that earlier rules versions did not store.
+   */
   public Derived shown(Derived stored) throws IOException {
     return new Derived(
         stored.table(), shown(stored.figures()), shown(stored.curves()), stored.tables());
   }
 
-  /** The same for some figures; see {@link SampleLimits}. */
+  /**
+   * Returns stored figures for display, with their {@link SampleLimits} added.
+   */
   List<CitedFigure> shown(List<CitedFigure> stored) throws IOException {
     if (stored.isEmpty() || Rules.of(run.plan()).limitsClaimsToSamples()) {
       return stored;
@@ -132,7 +140,9 @@ public final class RunReport {
         .toList();
   }
 
-  /** The same for one figure. */
+  /**
+   * Returns one stored figure for display, with its {@link SampleLimits} added.
+   */
   CitedFigure shown(CitedFigure stored) throws IOException {
     if (stored.value() == null || Rules.of(run.plan()).limitsClaimsToSamples()) {
       return stored;
@@ -140,7 +150,9 @@ public final class RunReport {
     return find(stored.id()).map(again -> SampleLimits.add(stored, again.figure())).orElse(stored);
   }
 
-  /** Derives no more experiments than it takes to find one figure. */
+  /**
+   * Finds one figure. It stops deriving experiments as soon as the figure is found.
+   */
   Optional<DescribedFigure> find(FigureId id) throws IOException {
     Predicate<DescribedFigure> isWanted = one -> one.figure().id().equals(id);
     List<ExperimentAnalysis> likeliestFirst =
@@ -227,7 +239,9 @@ public final class RunReport {
     return reports.stream().flatMap(report -> report.tables(run).stream()).toList();
   }
 
-  /** The words of {@link ExperimentReport#variants}. */
+  /**
+   * Merges the {@link ExperimentReport#variants} of all experiments.
+   */
   Map<FigureId, String> variants() {
     Map<FigureId, String> variants = new HashMap<>();
     reports.forEach(report -> variants.putAll(report.variants(run)));
@@ -282,7 +296,9 @@ public final class RunReport {
     }
   }
 
-  /** The lines that a run prints once its failure trials are over; it needs no bundle yet. */
+  /**
+   * The lines that a run prints once its failure trials are over. They do not need a bundle.
+   */
   public List<String> early(int width) {
     Summary summary =
         Summary.of(CellFilter.cells(run.plan()).toList(), DescribedFigure.figures(headline()));

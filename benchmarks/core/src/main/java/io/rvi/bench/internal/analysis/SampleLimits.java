@@ -6,21 +6,23 @@ import io.rvi.bench.stats.Mark;
 import java.util.List;
 
 /**
- * What figures say about the limits of their samples: the kind of interval, whether a stall equals
- * its control, and the mark for short steps. Experiments derive these under all rules, but bundles
- * store them only from rules version 11 on.
+ * Adds or removes the attributes that describe the limits of a figure's sample: the kind of interval, whether a stall equals the gap without a fault, and the mark {@code SHORT_STEPS}. Experiments derive these attributes under every rules version, but bundles store them only from version 11 on.
  */
 final class SampleLimits {
 
   private SampleLimits() {}
 
-  /** A derived figure as earlier rules store it. */
+  /**
+   * Returns a derived figure without these attributes, as earlier rules versions store it.
+   */
   static CitedFigure remove(CitedFigure derived) {
     List<Mark> marks = derived.marks().stream().filter(mark -> mark != Mark.SHORT_STEPS).toList();
     return copy(derived, marks, IntervalKind.CONFIDENCE, false);
   }
 
-  /** A stored figure with the limits of the same figure, derived again. */
+  /**
+   * Returns a stored figure with these attributes copied from a new derivation of the same figure.
+   */
   static CitedFigure add(CitedFigure stored, CitedFigure derived) {
     List<Mark> marks = derived.marks().stream().filter(mark -> mark == Mark.SHORT_STEPS).toList();
     return copy(

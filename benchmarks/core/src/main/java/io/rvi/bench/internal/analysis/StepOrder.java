@@ -44,7 +44,9 @@ public final class StepOrder {
     this.sharing = new SharedClusters(plan);
   }
 
-  /** The grid's steps, then each experiment's. A seed must keep giving the same order. */
+  /**
+   * Returns the grid's steps, followed by the steps of each experiment. The order for a given seed must never change.
+   */
   public static List<Step> of(Plan plan) {
     StepOrder order = new StepOrder(plan);
     List<Step> steps =
@@ -52,7 +54,7 @@ public final class StepOrder {
             ? order.onSharedClusters(plan.cells())
             : order.onOwnClusters(plan.cells());
     if (!Layouts.isSingle(plan.shape())) {
-      // The baseline replicates one log for one sender.
+      // The baseline supports only one partition and one producer, so other layouts have none.
       steps.removeIf(Step.FloorStep.class::isInstance);
     }
     steps.addAll(Analyses.collect(experiment -> experiment.steps(plan, order)));
@@ -79,7 +81,9 @@ public final class StepOrder {
     return steps;
   }
 
-  /** Each repetition: baselines, loads, the baselines again, then crashes. */
+  /**
+   * Orders the steps of cells that share clusters. Each repetition runs the baselines, the loads, the baselines again, and then the crash trials.
+   */
   private List<Step> onSharedClusters(List<Cell> cells) {
     List<Step> steps = new ArrayList<>();
     for (int fork = 0; fork < repetitions.most(); fork++) {
@@ -173,7 +177,8 @@ public final class StepOrder {
 
   /** The step for cells that are loaded together. */
   public static Step.LoadStep loadStep(List<Cell> cells, int fork) {
-    // ABBA: balanced, and not aligned with the comparison of odd and even repetitions.
+    // The flush classes alternate in ABBA order across repetitions. That order is balanced, and
+    // does not bias the comparison of odd and even repetitions.
     Comparator<Cell> flush = Comparator.comparing(Cell::flush);
     Comparator<Cell> order =
         Comparator.comparingInt(Cell::replicas)

@@ -79,10 +79,13 @@ public final class StoredReport {
     return conditions;
   }
 
-  /** The data behind a bundle's first screen, which needs few of its sections. */
+  /**
+   * Returns the data for a bundle's first screen. The experiments' sections are derived only if that screen shows them.
+   */
   public static ReportData summary(Bundle bundle) throws BundleException {
     ReportData data = data(bundle, forLimits(bundle), run -> List.of());
-    // Fault schedules, timelines, JMH and experiments without a metric show their sections.
+    // The first screen shows the sections of fault schedules, timelines, JMH runs and experiments
+    // without a summary metric.
     return bundle.has(RunFiles.FAULT_TRIALS)
             || bundle.has(RunFiles.ATTACH)
             || bundle.has(RunFiles.JMH_PLAN)
@@ -155,7 +158,9 @@ public final class StoredReport {
     return bundle.has(RunFiles.FINDINGS) ? Optional.of(RunReport.of(bundle)) : Optional.empty();
   }
 
-  /** Empty if the figures store their {@link SampleLimits}, so that the findings stay unread. */
+  /**
+   * Returns the report from which the {@link SampleLimits} are derived. It is empty if the figures already store them, which avoids reading the findings.
+   */
   private static Optional<RunReport> forLimits(Bundle bundle) throws BundleException {
     return bundle.has(RunFiles.FINDINGS) && !Rules.of(RunFiles.plan(bundle)).limitsClaimsToSamples()
         ? report(bundle)

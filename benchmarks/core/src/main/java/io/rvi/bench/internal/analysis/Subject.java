@@ -1,6 +1,8 @@
 package io.rvi.bench.internal.analysis;
 
-/** What a review needs to have measured. One experiment declares that it measures each. */
+/**
+ * A subject on which a design review needs measurements. Each subject is declared by one experiment.
+ */
 public enum Subject {
   /** Append latency on the links of the run. */
   LATENCY,

@@ -24,10 +24,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What restricts figures besides the marks that they carry themselves. */
+/**
+ * Describes the caveats that apply to figures in addition to their own marks.
+ */
 public record Caveats(ReportData data) {
 
-  /** The marks whose names do not explain them. */
+  /**
+   * Explanations of the marks whose names are not self-explanatory.
+   */
   public static final Map<Mark, String> MARKS =
       Map.of(
           Mark.SENDER_LATE,
@@ -60,7 +64,9 @@ public record Caveats(ReportData data) {
     return data.conditions().standing().validity() == Validity.INVALID;
   }
 
-  /** Rules version 1 did not check that a warm-up had reached a steady state. */
+  /**
+   * Returns why timed figures must not be cited because of their warm-up, if there is a reason. Either the JVMs were cold, or the run used rules version 1, which did not check for a steady state.
+   */
   private Optional<Uncitable> cold() {
     if (data.qualifiers().coldJvms()) {
       return Optional.of(Uncitable.COLD_JVMS);
@@ -91,7 +97,9 @@ public record Caveats(ReportData data) {
     return reasons;
   }
 
-  /** With {@code latencyInOneJvm}, cells keep their topology, which their other trials use. */
+  /**
+   * Whether a figure was measured with all nodes in one JVM. The cell's topology does not always show this: with {@code latencyInOneJvm}, a cell keeps the topology that its other trials use.
+   */
   private boolean ranInOneJvm(CitedFigure figure) {
     Basis basis = data.meanings().basis(figure);
     boolean isOfGrid =
@@ -102,7 +110,9 @@ public record Caveats(ReportData data) {
             .anyMatch(row -> data.marks(row).contains(Mark.ONE_JVM));
   }
 
-  /** Short phrases for a sentence that states these figures. */
+  /**
+   * Returns the caveats of these figures as short phrases, for the sentence that states the figures.
+   */
   public List<String> of(List<CitedFigure> figures) {
     Set<String> words = new LinkedHashSet<>();
     figures.stream()
@@ -110,7 +120,8 @@ public record Caveats(ReportData data) {
         .sorted()
         .forEach(reason -> words.add(reason.label()));
     data.rows(figures).stream().flatMap(row -> marks(row).stream()).forEach(words::add);
-    // The status and the marks of the rows cover the other problems.
+    // Add only the problems that mark a load. The run's status and the rows' marks cover the
+    // others.
     figures.forEach(figure -> words.addAll(data.meanings().caveats(figure, Problem::marksLoad)));
     return List.copyOf(words);
   }
@@ -124,7 +135,9 @@ public record Caveats(ReportData data) {
         .toList();
   }
 
-  /** A violation leaves a run DEGRADED, not INVALID. */
+  /**
+   * Returns the violated guarantees. A violation makes a run DEGRADED, not INVALID.
+   */
   private Stream<Problem> violations() {
     return data.meanings().problems().stream()
         .filter(problem -> problem.severity() == Severity.UNSAFE);
@@ -134,7 +147,9 @@ public record Caveats(ReportData data) {
     return violations().anyMatch(problem -> problem.scope().cell().equals(row.cell()));
   }
 
-  /** Whether the status must be read before the findings. */
+  /**
+   * Whether the run is invalid or violated a guarantee, so that its status must be read before its findings.
+   */
   public boolean isGrave() {
     return isInvalid() || violations().findAny().isPresent();
   }

@@ -78,7 +78,9 @@ public final class Columns<R> {
         .toList();
   }
 
-  /** The same with their meanings; {@code how} makes a new measurement at each call. */
+  /**
+   * Returns the citable figures with their meanings. {@code how} must create a new measurement on each call.
+   */
   public List<DescribedFigure> described(List<R> rows, Function<R, Measurement> how) {
     List<DescribedFigure> described = new ArrayList<>();
     for (R row : rows) {

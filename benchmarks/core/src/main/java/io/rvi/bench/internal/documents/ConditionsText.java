@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 /** Puts the conditions of a run into words, for its first screen and the footers of its charts. */
 public record ConditionsText(ReportData data) {
 
-  /** Says so if the latency experiment's nodes shared the client's JVM; otherwise empty. */
+  /**
+   * Returns "all nodes in one JVM" if the latency experiment's nodes shared the client's JVM, and otherwise an empty string.
+   */
   public String oneJvm() {
     return data.conditions().value("latencyInOneJvm").equals(Optional.of("true"))
         ? "all nodes in one JVM"
@@ -36,7 +38,9 @@ public record ConditionsText(ReportData data) {
         .orElse("");
   }
 
-  /** Such as {@code 12 partitions, 2 producers}; empty for one of each and no consumer. */
+  /**
+   * Describes the workload, such as {@code 12 partitions, 2 producers}. It is empty for one partition, one producer and no consumer.
+   */
   public String workload() {
     return Layouts.inWords(
         new Workload.Layout(
@@ -61,7 +65,9 @@ public record ConditionsText(ReportData data) {
     return Figures.simulatedDisk(data.conditions().value(FsyncDelay.KEY.key()).orElse(""));
   }
 
-  /** Such as {@code failure detection 600ms}, as in effect on each backend; may be empty. */
+  /**
+   * Describes the detection time in effect on each backend, such as {@code failure detection 600ms}. It may be empty.
+   */
   public String detection() {
     return data.parity().stream()
         .filter(row -> row.key().equals("failureDetection"))
@@ -92,7 +98,7 @@ public record ConditionsText(ReportData data) {
             .filter(time -> syncs)
             .map(time -> "median fsync " + time)
             .orElse("");
-    // Existing clusters have no rows to take the size from.
+    // A run on existing clusters has no table rows, so the record size comes from its conditions.
     String records =
         data.table().rows().isEmpty()
             ? data.conditions().value("recordBytes").map(size -> size + " records").orElse("")
@@ -109,7 +115,9 @@ public record ConditionsText(ReportData data) {
         .orElse("");
   }
 
-  /** The setting of these cells; where it varies, the one that labels and cell names may omit. */
+  /**
+   * Describes {@code min.insync.replicas} for these cells. If it varies, the text gives the value 1, which labels and cell names may omit.
+   */
   private String minInSync(List<Row> rows) {
     List<Integer> values =
         rows.stream()
@@ -148,10 +156,10 @@ public record ConditionsText(ReportData data) {
   }
 
   /**
-   * A chart of a plot that is not empty, with its warning and footer.
+   * Builds a chart with its warning and footer. The plot must not be empty.
    *
    * @param sample what the figures' sample size counts, such as {@code cluster}; empty to omit it
-   * @param conditions those of the experiment, such as its rate; may be empty
+   * @param conditions the experiment's conditions, such as its rate; may be empty
    */
   public Chart chart(
       String id, Sentence finding, String title, Plot plot, String sample, String conditions) {
@@ -182,7 +190,9 @@ public record ConditionsText(ReportData data) {
     return new Chart(id, finding, title, new Caveats(data).warning(figures), footer, plot);
   }
 
-  /** Such as {@code "p98 and p99: pooled over 6600 operations. "}; may be empty. */
+  /**
+   * Says which figures are pooled, such as {@code "p98 and p99: pooled over 6600 operations. "}. It is empty if none is.
+   */
   private String pooling(List<CitedFigure> figures) {
     Stream<String> names =
         figures.stream()

@@ -29,13 +29,15 @@ public interface ExperimentReport {
   }
 
   /**
-   * Like {@link #figures}, for those of the decision table, stored in {@code derived/figures.*}.
+   * Like {@link #figures}, but returns the figures of the decision table, which are stored in {@code derived/figures.*}.
    */
   default List<DescribedFigure> headlineFigures(RunData run) {
     return List.of();
   }
 
-  /** What tells apart the figures of one metric and cell, in words, where ids abbreviate it. */
+  /**
+   * Describes in words what distinguishes figures of the same metric and cell, for the figures whose ids abbreviate that difference.
+   */
   default Map<FigureId, String> variants(RunData run) {
     return Map.of();
   }
@@ -49,16 +51,14 @@ public interface ExperimentReport {
   default void check(RunData run, RawCheck check) {}
 
   /**
-   * Regular expressions for the paths of the files behind a figure; none for a foreign figure. The
-   * cell's files that are named after the experiment are found without this.
+   * Returns regular expressions for the paths of the files that a figure is derived from, or none for another experiment's figure. The cell's files that are named after the experiment need not be listed.
    */
   default List<String> sources(FigureId id) {
     return List.of();
   }
 
   /**
-   * How {@code export} reads one of its files of operations, named without the extension. Empty for
-   * a foreign file, or for a load of one producer without a warm-up, which is exported whole.
+   * Describes how {@code export} reads one of this experiment's files of operations, whose name is given without the extension. Returns empty for another experiment's file, and for a single-producer load without a warm-up, which is exported whole.
    */
   default Optional<ExportedLoad> exportedLoad(Plan plan, String name) {
     return Optional.empty();
@@ -72,7 +72,9 @@ public interface ExperimentReport {
   /** Adds fields to the output of {@code run --json}. */
   default void addJson(RunData run, ObjectNode root) {}
 
-  /** What the first screen needs besides figures, which the table of metrics selects. */
+  /**
+   * Returns extra blocks for the first screen. The figures on that screen are selected by the table of metrics instead.
+   */
   default List<Block> summary(ReportData data) {
     return List.of();
   }

@@ -22,7 +22,8 @@ final class Palette {
           data.declarations().entrySet().stream()
               .filter(entry -> entry.getValue().protocol() == protocol)
               .map(Map.Entry::getKey)
-              // rvi's own backends keep their colours beside other products.
+              // Prefer rvi's own backends, so that they keep their colours when other products are
+              // present.
               .sorted(
                   Comparator.comparing((String name) -> data.has(name, Cell.Trait.EXTERNAL))
                       .thenComparing(Comparator.naturalOrder()))

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
  * One setting of the parity check.
  *
  * @param byBackend each backend's value, in words
- * @param isInherent whether a run accepts a difference in it
+ * @param isInherent whether a run accepts a difference in this setting
  */
 public record ParityRow(
     String key, SortedMap<String, String> byBackend, boolean isEqual, boolean isInherent) {
@@ -36,7 +36,9 @@ public record ParityRow(
         row.path("inherent").asBoolean(false));
   }
 
-  /** Such as {@code isr 1, raft 8}. */
+  /**
+   * Lists each backend's value, such as {@code isr 1, raft 8}.
+   */
   public String values() {
     return byBackend.entrySet().stream()
         .map(one -> one.getKey() + " " + one.getValue())
@@ -55,19 +57,23 @@ public record ParityRow(
         .collect(Collectors.joining("; ", usual + " (", ")"));
   }
 
-  /** What each backend that states it says that it is; empty for any other row. */
+  /**
+   * For the implementation row, returns the description that each backend gives of itself, if it gives one. For any other row, returns an empty map.
+   */
   public SortedMap<String, String> implementations() {
     SortedMap<String, String> stated = new TreeMap<>();
     if (key.equals(ParityItem.IMPLEMENTATION.key())) {
       stated.putAll(byBackend);
       stated.values().removeIf("not stated"::equals);
-      // Avoids "etcd is etcd, ...".
+      // Drop a leading backend name, to avoid text such as "etcd is etcd, ...".
       stated.replaceAll((name, text) -> text.replaceFirst("^" + Pattern.quote(name + ", "), ""));
     }
     return stated;
   }
 
-  /** The cell of the values in the parity table. */
+  /**
+   * The text that shows this row's values in the parity table.
+   */
   public String text() {
     return implementations().isEmpty()
         ? values()
@@ -76,7 +82,9 @@ public record ParityRow(
             .collect(Collectors.joining(" "));
   }
 
-  /** Whether it differs only because a product cannot follow the shared settings. */
+  /**
+   * Whether the values differ only because a product cannot follow the shared settings.
+   */
   public boolean isProductsLimit() {
     return !isEqual
         && isInherent
@@ -100,8 +108,7 @@ public record ParityRow(
   }
 
   /**
-   * Whether a run's backends differ in an item that they could share. Released entry points have no
-   * bundle, only the plan's words.
+   * Whether a run's backends differ in an item in which they could be equal. Callers of the released entry points pass no bundle, so the answer then comes from the plan's list of differences.
    */
   public static boolean isAllowedToDiffer(RunData run, String key) {
     return run.read(Conditions.PARITY_PATH, JsonNode.class)

@@ -5,26 +5,31 @@ import java.util.Map;
 import java.util.ServiceLoader;
 
 /**
- * The words for settings, and the experiments that each affects. The module of the experiments
- * provides it. A key without a phrase is stated as {@code key=value}.
+ * The words for settings, and the experiments that each affects. The experiments module provides the implementation. A key without a phrase is stated as {@code key=value}.
  */
 public interface Phrasebook {
   /** When a setting is stated. */
   enum When {
-    /** A figure of its experiment has no meaning without it. */
+    /**
+     * The setting is always stated, because the experiment's figures are meaningless without it.
+     */
     ALWAYS,
-    /** A preset or the user set it. */
+    /**
+     * The setting is stated if a preset or the user set it.
+     */
     SET,
-    /** The user set it. It is part of the method, for which every preset has a value. */
+    /**
+     * The setting is stated only if the user set it. It is part of the method, so every preset has a value for it.
+     */
     SET_BY_USER
   }
 
   /**
    * The words for a setting.
    *
-   * @param words with {@code #} for the value
+   * @param words the phrase, with {@code #} in place of the value
    * @param neutral a value that changes nothing, and is therefore not stated; may be empty
-   * @param experiments those whose figures it can affect; empty for all
+   * @param experiments the experiments whose figures the setting can affect; empty for all
    */
   record Phrase(When when, String words, String neutral, List<String> experiments) {}
 
@@ -37,7 +42,9 @@ public interface Phrasebook {
   /** The experiments whose loads follow {@code latencyInOneJvm}. */
   List<String> inOneJvm();
 
-  /** The one that is listed in {@code META-INF/services}. */
+  /**
+   * Loads the implementation that is listed in {@code META-INF/services}.
+   */
   static Phrasebook registered() {
     return ServiceLoader.load(Phrasebook.class, Phrasebook.class.getClassLoader())
         .findFirst()

@@ -15,7 +15,9 @@ import java.util.function.IntFunction;
 
 /** Paired ratios as figures and as a table. */
 public final class RatioTable {
-  /** Ends the id of a ratio whose interval does not cover the differences between clusters. */
+  /**
+   * The suffix of the id of a ratio whose interval does not cover the differences between clusters.
+   */
   public static final String WITHIN_RUN = ".within-run";
 
   private static final String ACROSS =
@@ -30,10 +32,10 @@ public final class RatioTable {
   /**
    * What a ratio compares.
    *
-   * @param id of its figure
+   * @param id the id of the ratio's figure
    * @param what the quantity and the numerator, in words
    * @param against the denominator, in words
-   * @param marks those of both terms
+   * @param marks the marks of the numerator and the denominator
    */
   public record Terms(String id, String what, String against, String meaning, List<Mark> marks) {}
 
@@ -47,7 +49,9 @@ public final class RatioTable {
     }
   }
 
-  /** Adds a ratio if some repetition paired its terms; {@code how} takes the number that did. */
+  /**
+   * Adds a ratio if at least one repetition measured both terms together. {@code how} receives the number of such repetitions.
+   */
   public void add(
       Terms terms, List<Series> over, List<Series> under, IntFunction<Measurement> how) {
     PairedRatio.of(over, under).ifPresent(ratio -> rows.add(new Row(terms, ratio, how)));
@@ -62,7 +66,9 @@ public final class RatioTable {
         .toList();
   }
 
-  /** One section; none without a ratio. */
+  /**
+   * Returns one section with the table, or no section if there is no ratio.
+   */
   public List<Section> sections(String title, String finding) {
     boolean isWithinRun = rows.stream().anyMatch(row -> row.ratio().isWithinRun());
     Columns<Row> c = new Columns<>();

@@ -39,11 +39,11 @@ import tools.jackson.databind.JsonNode;
  * The stored results that a report is made of.
  *
  * @param differences how the backends differ, in words; empty if they do not
- * @param claims empty for a bundle that predates claims
+ * @param claims the verdicts on claims; empty for a bundle that predates claims
  * @param tables the experiments' own sections
- * @param rules those under which the run was measured
+ * @param rules the rules under which the run was measured
  * @param declarations what each backend declared of itself
- * @param cells those of all experiments, each name once
+ * @param cells the cells of all experiments, with one cell per name
  * @param notes what the run did not honour or left out, and why
  */
 public record ReportData(
@@ -66,7 +66,9 @@ public record ReportData(
   /** Where a bundle describes its backends. */
   public static final String BACKENDS_PATH = "config/backends.json";
 
-  /** From a bundle's derived data and the texts of its plan and parity files. */
+  /**
+   * Builds the report data from a bundle's derived data and the texts of its plan and parity files.
+   */
   public static ReportData of(
       Derived derived,
       Meanings meanings,
@@ -104,7 +106,9 @@ public record ReportData(
     return new Conditions(stated.standing(), facts, stated.command(), stated.processors());
   }
 
-  /** With the plan's notes and the products' versions, from the text of {@link #BACKENDS_PATH}. */
+  /**
+   * Returns a copy with the plan's notes and the products' versions, parsed from the text of {@link #BACKENDS_PATH}.
+   */
   public ReportData withBackends(String text) {
     JsonNode root = Json.parse(text);
     List<Conditions.Fact> facts = new ArrayList<>(conditions.facts());
@@ -122,14 +126,18 @@ public record ReportData(
         root.path("notes").valueStream().map(JsonNode::asString).toList());
   }
 
-  /** With the settings that were not honoured, from the text of {@link Deviations#PATH}. */
+  /**
+   * Returns a copy with the settings that were not honoured, parsed from the text of {@link Deviations#PATH}.
+   */
   public ReportData withDeviations(String text) {
     List<String> lines = new ArrayList<>(RunFiles.read(text, Deviations.class).lines());
     lines.addAll(notes);
     return with(book, conditions, lines);
   }
 
-  /** With the words of {@link ExperimentReport#variants}. */
+  /**
+   * Returns a copy with the descriptions from {@link ExperimentReport#variants}.
+   */
   public ReportData withVariants(Map<FigureId, String> words) {
     return with(book.withVariants(words), conditions, notes);
   }
@@ -176,7 +184,9 @@ public record ReportData(
     return declared == null ? "" : Deployments.service(declared);
   }
 
-  /** Such as {@code ZooKeeper and controllers}; empty if no backend has such servers. */
+  /**
+   * Names the backends' servers that hold no records, such as {@code ZooKeeper and controllers}. It is empty if there are none.
+   */
   public String services() {
     return Sentence.names(
         backends().stream().map(this::service).filter(name -> !name.isEmpty()).sorted());
@@ -188,7 +198,9 @@ public record ReportData(
     return declared != null && declared.protocol() == ReplicationProtocol.IN_SYNC_SET;
   }
 
-  /** Such as {@code min ISR 2}; empty for a backend without that setting. */
+  /**
+   * Describes a row's min ISR, such as {@code min ISR 2}. It is empty for a backend without that setting.
+   */
   public String minIsr(Row row) {
     int least = CellName.of(row).minInSync();
     return least > 1 || usesInSyncSet(row.backend()) ? "min ISR " + least : "";

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
  * whenever it was set, so that a new key, or a backend's own, cannot go unmentioned.
  */
 public final class SettingPhrases {
-  /** These select what is measured and how often, which rows, columns and samples show. */
+  /**
+   * The keys that select what is measured and how often. They need no phrase, because the table's rows, columns and sample sizes show them.
+   */
   private static final Set<String> IN_TABLE =
       Set.of(
           "backend",
@@ -54,7 +56,9 @@ public final class SettingPhrases {
           "distanceFollower",
           "distanceMatchedWindows");
 
-  /** The conditions state these as they took effect, which can differ from the key's value. */
+  /**
+   * The keys for which the conditions state the effective value, which can differ from the configured one.
+   */
   private static final Set<String> AS_IN_EFFECT =
       Set.of(
           "recordBytes",
@@ -70,13 +74,14 @@ public final class SettingPhrases {
           "allow");
 
   /**
-   * A preset only sets other keys, and {@code jmh} adds a separate result. The others are paths, in
-   * whose place the conditions describe the disk and the backends.
+   * The keys that do not affect the figures themselves. A preset only sets other keys, and {@code jmh} adds a separate result. The rest are paths; the conditions describe the disk and the backends instead.
    */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("preset", "jmh", "backendPath", "output", "work");
 
-  /** The notes of a JMH table name its parameters and options. */
+  /**
+   * The prefix of JMH's parameters and options. They need no phrase, because the notes of a JMH table name them.
+   */
   private static final String JMH_PREFIX = "jmh.";
 
   private static final String EXPERIMENT = "experiment";
@@ -112,7 +117,9 @@ public final class SettingPhrases {
     return phrases;
   }
 
-  /** The keys that were set for one backend, except min ISR, which its column names. */
+  /**
+   * The keys that were set for one backend. Min ISR is omitted, because the backend's column heading shows it.
+   */
   public List<String> of(String backend) {
     String prefix = backend + ".";
     return set()
@@ -149,7 +156,9 @@ public final class SettingPhrases {
     return value.matches("0[a-z]*");
   }
 
-  /** A run of existing clusters selects no experiments, so all of its settings count. */
+  /**
+   * Whether the run included any of these experiments; an empty list means all. A run on existing clusters selects no experiments, so the result is then always true.
+   */
   private boolean ran(List<String> experiments) {
     return experiments.isEmpty()
         || conditions

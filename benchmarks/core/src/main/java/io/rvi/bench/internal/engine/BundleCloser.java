@@ -49,16 +49,18 @@ public final class BundleCloser {
     return Analyses.judge(run, config.preset().label(), isDiskInMemory && syncs);
   }
 
-  /** Stores the findings and returns the digest. Call it first: judging may throw. */
+  /**
+   * Stores the findings, seals the bundle and returns its digest. Call this before judging the run, because judging may throw.
+   */
   public static String seal(BundleWriter writer, RunData run) throws IOException {
     writer.add(Section.RAW, "findings.json", RunFiles.writeCompact(run.findings()));
     return writer.seal();
   }
 
   /**
-   * Writes all that follows from a sealed bundle, and closes it.
+   * Writes everything that is derived from a sealed bundle, and closes the bundle.
    *
-   * @param circumstances what all figures were measured under
+   * @param circumstances the conditions under which all figures were measured
    */
   public static RunReport close(
       BundleWriter writer,
@@ -86,7 +88,9 @@ public final class BundleCloser {
     return report;
   }
 
-  /** A damaged index must not hide the results of a finished run, so it only causes a note. */
+  /**
+   * Refreshes the index of bundles. A damaged index only causes a note, because it must not hide the results of a finished run.
+   */
   public static void updateIndex(Path output, Consumer<String> notes) throws BundleException {
     try {
       new BundleIndex(output).refresh();

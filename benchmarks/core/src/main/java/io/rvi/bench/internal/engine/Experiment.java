@@ -23,15 +23,21 @@ import java.util.function.Function;
  * returns nothing if the experiment was not part of it.
  */
 public interface Experiment extends Registration {
-  /** Its name in key {@code experiment}. */
+  /**
+   * The experiment's name in the key {@code experiment}.
+   */
   default String name() {
     return analysis().name();
   }
 
-  /** What it measures, in a few words for the description of key {@code experiment}. */
+  /**
+   * What the experiment measures, in a few words for the description of the key {@code experiment}.
+   */
   String summary();
 
-  /** False if its own keys turn it on instead; {@link #plan} is then always called. */
+  /**
+   * Whether the key {@code experiment} selects this experiment. If not, its own keys turn it on, and {@link #plan} is always called.
+   */
   default boolean isSelectable() {
     return true;
   }
@@ -51,7 +57,9 @@ public interface Experiment extends Registration {
     return delaysLinks() && config.load().linkDelay().isPresent();
   }
 
-  /** False if its trials need every node on the harness's own machine. */
+  /**
+   * Whether the experiment can run on remote hosts. It cannot if its trials need every node on the harness's own machine.
+   */
   default boolean runsOnHosts() {
     return true;
   }
@@ -61,12 +69,16 @@ public interface Experiment extends Registration {
     return false;
   }
 
-  /** The ZooKeeper servers or controllers of its clusters, for backends that have any. */
+  /**
+   * The number of coordinators (ZooKeeper servers or controllers) in each cluster, for backends that have any.
+   */
   default int coordinators() {
     return 1;
   }
 
-  /** The same for one trial. Only hosts that get a node or one of these are contacted. */
+  /**
+   * The number of coordinators in one trial. Only the hosts that run a node or a coordinator are contacted.
+   */
   default int coordinators(Trial trial) {
     return coordinators();
   }
@@ -86,7 +98,9 @@ public interface Experiment extends Registration {
     return List.of();
   }
 
-  /** The JMH benchmarks, by class name, that need of a backend what this experiment does. */
+  /**
+   * The class names of the JMH benchmarks that need the same support from a backend as this experiment.
+   */
   default Set<String> benchmarks() {
     return Set.of();
   }
@@ -110,7 +124,9 @@ public interface Experiment extends Registration {
   /** Adds its trials. A new experiment calls {@link PlanDraft#trial}. */
   void plan(PlanDraft draft);
 
-  /** Its share of a step; empty if it has none. */
+  /**
+   * Returns this experiment's task in a step, or empty if it has none.
+   */
   default Optional<Task> task(Plan plan, Step step) {
     return Optional.empty();
   }

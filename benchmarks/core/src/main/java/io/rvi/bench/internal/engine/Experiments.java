@@ -17,12 +17,16 @@ public final class Experiments {
 
   private Experiments() {}
 
-  /** All of them, in registration order. */
+  /**
+   * All experiments, in registration order.
+   */
   public static List<Experiment> all() {
     return ALL;
   }
 
-  /** What all of them contribute, in registration order. */
+  /**
+   * Concatenates the lists that {@code part} returns for each experiment, in registration order.
+   */
   public static <T> List<T> collect(Function<Experiment, List<T>> part) {
     return ALL.stream().map(part).flatMap(List::stream).toList();
   }

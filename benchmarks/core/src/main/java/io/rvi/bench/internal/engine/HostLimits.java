@@ -37,7 +37,8 @@ public final class HostLimits {
               + " cannot run on remote hosts; use topology processes, or choose among "
               + String.join(", ", possible));
     }
-    // With more hosts than nodes, a cluster's coordinators would leave the zones of its nodes.
+    // If there were more hosts than nodes, a cluster's coordinators would be placed outside the
+    // zones of its nodes.
     int widest = CellFilter.cells(plan).mapToInt(Cell::replicas).max().orElse(0);
     for (Plan.Extra trial : plan.extras()) {
       if (trial.cell().replicas() < widest

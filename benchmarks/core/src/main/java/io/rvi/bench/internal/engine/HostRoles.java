@@ -14,12 +14,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Which of the user's hosts runs what. Baselines run where the nodes do. */
+/**
+ * Assigns nodes and coordinators to the user's hosts. Baselines run on the same hosts as the nodes.
+ */
 public final class HostRoles {
   private final PlannedRun run;
   private final int listed;
 
-  /** By the index of a host: the clusters for which it runs each kind of coordinator. */
+  /**
+   * Maps a host's index and a kind of coordinator to the clusters for which that host runs such a coordinator.
+   */
   private final Map<Integer, Map<String, Set<String>>> coordinators = new TreeMap<>();
 
   private final int nodes;
@@ -54,14 +58,16 @@ public final class HostRoles {
   }
 
   /**
-   * How many hosts get a process. They are the first ones, and placement among them is the same.
+   * Returns the number of hosts that run a process. These are the first hosts of the list, and dropping the others does not change the placement.
    */
   public int used() {
     return Math.min(
         listed, coordinators.keySet().stream().map(index -> index + 1).reduce(nodes, Math::max));
   }
 
-  /** The same for JMH benchmarks, which belong to these experiments or to none. */
+  /**
+   * Returns the number of hosts that JMH benchmarks need. Each benchmark belongs to one of the given experiments, or to none.
+   */
   public static int used(
       Collection<String> backends, int replicas, Collection<String> experiments) {
     boolean hasCoordinators =
@@ -79,7 +85,9 @@ public final class HostRoles {
     return replicas + (hasCoordinators ? most : 0);
   }
 
-  /** Such as {@code node 2; ZooKeeper of isr-n1}. */
+  /**
+   * Describes the roles of one host, such as {@code node 2; ZooKeeper of isr-n1}.
+   */
   public String of(int index) {
     List<String> roles =
         new ArrayList<>(index < nodes ? List.of("node " + (index + 1)) : List.of());

@@ -54,7 +54,9 @@ public final class PlanDraft {
   private @Nullable Function<List<Cell>, Optional<LoadScope>> scope;
   private String experiment = "";
 
-  /** At least one for each third of a measurement, whose medians are compared to detect drift. */
+  /**
+   * The number of rounds. Each third of a measurement needs at least one, because the medians of the thirds are compared to detect drift.
+   */
   private int rounds = 3;
 
   private PlanDraft(RunConfig config) {
@@ -114,7 +116,9 @@ public final class PlanDraft {
     return why.isPresent();
   }
 
-  /** The same for work that needs a feature. */
+  /**
+   * Whether a backend must skip some work because it lacks a feature; if so, the user is told.
+   */
   public boolean skips(String backend, String work, Feature needed) {
     return skips(backend, work, support -> support.lacks(needed));
   }
@@ -152,12 +156,16 @@ public final class PlanDraft {
     return cells;
   }
 
-  /** {@link #cells}, each followed by its other {@link #designs(Cell)}. */
+  /**
+   * Returns the {@link #cells}, each followed by its variants with other min ISR values (see {@link #designs(Cell)}).
+   */
   public List<Cell> designs(List<Integer> counts, Flush flush) {
     return designs(config.grid().backends(), counts, flush);
   }
 
-  /** The same for some of the backends. */
+  /**
+   * Like {@link #designs(List, Flush)}, but only for the given backends.
+   */
   public List<Cell> designs(List<String> backends, List<Integer> counts, Flush flush) {
     return atEverySize(
         configuredCells(backends, counts, flush).stream()
@@ -185,7 +193,9 @@ public final class PlanDraft {
         cell.declaration());
   }
 
-  /** A cell as configured, then with each other value that key {@code minInSync} gives it. */
+  /**
+   * Returns the configured cell, followed by a variant for each other min ISR value that the key {@code minInSync} gives it.
+   */
   public List<Cell> designs(Cell configured) {
     Map<String, Cell> byName = new LinkedHashMap<>(Map.of(configured.name(), configured));
     variants(new Grid.Point(configured.backend(), configured.replicas(), configured.flush()))
@@ -199,7 +209,9 @@ public final class PlanDraft {
     return values.isEmpty() ? List.of(cell(point, Map.of())) : atMinInSync(point, values);
   }
 
-  /** Empty unless the backend's min ISR is a list. */
+  /**
+   * Returns the backend's min ISR values if several are listed, and otherwise an empty list.
+   */
   private List<Integer> sweep(String backend) {
     return config.assignments().stream()
         .filter(one -> one.key().equals(backend + "." + Cell.MIN_IN_SYNC))
@@ -215,7 +227,9 @@ public final class PlanDraft {
         .toList();
   }
 
-  /** The {@link #swept} cells, or one for each value of key {@code minInSync} and of a sweep. */
+  /**
+   * Returns one cell for each value in the key {@code minInSync} or in the backend's own min ISR list. If that key does not apply, returns the {@link #swept} cells.
+   */
   public List<Cell> variants(Grid.Point point) {
     Set<Integer> values = new TreeSet<>(config.experiments().minInSyncAt(point.replicas()));
     boolean hasKey =
@@ -316,7 +330,9 @@ public final class PlanDraft {
         .toList();
   }
 
-  /** Puts the grid under load; {@code which} picks from its final cells, or is empty for all. */
+  /**
+   * Plans load tests for the grid. {@code which} receives the grid's final cells and selects the ones to load, or returns empty to load all.
+   */
   public void load(int inRounds, Function<List<Cell>, Optional<LoadScope>> which) {
     rounds = inRounds;
     scope = which;
@@ -359,7 +375,9 @@ public final class PlanDraft {
         needVolumes);
   }
 
-  /** A preset's backend may be left out with a note, but not one that the user asked about. */
+  /**
+   * Rejects the plan if a backend that the user named has no cell. A backend that only a preset named may be left out with a note.
+   */
   private void requireNamedBackends(List<Cell> cells) {
     if (cells.isEmpty() || !config.origin(RunKeys.BACKEND).isUsers()) {
       return;
@@ -376,7 +394,9 @@ public final class PlanDraft {
     }
   }
 
-  /** Some experiments compare one design of each backend. */
+  /**
+   * Tells the user about each experiment that measures a backend at only one min ISR value, although several were listed.
+   */
   private void noteUnswept(List<Trial> ordered) {
     for (List<Trial> own : Groups.by(ordered, Trial::experiment)) {
       List<Cell> cells = own.stream().flatMap(one -> one.cells().stream()).toList();
@@ -398,7 +418,7 @@ public final class PlanDraft {
   }
 
   /**
-   * Early trials without a step, then the steps, which start with the early ones, then the rest.
+   * Orders the trials. Early trials without a step come first, then the trials of the steps (early steps first), and then the remaining trials.
    */
   private List<Trial> inOrder(Plan plan) {
     List<Trial> early = new ArrayList<>();
@@ -420,7 +440,9 @@ public final class PlanDraft {
     return shape(scope == null ? Duration.ZERO : config.load().duration());
   }
 
-  /** The same for an experiment that measures its own load for the given time. */
+  /**
+   * How cells are warmed up and loaded in an experiment that measures its own load for the given time.
+   */
   public Shape shape(Duration measured) {
     LoadShape load = config.load();
     Workload.Rhythm rhythm = SettingType.oneOf(Workload.Rhythm.class).parse(load.arrivals());

@@ -4,13 +4,15 @@ import io.rvi.bench.experiment.Cell;
 import java.util.List;
 
 /**
- * The fixed-rate appends that one set of node JVMs is sent during its life.
+ * The fixed-rate appends that one set of node JVMs receives during its lifetime.
  *
- * @param cells the cells of one backend that share the JVMs; each is sent all phases
- * @param keys the keys that decide the phases, in words for a remedy
+ * @param cells the cells of one backend that share the JVMs; each receives all phases
+ * @param keys the keys that determine the phases, as text for the advice in a warning
  */
 public record PlannedLoad(List<Cell> cells, List<Phase> phases, boolean isEmbedded, String keys) {
-  /** A time at one rate. */
+  /**
+   * A period with a constant rate.
+   */
   public record Phase(double ratePerSecond, double seconds) {}
 
   /** The backend of its cells. */

@@ -32,9 +32,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A plan with everything else that running it takes.
+ * A plan together with everything else that is needed to run it.
  *
- * @param trials in the order in which they run
+ * @param trials the trials, in the order in which they run
  * @param files texts for the bundle's {@code config/}, by name
  * @param notes what the plan leaves out, and why
  * @param needVolumes the experiments that need loop devices
@@ -89,7 +89,9 @@ public record PlannedRun(
     return found;
   }
 
-  /** The conditions of all figures that the plan does not hold, in a list that may be extended. */
+  /**
+   * Returns the conditions that apply to all figures but are not stored in the plan. The caller may add to the list.
+   */
   public List<String> circumstances() {
     List<String> all = new ArrayList<>(deviations().labels(cell -> true));
     config.assignments().stream()
@@ -98,7 +100,9 @@ public record PlannedRun(
     return all;
   }
 
-  /** What the run does not honour, and the guarantees that its cells' names do not show. */
+  /**
+   * Returns the settings that the run does not honour, and the changes to guarantees that the cells' names do not show.
+   */
   public Deviations deviations() {
     Set<Deviations.ChangedGuarantee> changes = new LinkedHashSet<>();
     for (Cell cell : CellFilter.cells(plan).toList()) {
@@ -118,8 +122,7 @@ public record PlannedRun(
   }
 
   /**
-   * JSON for the bundle: a backend setting that names a file keeps only the file's own name, and an
-   * external ZooKeeper loses its address. Secrets are hidden.
+   * Removes private details from JSON that goes into the bundle. A file path in a backend setting is reduced to the file's name, the address of an external ZooKeeper is replaced, and secrets are hidden.
    */
   public String withoutDirectories(String json) {
     String text =
@@ -167,7 +170,9 @@ public record PlannedRun(
     return times(trials, 1);
   }
 
-  /** The same with this run's JIT thresholds. */
+  /**
+   * The likely time of each kind of trial in this run, given its JIT thresholds.
+   */
   public Map<String, Duration> times() {
     return times(trials, config.thresholdScaling());
   }

@@ -9,13 +9,15 @@ import java.util.function.DoubleUnaryOperator;
 
 /** Estimates how much of a load one replica of a topic holds at once. */
 public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
-  /** Only whole segments are deleted. Those of a Raft node add up to this at the default heap. */
+  /**
+   * The extra bytes that a replica holds because retention deletes only whole segments. A Raft node's segments add up to this size with the default heap.
+   */
   private static final double SEGMENT_BYTES = 16 << 20;
 
   /**
    * The most that the replica holds of some quantity, such as records or log entries.
    *
-   * @param perSecond how much of it a rate of appends adds each second
+   * @param perSecond maps an append rate to the growth of the quantity per second
    */
   public double peak(DoubleUnaryOperator perSecond) {
     double all = 0;
@@ -46,7 +48,9 @@ public record RetainedLog(PlannedLoad load, int partitions, Settings settings) {
         .orElse("it never truncates its log");
   }
 
-  /** The remedy that retention offers, to put before others; empty if the backend has none. */
+  /**
+   * Returns the advice to set or lower the retention limit, which precedes other advice. It is empty if the backend has no retention.
+   */
   public String remedy() {
     return policy()
         .map(one -> (one.bytes() == 0 ? "set " : "lower ") + RetentionPolicy.BYTES_KEY + ", ")

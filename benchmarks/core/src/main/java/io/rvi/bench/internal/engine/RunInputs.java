@@ -38,7 +38,9 @@ public final class RunInputs {
 
   private RunInputs() {}
 
-  /** {@code file} is the configuration file, if there was one. */
+  /**
+   * Writes the configuration and environment. {@code file} is the configuration file, or null if there was none.
+   */
   public static void write(
       BundleWriter writer,
       PlannedRun run,
@@ -119,12 +121,14 @@ public final class RunInputs {
 
   private static void addHashes(List<Path> entries, ArrayNode to) throws IOException {
     for (Path entry : entries) {
-      // Only the last name: bundles are shared, and paths name people's directories.
+      // Store only the file name, because bundles are shared and paths reveal users' directories.
       to.addObject().put("name", String.valueOf(entry.getFileName())).put("sha256", hash(entry));
     }
   }
 
-  /** A directory's hash is that of its sorted {@code sha256sum} listing. */
+  /**
+   * Returns the SHA-256 of a file or directory. For a directory, it is the hash of its sorted {@code sha256sum} listing.
+   */
   private static String hash(Path entry) throws IOException {
     if (!Files.isDirectory(entry)) {
       return Sha256.of(entry);

@@ -6,14 +6,16 @@ import java.time.Duration;
 /**
  * One unit of an experiment's work.
  *
- * @param size for {@code rvi plan}, such as {@code 12 events}; may be empty
+ * @param size the amount of work as {@code rvi plan} shows it, such as {@code 12 events}; may be empty
  * @param seconds the likely duration on an idle two-core machine
- * @param scalableSeconds the part of it that lower JIT thresholds shorten
+ * @param scalableSeconds the part of that duration that becomes shorter with lower JIT thresholds
  * @param isEarly whether it needs no warm-up, and so runs before the loads
  */
 public record Task(
     String size, double seconds, double scalableSeconds, boolean isEarly, Work work) {
-  /** A task in its usual place. */
+  /**
+   * Creates a task that does not run early.
+   */
   public Task(String size, double seconds, double scalableSeconds, Work work) {
     this(size, seconds, scalableSeconds, false, work);
   }
@@ -28,7 +30,9 @@ public record Task(
     return new Task(size, seconds, scalableSeconds, true, work);
   }
 
-  /** Compiling takes as long as before, so a quarter of the thresholds only halves a warm-up. */
+  /**
+   * Returns the likely duration with scaled JIT thresholds. Compilation itself takes as long as before, so a quarter of the thresholds only halves a warm-up.
+   */
   Duration likely(double thresholdScaling) {
     double saved = scalableSeconds * (1 - Math.sqrt(thresholdScaling));
     return Duration.ofMillis(Math.round(1e3 * (seconds - saved)));

@@ -32,7 +32,7 @@ public final class UnequalSettings {
       for (Cell cell : cells) {
         Optional<Setting<?>> own = SharedKeys.declared(Lab.backend(cell.backend()), key);
         if (own.isEmpty()) {
-          // Kafka passes its prefixed key through without declaring it.
+          // Kafka accepts the key with its prefix as a pass-through key, without declaring it.
           if (!cell.settings().containsKey(key)) {
             lacking.add(cell.backend());
           }
@@ -48,7 +48,8 @@ public final class UnequalSettings {
             "the backends differ in %s (%s); to make them equal, set it without a prefix"
                 .formatted(key, inWords(values)));
       }
-      // Only ISR has a min ISR, but every log is subject to some retention.
+      // Report only retention keys: min ISR is specific to ISR, but retention matters for every
+      // log.
       if (isChanged && !lacking.isEmpty() && isRetention(key)) {
         notes.add(key + " does not apply to " + String.join(", ", lacking));
       }
@@ -60,7 +61,9 @@ public final class UnequalSettings {
     return key.equals(RetentionPolicy.BYTES_KEY) || key.equals(RetentionPolicy.AGE_KEY);
   }
 
-  /** Equal values get the same text. */
+  /**
+   * Normalizes a value, so that equal values have the same text.
+   */
   private static <T> String spelling(Setting<T> setting, String text) {
     return setting.type().writer().apply(setting.parse(text));
   }

@@ -30,7 +30,9 @@ public final class CellFilter {
     return Stream.concat(plan.cells().stream(), trialCells(plan));
   }
 
-  /** The cells that a step measures, or that it is the baseline of. */
+  /**
+   * The cells that a step measures. For a baseline step, these are the cells that share the baseline.
+   */
   public static List<Cell> cells(Plan plan, Step step) {
     if (step instanceof Step.FloorStep baseline) {
       FloorSpec spec = baseline.spec();
@@ -65,7 +67,9 @@ public final class CellFilter {
     return cells(plan).anyMatch(cell -> cell.topology().isRemote());
   }
 
-  /** The plan of the cells to keep. */
+  /**
+   * Returns the plan restricted to the cells that match {@code keep}.
+   */
   public static Plan plan(Plan plan, Predicate<Cell> keep) {
     OutagePlan o = plan.outages();
     DurabilityPlan d = plan.durability();
@@ -125,7 +129,9 @@ public final class CellFilter {
     return items.stream().filter(keep).toList();
   }
 
-  /** One part, such as the load, of each repetition of a cell that has that part. */
+  /**
+   * Returns one part, such as the load, from each repetition of a cell. Repetitions without that part are skipped.
+   */
   public static <T> List<T> found(
       Findings all, Cell cell, Function<CellFinding, @Nullable T> part) {
     return found(all, cell).stream().map(part).filter(Objects::nonNull).toList();

@@ -55,7 +55,8 @@ public final class CellWarnings {
     if (!plan.marksFigures() && loads.stream().anyMatch(LoadFinding::unsteady)) {
       warnings.add(new Warning(Mark.NOT_STEADY));
     }
-    // The other marks of the high rate concern only its own figures.
+    // Of the marks at the high rate, only a broken promise applies to the whole cell. The others
+    // apply only to that rate's figures.
     ConditionMarks.of(LoadLevel.HIGH.loads(findings, cell.name()), "repetitions", true).stream()
         .filter(warning -> warning.mark() == Mark.PROMISE_BROKEN)
         .forEach(warnings::add);

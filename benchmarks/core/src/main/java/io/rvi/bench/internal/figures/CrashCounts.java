@@ -15,9 +15,7 @@ public final class CrashCounts {
   private CrashCounts() {}
 
   /**
-   * The minimum count, because a failure that is survived only sometimes is not tolerated. An
-   * undecided repetition could have had the minimum, so if there is one, only a count below theory
-   * is reported.
+   * Returns the lowest count of crashes survived, because a failure that is survived only sometimes is not tolerated. An undecided repetition might have had a lower count. If there is one, the result is therefore undecided too, unless another count is already below theory.
    *
    * @param absent the remark if there is no repetition
    */
@@ -35,7 +33,9 @@ public final class CrashCounts {
         : new Tolerance(theory, least.orElseThrow(), decided.size(), "");
   }
 
-  /** The count of a repetition that is not undecided: the least of its trials that gave one. */
+  /**
+   * Returns the count of a decided repetition, which is the lowest count among its decided trials.
+   */
   public static int least(CrashFinding repetition) {
     return repetition.allTrials().stream()
         .filter(trial -> trial.undecided() == null)
@@ -44,7 +44,9 @@ public final class CrashCounts {
         .orElseThrow();
   }
 
-  /** Every trial of some repetitions, those that were repeated included. */
+  /**
+   * Returns every trial of these repetitions, including the earlier trials that had to be repeated.
+   */
   public static List<CrashFinding> allTrials(List<CrashFinding> repetitions) {
     return repetitions.stream().flatMap(one -> one.allTrials().stream()).toList();
   }

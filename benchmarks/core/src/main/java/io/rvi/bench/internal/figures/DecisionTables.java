@@ -277,8 +277,7 @@ public final class DecisionTables {
   }
 
   /**
-   * The minimum over the trials, because a tolerance must hold every time. A trial that did not go
-   * on to a lost record or to the last replica gives only a lower bound, and is left out.
+   * Returns the fewest disk losses survived in any trial, because a tolerance must hold every time. A trial that ended before it lost a record or reached the last replica gives only a lower bound, and is left out.
    */
   private static DecisionTable.Tolerance permanentLoss(
       int theory, List<LossFinding> losses, ToIntFunction<LossFinding> measure) {
@@ -310,7 +309,7 @@ public final class DecisionTables {
         outages.isEmpty()
             ? Figure.missing("ms", "writes did not resume, or no trial")
             : figures.median(outages, outage -> outage / NS_PER_MS, "ms");
-    // Kills on the same cluster are not the independent repetitions that an interval needs.
+    // Omit the interval if a cluster had several kills, because those are not independent samples.
     return median.value() != null && outages.size() > crashes.size()
         ? Figure.of(median.value(), "ms", outages.size())
         : median;

@@ -12,15 +12,16 @@ import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Intervals that keep their confidence below ten repetitions, where a plain bootstrap is too
- * narrow.
+ * Computes intervals that keep their confidence level with fewer than ten repetitions, where a plain bootstrap is too narrow.
  */
 public final class FewRepetitions {
   private static final double UPPER_QUANTILE = 0.975;
 
   private FewRepetitions() {}
 
-  /** Widened as much as Student's interval is wider than the normal one. */
+  /**
+   * Returns a bootstrap for this many repetitions. With few repetitions, its interval is widened by the ratio of Student's t interval to the normal interval.
+   */
   static Bootstrap bootstrap(long seed, int repetitions) {
     if (repetitions >= Tables.FORKS_FOR_INTERVAL) {
       return new Bootstrap(seed);
@@ -31,9 +32,7 @@ public final class FewRepetitions {
   }
 
   /**
-   * The interval of a median, from ranks if there are enough values. Otherwise it is Student's for
-   * their logarithms, which assumes that noise multiplies them, or for the values themselves if one
-   * is not positive.
+   * Returns the interval of a median. With enough values, it is based on ranks. Otherwise it is Student's t interval of the logarithms, which assumes multiplicative noise, or of the values themselves if any is not positive.
    */
   static Interval median(double[] values, double median) {
     int count = values.length;
@@ -54,8 +53,7 @@ public final class FewRepetitions {
   }
 
   /**
-   * The ratio of two independent medians. With few values its interval is Student's for their
-   * logarithms, extended to the ratio if need be.
+   * Returns the ratio of two independent medians. With few values, its interval is Student's t interval of the logarithms, extended if necessary to include the ratio.
    */
   public static Comparison compare(double[] over, double[] under, long seed) {
     Comparison plain = Comparison.of(over, under, Comparison.DEFAULT_BAND, seed);
@@ -65,7 +63,7 @@ public final class FewRepetitions {
     double[] one = Arrays.stream(over).map(Math::log).toArray();
     double[] other = Arrays.stream(under).map(Math::log).toArray();
     double difference = StatUtils.mean(one) - StatUtils.mean(other);
-    // The smaller sample's degrees of freedom are safe whatever the two variances are.
+    // Using the smaller sample's degrees of freedom is conservative for any two variances.
     double margin =
         student(Math.min(one.length, other.length) - 1)
             * Math.sqrt(
@@ -80,7 +78,9 @@ public final class FewRepetitions {
         plain.a12());
   }
 
-  /** The standard errors that a 95% interval reaches to either side. */
+  /**
+   * Returns the half-width of a 95% Student's t interval, in standard errors.
+   */
   public static double student(int degrees) {
     return new TDistribution(null, degrees).inverseCumulativeProbability(UPPER_QUANTILE);
   }

@@ -29,7 +29,9 @@ import org.apache.commons.math3.stat.StatUtils;
  * @param forksNeeded the fewest repetitions that give a median an interval
  */
 public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
-  /** The fewest repetitions whose range holds their median with 95% confidence. */
+  /**
+   * The fewest repetitions whose range contains the true median with 95% confidence.
+   */
   public static final int FORKS_FOR_RANKS = 6;
 
   /** Fewer clusters than this do not show how much clusters differ. */
@@ -134,14 +136,16 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
   }
 
   /**
-   * The median, to the last bit as a bootstrap estimates it, but without the cost of resampling.
+   * Returns exactly the median that a bootstrap would estimate, without the cost of resampling.
    */
   private static double middle(double[] values) {
     double[] sorted = Arrays.stream(values).sorted().toArray();
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 
-  /** Calls the interval a range if its ends are the extremes of the values. */
+  /**
+   * Returns a figure with this interval. The interval's kind is a range if its ends are the minimum and maximum of the values, and {@code otherwise} if not.
+   */
   private static Figure withInterval(
       Interval interval, String unit, double[] values, IntervalKind otherwise) {
     boolean isRange =
@@ -151,7 +155,9 @@ public record LoadFigures(long seed, boolean marksFigures, int forksNeeded) {
         .withIntervalKind(isRange ? IntervalKind.RANGE : otherwise);
   }
 
-  /** What a confidence interval covers if its trials shared this many clusters. */
+  /**
+   * Returns the kind of interval for trials that shared this many clusters. With few clusters, the interval covers only the clusters that were measured.
+   */
   public static IntervalKind coverage(int clusters) {
     return clusters < CLUSTERS_TO_GENERALIZE
         ? IntervalKind.MEASURED_CLUSTERS

@@ -144,7 +144,9 @@ public final class LoadNotes {
     return notes;
   }
 
-  /** Which measurements share a cluster. */
+  /**
+   * Returns notes that say which measurements share a cluster.
+   */
   private static List<String> sharing(Plan plan, Workload.Layout layout) {
     List<String> notes = new ArrayList<>();
     notes.add(

@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param isWithinRun whether the figure's interval comes from the rounds of a single repetition
  */
 public record PairedRatio(Figure figure, boolean isWithinRun) {
-  /** Fewer repetitions, or rounds, give no interval. */
+  /**
+   * The fewest repetitions, or rounds of a single repetition, that give an interval.
+   */
   public static final int REPETITIONS_MIN = CitingRule.MEASUREMENTS_MIN;
 
   /** One in this many rounds is trimmed at each end, so that a stall does not decide the mean. */
@@ -56,11 +58,13 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   /**
    * One repetition of a load.
    *
-   * @param set only series of the same repetition and set are paired
-   * @param values one for each round: 0 if it had no operation, infinite if its median failed
+   * @param set the set of clusters that ran together; only series of the same repetition and set are paired
+   * @param values the median of each round; 0 if the round had no operation, and infinite if its median operation failed
    */
   public record Series(int fork, int set, List<Double> values) {
-    /** The medians of some slices; nothing without them. */
+    /**
+     * Returns the series of the slices' medians, or an empty stream if {@code slices} is null.
+     */
     public static Stream<Series> of(int fork, @Nullable Slices slices) {
       return Stream.ofNullable(slices)
           .map(
@@ -78,7 +82,9 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
     }
   }
 
-  /** The ratio with its interval, if that is across repetitions. */
+  /**
+   * Returns the ratio with its interval, or empty unless the interval was computed across repetitions.
+   */
   public Optional<Interval> acrossRepetitions() {
     Double low = figure.low();
     Double value = figure.value();
@@ -98,13 +104,15 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * The geometric mean over repetitions; empty if none has both loads, or if failures decide one.
+   * Returns the geometric mean of the ratio over repetitions. It is empty if no repetition has both loads, or if failed operations make the mean of a repetition non-finite.
    */
   public static Optional<PairedRatio> of(List<Series> over, List<Series> under) {
     return of(over, under, Scale.LOG_RATIO);
   }
 
-  /** The mean difference in milliseconds, of series in nanoseconds; empty where the ratio is. */
+  /**
+   * Returns the mean difference in milliseconds between series in nanoseconds. It is empty in the same cases as the ratio.
+   */
   public static Optional<PairedRatio> difference(List<Series> over, List<Series> under) {
     return of(over, under, Scale.DIFFERENCE);
   }
@@ -189,8 +197,7 @@ public record PairedRatio(Figure figure, boolean isWithinRun) {
   }
 
   /**
-   * Rounded, because {@code verify} compares exactly and platforms differ in the last digits of
-   * logarithms.
+   * Rounds to six significant digits, because {@code verify} compares exactly and platforms differ in the last digits of logarithms.
    */
   public static double rounded(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(6)).doubleValue();

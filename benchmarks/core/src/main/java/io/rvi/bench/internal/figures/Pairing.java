@@ -16,19 +16,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** What follows from measuring loads in slices, on clusters that are alive together. */
+/**
+ * Answers questions about paired loads, which are measured in interleaved slices on clusters that run at the same time.
+ */
 public final class Pairing {
 
   private Pairing() {}
 
   /**
-   * Whether a plan's grid is loaded that way. A plan without rounds gives each cell its own step.
+   * Whether a plan's grid is measured with paired loads. A plan without rounds gives each cell its own step instead.
    */
   public static boolean applies(Plan plan) {
     return Rules.of(plan).pairsLoads() && plan.shape().rounds() != null;
   }
 
-  /** The repetitions of the grid's loads that comparing them takes. */
+  /**
+   * The number of repetitions that are needed to compare the grid's loads.
+   */
   public static int repetitionsNeeded(Plan plan) {
     return applies(plan) ? LoadFigures.forksNeeded(plan) : Tables.FORKS_FOR_INTERVAL;
   }
@@ -44,8 +48,7 @@ public final class Pairing {
   }
 
   /**
-   * Whether crash trials halt nodes in the client's JVM, whose code the loads have compiled.
-   * Disk-loss trials take over the crash clusters, and keep them on processes.
+   * Whether crash trials halt nodes in the client's JVM, whose code the loads have compiled. They do not if the plan has disk-loss trials, which reuse the crash clusters and need separate processes.
    */
   public static boolean haltsNodes(Plan plan) {
     boolean isAsked =
@@ -67,7 +70,9 @@ public final class Pairing {
         && appends * Repetitions.of(plan).underLoad() < SampleSize.carriedFrom(0.99);
   }
 
-  /** Whether some repetition had a cell and another backend's counterpart in different sets. */
+  /**
+   * Whether, in some repetition, this cell and its counterpart on another backend ran in different sets of clusters, and so were not paired.
+   */
   public static boolean wasApart(Plan plan, Findings findings, Cell cell) {
     return plan.cells().stream()
         .filter(other -> areCounterparts(cell, other))
@@ -91,12 +96,16 @@ public final class Pairing {
     return medians(findings, cell.name());
   }
 
-  /** The same by the cell's name. */
+  /**
+   * The medians of the named cell's slices at the base rate, by repetition.
+   */
   public static List<Series> medians(Findings findings, String cell) {
     return medians(findings, cell, LoadLevel.BASE);
   }
 
-  /** The same at any level. */
+  /**
+   * The medians of the named cell's slices at the given load level, by repetition.
+   */
   public static List<Series> medians(Findings findings, String cell, LoadLevel level) {
     return findings.cells().stream()
         .filter(found -> found.cell().equals(cell))

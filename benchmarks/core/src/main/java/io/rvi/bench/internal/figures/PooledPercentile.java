@@ -29,13 +29,15 @@ public final class PooledPercentile {
 
   private PooledPercentile() {}
 
-  /** The operations that a percentile is pooled over, from the times that the findings store. */
+  /**
+   * The number of operations that a percentile is pooled over, based on the times that the findings store.
+   */
   public static long operations(double quantile, List<LoadFinding> loads) {
     return operations(quantile, loads, stored(loads));
   }
 
   /**
-   * The operations that a percentile of these loads is pooled over; 0 where {@link #of} is empty.
+   * The number of operations that a percentile of these loads is pooled over, or 0 if {@link #of} would return empty.
    */
   public static long operations(
       double quantile, List<LoadFinding> loads, List<SlowestTimes> times) {
@@ -49,7 +51,9 @@ public final class PooledPercentile {
     return isPooled ? all : 0;
   }
 
-  /** The p99 from the times that the findings store; empty where {@link #of} is. */
+  /**
+   * Returns the pooled p99 from the times that the findings store. It is empty in the same cases as {@link #of}.
+   */
   public static Optional<Figure> p99(List<LoadFinding> loads, LoadFigures rules) {
     return of(0.99, loads, stored(loads), rules);
   }
@@ -59,10 +63,9 @@ public final class PooledPercentile {
   }
 
   /**
-   * The figure in milliseconds. It is empty if the rate was missed, if the times of a load are
-   * missing, if every repetition has enough operations, or if all together have too few.
+   * Returns the pooled percentile in milliseconds. It is empty if the rate was missed, if the times of a load are missing, if every repetition has enough operations, or if all together have too few.
    *
-   * @param times one for each load
+   * @param times the slowest times of each load
    */
   public static Optional<Figure> of(
       double quantile, List<LoadFinding> loads, List<SlowestTimes> times, LoadFigures rules) {
@@ -100,9 +103,9 @@ public final class PooledPercentile {
   }
 
   /**
-   * The unmarked figure of times that belong to no finding, one set for each repetition.
+   * Returns the pooled percentile, without marks, of times that belong to no finding. {@code times} has one entry for each repetition.
    *
-   * @param deadline what a failed operation took at least
+   * @param deadline the lower bound on the time of a failed operation
    */
   public static Figure ofTimes(
       double quantile, List<SlowestTimes> times, Duration deadline, LoadFigures rules) {
@@ -142,14 +145,18 @@ public final class PooledPercentile {
     return Figure.missing("ms", "one repetition is too slow to pool; raise duration");
   }
 
-  /** One starved repetition can supply the whole tail, so its mark is not outvoted. */
+  /**
+   * Returns the marks that apply to a median of these repetitions, plus {@code CPU_STARVED} if any repetition has it. A single starved repetition can supply the whole tail.
+   */
   private static List<Mark> marks(List<List<Mark>> repetitions) {
     Stream<Mark> starved =
         repetitions.stream().flatMap(List::stream).filter(mark -> mark == Mark.CPU_STARVED);
     return Stream.concat(Mark.ofMedian(repetitions).stream(), starved).distinct().sorted().toList();
   }
 
-  /** More than 1% of all operations failed only if more than 1% of some load's did. */
+  /**
+   * Returns the figure for a percentile that falls among failed operations. It takes the lower bound from a single load: if more than 1% of all operations failed, then more than 1% failed in at least one load.
+   */
   private static Figure amongFailed(
       double quantile, List<LoadFinding> loads, String remark, List<Mark> marks) {
     return loads.stream()
@@ -161,7 +168,9 @@ public final class PooledPercentile {
         .orElse(Figure.missing("ms", "lies among operations that failed"));
   }
 
-  /** Such as {@code pooled over 6000 to 6600 operations}; empty if no count is above 0. */
+  /**
+   * Describes the operation counts, such as {@code pooled over 6000 to 6600 operations}. It is empty if no count is above 0.
+   */
   public static Optional<String> inWords(LongStream operations) {
     LongSummaryStatistics sizes = operations.filter(count -> count > 0).summaryStatistics();
     String least = sizes.getMin() == sizes.getMax() ? "" : sizes.getMin() + " to ";
@@ -179,7 +188,9 @@ public final class PooledPercentile {
     /** Whether no result so far depended on a time that was not stored. */
     private boolean isExact = true;
 
-    /** {@code hidesMore}: its repetition has further times, none longer, that were not stored. */
+    /**
+     * One stored time. {@code hidesMore} means that its repetition has further times that were not stored, none of them longer than this one.
+     */
     private record Time(long ns, int fork, boolean hidesMore) {}
 
     Ranking(double quantile, List<SlowestTimes> forks, Function<SlowestTimes, List<Long>> which) {

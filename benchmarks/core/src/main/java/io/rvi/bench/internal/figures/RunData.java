@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What a run recorded.
  *
  * @param directory its bundle; null if only plan and findings are known
- * @param checking checks each file before it is read; null if nothing does
+ * @param checking the bundle that checks each file before it is read; null if files are not checked
  * @param cache the results of {@link #derived}
  */
 public record RunData(
@@ -32,24 +32,32 @@ public record RunData(
     @Nullable Path directory,
     @Nullable Bundle checking,
     Map<Class<?>, Object> cache) {
-  /** A run from which nothing was derived yet. Not thread-safe. */
+  /**
+   * Creates the data of a run with an empty cache. It is not thread-safe.
+   */
   public RunData(Plan plan, Findings findings, @Nullable Path directory) {
     this(plan, findings, directory, null, new HashMap<>());
   }
 
-  /** The run of an existing bundle. See {@link #refusal} for the files that the bundle refuses. */
+  /**
+   * The run of an existing bundle. See {@link #refusal} for how files that fail the bundle's check are reported.
+   */
   public static RunData of(Plan plan, Findings findings, Bundle bundle) {
     return new RunData(plan, findings, bundle.directory(), bundle, new HashMap<>());
   }
 
-  /** A part of this run, with the same files. The whole run keeps what it has derived. */
+  /**
+   * Returns a part of this run that uses the same files. If the part is the whole run, returns this object, which keeps its cached results.
+   */
   public RunData part(Plan ownPlan, Findings ownFindings) {
     return ownPlan.equals(plan) && ownFindings.equals(findings)
         ? this
         : new RunData(ownPlan, ownFindings, directory, checking, new HashMap<>());
   }
 
-  /** Unwraps the exception with which {@link #path} reports a file that its bundle refuses. */
+  /**
+   * Unwraps the exception that {@link #path} throws if a file fails the bundle's check.
+   */
   public static BundleException refusal(UncheckedIOException e) {
     return e.getCause() instanceof BundleException refused
         ? refused

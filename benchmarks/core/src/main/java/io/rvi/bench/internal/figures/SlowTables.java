@@ -55,7 +55,9 @@ public final class SlowTables {
     return new SlowTable(rows);
   }
 
-  /** The marks of a median over the clusters on which a level counts. */
+  /**
+   * Returns the marks of a median over the clusters on which this slowdown was not void.
+   */
   private static List<Mark> marks(List<SlowFinding> clusters, Cell cell, SlowLevel level) {
     Predicate<Level> counts = made -> made.level().equals(level) && made.voidBecause() == null;
     return Mark.ofMedian(

@@ -10,15 +10,16 @@ import java.util.Arrays;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
- * Means of trials that share clusters. A bootstrap of few trials is too narrow, so its interval is
- * extended to Student's. Each array holds the trials of one cluster, and none is empty.
+ * Means of trials that share clusters. A bootstrap of few trials is too narrow, so its interval is widened to Student's t interval. Each array holds the trials of one cluster, and none is empty.
  *
- * @param seed of the bootstrap
- * @param widens false for the rules that stored the bootstrap's own interval
+ * @param seed the seed of the bootstrap
+ * @param widens whether the interval is widened; false for the rules versions that stored the plain bootstrap interval
  */
 public record TrialMeans(long seed, boolean widens) {
 
-  /** With a plan's seed and rules. */
+  /**
+   * Creates an instance with a plan's seed and rules.
+   */
   public static TrialMeans of(Plan plan) {
     return new TrialMeans(plan.seed(), Rules.of(plan).limitsClaimsToSamples());
   }
@@ -66,7 +67,7 @@ public record TrialMeans(long seed, boolean widens) {
   }
 
   /**
-   * Student's margin over the trials or, if it is larger and they are enough, over the clusters.
+   * Returns the half-width of Student's t interval over the trials. With enough clusters, it returns the half-width over the clusters instead if that is larger.
    */
   static double margin(double[][] clusters) {
     double[] trials = trials(clusters);
@@ -77,7 +78,7 @@ public record TrialMeans(long seed, boolean widens) {
     if (count < LoadFigures.CLUSTERS_TO_GENERALIZE) {
       return overTrials;
     }
-    // Each cluster weighs as much as it does in the mean, so clusters may differ in size.
+    // Each cluster has the same weight as in the mean, so clusters may differ in size.
     double mean = StatUtils.mean(trials);
     double[] deviations =
         Arrays.stream(clusters)

@@ -34,7 +34,9 @@ public record Deviation(String key, Origin origin, Kind kind, String reason) {
     return notes.stream().map(Problems::oneLine).toList();
   }
 
-  /** As a bundle holds it. */
+  /**
+   * Returns this deviation in the form that a bundle stores.
+   */
   public Deviations.Unhonoured stored() {
     return new Deviations.Unhonoured(
         Problems.oneLine(key),

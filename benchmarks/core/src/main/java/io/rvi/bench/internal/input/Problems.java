@@ -16,9 +16,11 @@ public final class Problems {
 
   private final Set<String> lines = new LinkedHashSet<>();
 
-  /** How a message names a key and where its value came from. */
+  /**
+   * Returns the prefix of an error message, which names the key and the origin of its value.
+   */
   public static String at(String typed, Origin origin) {
-    // With a wrong separator, the value becomes part of the key.
+    // The key may hold a secret: with a wrong separator, the value becomes part of the key.
     String key = Secrets.inSource(typed);
     if (origin.kind() == Origin.Kind.DEFAULT) {
       return key + ": ";
@@ -27,8 +29,7 @@ public final class Problems {
   }
 
   /**
-   * A message that quotes input: without secrets, cut in the middle if long, and with invisible
-   * characters shown.
+   * Prepares a message that quotes input. It hides secrets, shortens a long message in the middle, and makes invisible characters visible.
    */
   public static String oneLine(String text) {
     String message = Secrets.inMessage(text);

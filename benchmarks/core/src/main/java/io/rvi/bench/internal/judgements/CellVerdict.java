@@ -23,7 +23,9 @@ public final class CellVerdict {
     this.where = where;
   }
 
-  /** The same for problems that concern only the figures of one event or level. */
+  /**
+   * Returns a verdict for problems that concern only the figures of one event or level.
+   */
   public CellVerdict part(String part) {
     return new CellVerdict(
         verdict,
@@ -31,12 +33,16 @@ public final class CellVerdict {
         where);
   }
 
-  /** Records a problem that no mark names, if it applies. Citations quote the label. */
+  /**
+   * Records a problem that has no corresponding mark, if it applies. Citations quote the label.
+   */
   public void addIf(boolean applies, Severity severity, String label) {
     addIf(applies, severity, label, "");
   }
 
-  /** Degrades a cell whose backend did not take turns with the others. */
+  /**
+   * Marks the cell as degraded if its load was not interleaved with those of the other backends.
+   */
   public void addIfApart(boolean wasApart) {
     addIf(
         wasApart,
@@ -45,7 +51,9 @@ public final class CellVerdict {
         "memory was short, so clusters ran one after another");
   }
 
-  /** The same with evidence, which only the reason quotes. */
+  /**
+   * Records a problem that has no corresponding mark, if it applies. The evidence appears in the problem's reason, but not in its label.
+   */
   public void addIf(boolean applies, Severity severity, String label, @Nullable String evidence) {
     if (applies) {
       add(
@@ -68,12 +76,16 @@ public final class CellVerdict {
     marks.forEach(mark -> addIf(true, Severity.DEGRADED, new Warning(mark)));
   }
 
-  /** Records a problem whose reason is the place followed by this text. */
+  /**
+   * Records a problem. Its reason is this verdict's location followed by the given text.
+   */
   public void add(Severity severity, @Nullable Mark mark, String label, String text) {
     verdict.add(new Problem(severity, scope, mark, label, where + ": " + text));
   }
 
-  /** Records a trial's failure and its audit's violations, where it has them. */
+  /**
+   * Records a trial's failure and the violations that its audit found, if there are any.
+   */
   public void addTrial(@Nullable String failure, @Nullable AckAudit audit) {
     addIf(failure != null, Severity.INVALID, new Warning(Mark.FAILED, String.valueOf(failure)));
     if (audit != null) {
@@ -97,10 +109,9 @@ public final class CellVerdict {
   }
 
   /**
-   * Records lost records, unfinished read-backs and dropouts, even where no figure carries their
-   * mark.
+   * Records lost records, unfinished read-backs and dropouts, even where no figure carries their mark.
    *
-   * @param what the loads are, in the plural
+   * @param a plural noun for the loads, such as "repetitions"
    */
   public void addAudits(List<LoadFinding> loads, String what) {
     addAudits(loads, what, true);
@@ -117,7 +128,9 @@ public final class CellVerdict {
     }
   }
 
-  /** The same for deliberate overloads, in which a replica is expected to fall behind. */
+  /**
+   * Like {@link #addAudits(List, String)}, but for deliberate overloads, in which a replica is expected to fall behind.
+   */
   public void addAuditsOfOverloads(List<LoadFinding> loads) {
     addAudits(loads, "overloads", false);
   }

@@ -25,8 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Collects what does not follow from a bundle's raw files. It has the checks that experiments
- * share.
+ * Collects the stored findings that a bundle's raw files do not support. It provides the checks that experiments share.
  */
 public final class RawCheck {
   private final RunData run;
@@ -35,7 +34,9 @@ public final class RawCheck {
 
   /** Checks one file. */
   public interface FileCheck {
-    /** What is wrong with it, if anything. */
+    /**
+     * Returns what is wrong with the file, if anything.
+     */
     List<String> complaints(Path file) throws IOException;
   }
 
@@ -51,7 +52,7 @@ public final class RawCheck {
   }
 
   /**
-   * Checks a run inside this one, whose files are where {@code ownPlace} maps their usual paths.
+   * Returns a check for a run that is nested in this one. {@code ownPlace} maps the usual paths of its files to their actual paths.
    */
   public RawCheck ofPart(RunData part, UnaryOperator<String> ownPlace) {
     return new RawCheck(part, complaints, ownPlace);
@@ -67,7 +68,9 @@ public final class RawCheck {
     return "raw/" + Pattern.quote(step) + "/f\\d+/" + name;
   }
 
-  /** No complaint if the condition holds, otherwise this one. */
+  /**
+   * Returns the complaint if the condition is false, and otherwise an empty list.
+   */
   public static List<String> expect(boolean condition, String complaint) {
     return condition ? List.of() : List.of(complaint);
   }
@@ -118,7 +121,9 @@ public final class RawCheck {
         && again.violations().equals(stored.violations());
   }
 
-  /** The first of a load's percentiles, drift and lateness that its operations do not support. */
+  /**
+   * Checks a load's percentiles, slowest times, slices, drift and lateness against its operations, and returns a complaint about the first mismatch.
+   */
   public List<String> load(OperationTimes times, LoadFinding load) {
     List<Percentile> percentiles = List.of(load.p50(), load.p99(), load.p999());
     for (Percentile one : percentiles) {
@@ -156,10 +161,10 @@ public final class RawCheck {
   }
 
   /**
-   * Checks a load's end-to-end figures, which it has exactly if the plan has consumers.
+   * Checks a load's end-to-end figures, which must exist if and only if the plan has consumers.
    *
    * @param name the path of the load's operations without its extension
-   * @param ofTimes checks them against their file like those of any other load
+   * @param ofTimes checks the end-to-end figures against their file, as for any other load
    */
   public void endToEnd(String name, LoadFinding load, Function<LoadFinding, FileCheck> ofTimes) {
     String path = name + Layouts.END_TO_END_FILE;
@@ -181,7 +186,7 @@ public final class RawCheck {
           && all.stream()
               .allMatch(one -> Objects.equals(one.serviceNs(), times.serviceNs(one.quantile())));
     }
-    // Findings without conditions predate this rule.
+    // Findings without conditions predate this rule, so they are not checked against it.
     boolean isLate = lateNs > LoadResult.LATE_ABOVE * load.p50().valueNs();
     return load.conditions() == null
         || (lateNs == load.latenessP99Ns() && isLate == load.senderLate());

@@ -36,7 +36,7 @@ final class LoadFiguresTest {
     List<Double> values = List.of(1.0, 2.0, 4.0, 8.0, 16.0, 32.0);
     Figure five = median(FROM_FIVE, values.subList(0, 5));
 
-    // 2 to the power of 2 -/+ 2.776 * sqrt(2.5 / 5)
+    // The interval is 2^(2 -/+ 2.776 * sqrt(2.5 / 5)).
     assertThat(five.value()).isEqualTo(4);
     assertThat(five.low()).isCloseTo(1.026, within(0.001));
     assertThat(five.high()).isCloseTo(15.598, within(0.001));

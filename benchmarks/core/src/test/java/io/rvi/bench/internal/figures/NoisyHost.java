@@ -33,7 +33,9 @@ public final class NoisyHost {
     }
   }
 
-  /** A fresh cluster whose true median in a round is this function's value, in milliseconds. */
+  /**
+   * Simulates a fresh cluster. {@code trueMs} gives its true median in each round, in milliseconds.
+   */
   public Slices load(IntToDoubleFunction trueMs) {
     double cluster = CLUSTER * random.nextGaussian();
     List<Slices.Slice> each = new ArrayList<>();

@@ -46,7 +46,7 @@ final class PairedRatioTest {
     List<Series> under =
         IntStream.range(0, 5).mapToObj(fork -> new Series(fork, 0, List.of(1.0))).toList();
 
-    // The mean is 2, its standard error the root of 0.5, and t is 2.776 for four degrees.
+    // The mean is 2, its standard error is sqrt(0.5), and t is 2.776 for four degrees of freedom.
     assertThat(Math.log(high(PairedRatio.of(over, under).orElseThrow()))).isBetween(3.962, 3.964);
   }
 

@@ -25,7 +25,9 @@ class TrialMeansTest {
 
   private final Random random = new Random(1);
 
-  /** The percentages are those in the manual. The bootstrap can only add to them. */
+  /**
+   * These are the coverage percentages in the manual. The bootstrap can only increase them.
+   */
   @ParameterizedTest
   @CsvSource({
     "3 2, 0, 95",
@@ -101,7 +103,9 @@ class TrialMeansTest {
     return Stream.of(clusters).flatMapToDouble(DoubleStream::of).average().orElseThrow();
   }
 
-  /** Normal noise, of whose variance a share is common to the trials of a cluster. */
+  /**
+   * Returns normally distributed trials. The fraction {@code shareBetween} of the variance is common to all trials of a cluster.
+   */
   private double[][] clusters(String sizes, double shareBetween) {
     return Stream.of(sizes.split(" ", -1))
         .map(

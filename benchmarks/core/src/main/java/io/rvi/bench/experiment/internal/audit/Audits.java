@@ -18,7 +18,9 @@ import java.util.function.Consumer;
  * last fault are evidence: otherwise a longer outage, with its larger backlog, would look safer.
  */
 public final class Audits {
-  /** The time of the last fault in a history without any: no record was at risk. */
+  /**
+   * Stands for the time of the last fault in a history without faults, so that no record counts as at risk.
+   */
   public static final long NO_FAULT_NS = Long.MIN_VALUE;
 
   private Audits() {}
@@ -50,7 +52,9 @@ public final class Audits {
     return count.get();
   }
 
-  /** The same for a fault schedule, whose times count from when the first append was due. */
+  /**
+   * Counts the records acknowledged before the last fault of a schedule. The schedule's times are relative to the time at which the first append was due.
+   */
   public static long ackedBeforeLast(Path history, List<FaultOutcome.Event> faults)
       throws IOException {
     if (faults.isEmpty()) {

@@ -16,14 +16,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a backend cannot do, and why. Plans skip such work; JMH refuses it. */
+/**
+ * What a backend cannot do, and why. A plan skips unsupported work, whereas JMH rejects it.
+ */
 public record BackendSupport(LogBackend backend) {
   /** The support of a backend on the class path. */
   public static BackendSupport of(String backend) {
     return new BackendSupport(Lab.backend(backend));
   }
 
-  /** What a plan stores of a backend, so that a bundle opens without it. */
+  /**
+   * Returns the backend's traits. A plan stores them, so that a bundle opens without the backend.
+   */
   public static List<Trait> traits(LogBackend backend) {
     return Stream.of(Trait.values()).filter(new BackendSupport(backend)::has).toList();
   }
@@ -47,12 +51,16 @@ public record BackendSupport(LogBackend backend) {
     };
   }
 
-  /** Why it lacks a feature; empty if it has it. */
+  /**
+   * Returns why the backend lacks a feature, or empty if it has the feature.
+   */
   public Optional<String> lacks(Feature feature) {
     return Optional.ofNullable(backend.missingFeatures().get(feature));
   }
 
-  /** Why it cannot run in a flush class, and which classes it supports. */
+  /**
+   * Returns why the backend cannot use a flush class and which classes it supports, or empty if it can.
+   */
   public Optional<String> lacks(Flush flush) {
     String others =
         Stream.of(Flush.values())
@@ -63,7 +71,9 @@ public record BackendSupport(LogBackend backend) {
         .map(why -> why.contains("; use ") ? why : why + "; use flush " + others);
   }
 
-  /** Why it cannot run in a topology, and which to use. */
+  /**
+   * Returns why the backend cannot run in a topology and which one to use, or empty if it can.
+   */
   public Optional<String> lacks(Topology topology) {
     if (topology.isRemote()) {
       return lacks(Feature.REMOTE_HOSTS).map(why -> why + "; use topology=processes");
@@ -76,30 +86,38 @@ public record BackendSupport(LogBackend backend) {
         .map(why -> why + "; use topology=processes");
   }
 
-  /** Why it cannot run an experiment. */
+  /**
+   * Returns why the backend cannot run an experiment, or empty if it can.
+   */
   public Optional<String> lacksExperiment(String name) {
     return Optional.ofNullable(backend.unsupportedExperiments().get(name));
   }
 
-  /** Why the harness cannot check what its disks hold. */
+  /**
+   * Returns why the harness cannot read the log of a stopped node, or empty if it can.
+   */
   public Optional<String> lacksOfflineReading() {
     return backend.capabilities().contains(Capability.OFFLINE_READING)
         ? Optional.empty()
         : Optional.of("rvi cannot read the log of a stopped node");
   }
 
-  /** The given flush classes that it supports. */
+  /**
+   * Returns the given flush classes that the backend supports.
+   */
   public List<Flush> among(Collection<Flush> flushes) {
     return flushes.stream().filter(flush -> lacks(flush).isEmpty()).toList();
   }
 
-  /** Why the fsyncs of its nodes cannot be delayed in a topology, with the remedy. */
+  /**
+   * Returns why the backend's fsyncs cannot be delayed in a topology and what to do, or empty if they can.
+   */
   public Optional<String> lacksFsyncDelay(Topology topology) {
     if (topology != Topology.PROCESSES) {
       return Optional.of(
           "needs a local JVM for each node; set topology=processes or remove the key");
     }
-    // Another author's backend may sync in a way that the agent does not see.
+    // A third-party backend may sync in a way that the agent that delays fsyncs does not intercept.
     boolean isBuiltIn =
         Objects.equals(backend.getClass().getClassLoader(), LogBackend.class.getClassLoader());
     return isBuiltIn && !has(Trait.NATIVE)

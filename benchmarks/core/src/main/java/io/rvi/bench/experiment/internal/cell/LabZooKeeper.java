@@ -7,7 +7,9 @@ import java.util.Optional;
 
 /** The ZooKeeper that the lab starts for a cell. */
 public final class LabZooKeeper {
-  /** The key under which a backend takes the tickTime of its ZooKeeper. */
+  /**
+   * The key of the backend setting that holds ZooKeeper's tickTime.
+   */
   public static final String TICK = "zookeeper.tick";
 
   private LabZooKeeper() {}

@@ -19,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains the marks of a group of loads: one warning per mark, with a count and an example. */
 public final class ConditionMarks {
-  /** Above this share of CPU time, steal time shows in a median. */
+  /**
+   * If steal time exceeds this share of all CPU time, it affects a median.
+   */
   public static final double STOLEN_MAX = 0.05;
 
   /**
-   * The same as a share of the time that the CPUs had work, which does not fade with their number.
+   * The limit on steal time as a share of the time in which the CPUs had work. Unlike {@link #STOLEN_MAX}, this share is not diluted by idle CPUs.
    */
   private static final double STOLEN_OF_BUSY_MAX = 0.20;
 
@@ -37,7 +39,9 @@ public final class ConditionMarks {
   /** Above this CPU utilization, queueing for a CPU dominates latency. */
   private static final double UTILIZATION_MAX = 0.75;
 
-  /** Mean runnable threads waiting per CPU; this also catches CPUs taken by other programs. */
+  /**
+   * The limit on the mean number of runnable threads waiting per CPU. It also detects CPUs that other programs use.
+   */
   private static final double WAITING_MAX = 1;
 
   /** Pauses below this share of the time affect only the tail. */
@@ -47,7 +51,9 @@ public final class ConditionMarks {
 
   private ConditionMarks() {}
 
-  /** The marks that a warm-up leaves on what follows it. */
+  /**
+   * Returns the marks for figures measured after this warm-up: {@code NOT STEADY} if it did not become steady.
+   */
   public static List<Mark> ofWarmUp(@Nullable WarmUpCurve curve) {
     return curve == null || curve.steady() ? List.of() : List.of(Mark.NOT_STEADY);
   }
@@ -55,14 +61,16 @@ public final class ConditionMarks {
   /**
    * The warnings of some loads.
    *
-   * @param what the loads are, in the plural
+   * @param a plural noun for the loads, such as "repetitions"
    * @param marksFigures {@code Plan.marksFigures}; if false, the caller reports drift
    */
   public static List<Warning> of(List<LoadFinding> loads, String what, boolean marksFigures) {
     return of(loads, what, marksFigures, true);
   }
 
-  /** The same; a common trend means something only if the loads are repetitions that kept up. */
+  /**
+   * Returns the warnings of some loads, and checks for a common trend only if {@code judgesTrend} is set. A trend is meaningful only if the loads are repetitions that kept up with their rate.
+   */
   public static List<Warning> of(
       List<LoadFinding> loads, String what, boolean marksFigures, boolean judgesTrend) {
     Map<Mark, List<String>> details = new LinkedHashMap<>();
@@ -108,8 +116,7 @@ public final class ConditionMarks {
   }
 
   /**
-   * One sliced load cannot tell drift from the host's noise; {@link SliceMarks} asks all
-   * repetitions.
+   * Whether a load without slices drifted. In a single sliced load, drift cannot be distinguished from host noise, so {@link SliceMarks} examines all repetitions instead.
    */
   private static boolean drifted(LoadFinding load) {
     return load.unsteady() && load.slices() == null;
@@ -129,7 +136,9 @@ public final class ConditionMarks {
     }
   }
 
-  /** Rules version 1 compared the p99 of the lateness with the median response. */
+  /**
+   * Returns the warning about a late sender under rules version 1, which compared the p99 of the lateness with the median response time.
+   */
   private static List<Warning> ofWholeLoad(LoadFinding load) {
     if (!load.senderLate()) {
       return List.of();
@@ -324,7 +333,9 @@ public final class ConditionMarks {
     return Mark.union(marks, ofConditions(load, percentile.quantile()));
   }
 
-  /** The marks that a load's warm-up, audit and conditions leave on any latency at a quantile. */
+  /**
+   * Returns the marks for a latency at this quantile that follow from the load's warm-up, audit and conditions.
+   */
   public static List<Mark> ofConditions(LoadFinding load, double quantile) {
     return Mark.union(
         Mark.union(ofWarmUp(load.warmUp()), AuditMarks.ofFigures(load.audit())),

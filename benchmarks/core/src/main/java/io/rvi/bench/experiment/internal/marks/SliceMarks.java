@@ -22,7 +22,9 @@ public final class SliceMarks {
   /** A trend needs three repetitions, because two agree in sign by chance half of the time. */
   public static final int TREND_REPETITIONS_MIN = 3;
 
-  /** One-sided, so noise alone passes for a trend in at most 2% of the loads. */
+  /**
+   * The one-sided confidence level of the trend test. Noise alone is mistaken for a trend in at most 2% of the loads.
+   */
   private static final double TREND_CONFIDENCE = 0.99;
 
   private static final double SAME_SIGN_SHARE = 0.8;
@@ -38,7 +40,9 @@ public final class SliceMarks {
   /** With fewer slices than this, two slices are too large a share to count as outliers. */
   private static final int SLICES_MIN = 6;
 
-  /** How far a percentile must fall without its worst slices. */
+  /**
+   * The factor by which a percentile must fall without its worst slices for those slices to count as determining it.
+   */
   private static final double TAIL_FACTOR = 1.5;
 
   private SliceMarks() {}
@@ -80,7 +84,9 @@ public final class SliceMarks {
     return loads.stream().flatMap(load -> Stream.ofNullable(load.slices())).toList();
   }
 
-  /** {@code NOT STEADY} if these repetitions of one load share a trend. */
+  /**
+   * Returns the mark {@code NOT STEADY} if these repetitions of one load share a trend.
+   */
   public static List<Mark> ofTrend(List<LoadFinding> loads) {
     return shareTrend(of(loads)) ? List.of(Mark.NOT_STEADY) : List.of();
   }
@@ -105,7 +111,9 @@ public final class SliceMarks {
             >= SAME_SIGN_SHARE * count;
   }
 
-  /** The log change from first to last slice, by the Theil-Sen slope, which is robust to stalls. */
+  /**
+   * Returns the change in the logarithm of latency from the first slice to the last. It uses the Theil-Sen slope, which is robust to stalls.
+   */
   private static double logChange(Slices slices) {
     double[] logs =
         slices.each().stream()

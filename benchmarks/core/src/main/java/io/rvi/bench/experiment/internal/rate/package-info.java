@@ -1,4 +1,6 @@
-/** The search for the highest sustained rate, which the released {@code RateFinding} needs. */
+/**
+ * Implements the search for the highest sustained rate, on which the public {@code RateFinding} depends.
+ */
 @NullMarked
 package io.rvi.bench.experiment.internal.rate;
 

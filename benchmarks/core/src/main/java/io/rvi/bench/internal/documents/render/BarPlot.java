@@ -21,7 +21,7 @@ public final class BarPlot extends Plot {
   /**
    * One bar.
    *
-   * @param figures those behind the length and the text; the first gives the id and the interval
+   * @param figures the figures that the length and the text show; the first gives the id and the interval
    */
   public record Bar(
       String group,
@@ -79,8 +79,7 @@ public final class BarPlot extends Plot {
   }
 
   /**
-   * Columns for the name, the value and the bar. A value at the end of a whisker would be read as
-   * that end.
+   * Lays out the name, the value and the bar in separate columns. A value printed at the end of a whisker would be mistaken for the end of the interval.
    */
   private final class Layout {
     private final Canvas canvas;

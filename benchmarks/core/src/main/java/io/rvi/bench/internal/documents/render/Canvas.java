@@ -34,7 +34,9 @@ final class Canvas {
     return width < NARROW_BELOW;
   }
 
-  /** A page follows its colour scheme. A file has literal colours, for viewers without CSS. */
+  /**
+   * Returns the SVG paint for a named colour. A page uses a CSS variable, so that it follows its colour scheme. A file uses a literal colour, for viewers without CSS.
+   */
   String paint(String colour) {
     return isFile ? Assets.lightColour(colour) : "var(--" + colour + ")";
   }

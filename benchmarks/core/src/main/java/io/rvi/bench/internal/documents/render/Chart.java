@@ -13,7 +13,7 @@ import org.jsoup.parser.Parser;
  * A plot with everything needed to read it on its own.
  *
  * @param id the target of links to it, and the name of its files
- * @param finding what it shows; heads the SVG file, while a page prints it beside the chart
+ * @param finding what the chart shows. It is the heading of the SVG file, whereas a page prints it beside the chart
  * @param title what is plotted; empty if the labels say so
  * @param warning what restricts its use; may be empty
  * @param footer paragraphs with its sample size, conditions and id
@@ -25,7 +25,9 @@ public record Chart(
   static final int PHONE_WIDTH = 360;
   private static final int FILE_WIDTH = 800;
 
-  /** Where its files lie beside a document, without their extension. */
+  /**
+   * The path of the chart's files relative to the document, without their extension.
+   */
   public String path() {
     return "figures/" + id;
   }
@@ -35,7 +37,9 @@ public record Chart(
     return file(standalone());
   }
 
-  /** The same for a Markdown document, whose readers may see it on a dark page. */
+  /**
+   * The chart as a standalone SVG file that adapts to a dark colour scheme, in which a Markdown document may be shown.
+   */
   public String adaptiveSvg() {
     Element svg = standalone();
     svg.prependElement("style").text(Assets.darkChartStyle());

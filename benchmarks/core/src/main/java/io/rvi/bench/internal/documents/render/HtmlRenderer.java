@@ -25,7 +25,9 @@ public final class HtmlRenderer extends Renderer {
     this.parent = parent;
   }
 
-  /** The page. */
+  /**
+   * Returns the HTML text of the page.
+   */
   public static String render(Document document) {
     org.jsoup.nodes.Document page =
         Jsoup.parse(
@@ -42,7 +44,9 @@ public final class HtmlRenderer extends Renderer {
     return page.outerHtml() + "\n";
   }
 
-  /** Inline text as a page would have it, for a {@link Form}'s data. */
+  /**
+   * Renders a sentence as inline HTML, for a {@link Form}'s data.
+   */
   public static String fragment(Sentence sentence) {
     org.jsoup.nodes.Document page = org.jsoup.nodes.Document.createShell("");
     page.outputSettings().prettyPrint(false);
@@ -109,12 +113,13 @@ public final class HtmlRenderer extends Renderer {
     Element review = line(parent, "div").id("review");
     Element controls = line(review, "form").attr("autocomplete", "off");
     for (Form.Fieldset fieldset : form.fieldsets()) {
-      // Without the script, the controls still show what the blocks answer.
+      // Without the script, the controls stay disabled but still show the values that the blocks
+      // assume.
       Element box = line(controls, "fieldset").attr("disabled", true);
       element(box, "legend", fieldset.title());
       fieldset.controls().forEach(control -> control(box, control));
     }
-    // No text in the data can end the element or start a comment.
+    // Escaping "<" ensures that no text in the data can end the script element or start a comment.
     line(review, "script")
         .attr("type", "application/json")
         .appendChild(new DataNode(form.data().replace("<", "\\u003c")));
@@ -238,7 +243,8 @@ public final class HtmlRenderer extends Renderer {
         case TAG -> element(to, "span", piece.text()).addClass(piece.target());
         case LABEL -> element(to.appendText(" "), "small", piece.text());
         case FILE -> element(to, "a", piece.text()).attr("href", piece.target());
-        // A real button would let a line break before the punctuation that follows it.
+        // Use a span, because a real button would allow a line break before the punctuation that
+        // follows.
         case CITED ->
             element(to, "span", piece.text())
                 .attr("role", "button")

@@ -36,7 +36,9 @@ public final class MarkdownRenderer extends Renderer {
     this.document = document;
   }
 
-  /** The file. It links to each chart at {@link Chart#path}. */
+  /**
+   * Returns the text of the Markdown file, which links to each chart at {@link Chart#path}.
+   */
   public static String render(Document document) {
     MarkdownRenderer renderer = new MarkdownRenderer(document);
     renderer.text.add("# " + escape(document.title()));
@@ -114,7 +116,9 @@ public final class MarkdownRenderer extends Renderer {
     text.add(lines.toString());
   }
 
-  /** Lists the ids of a row or paragraph under a number, which survives pasting and printing. */
+  /**
+   * Adds the result ids of a row or paragraph to the numbered citations, and returns the reference to them. A plain number survives pasting and printing.
+   */
   private String reference(List<Sentence> sentences) {
     List<String> ids =
         sentences.stream()
@@ -154,7 +158,9 @@ public final class MarkdownRenderer extends Renderer {
         .ifPresent(ids -> text.add("Ids: " + ids + "."));
   }
 
-  /** Empty for a row that compares cells, or whose ids are not listed. */
+  /**
+   * Returns the name of the cell that a row's figures belong to. It is empty if the row compares several cells or has no citable ids.
+   */
   private String cellName(Table.Row row) {
     List<String> names =
         row.cells().stream()
@@ -212,7 +218,9 @@ public final class MarkdownRenderer extends Renderer {
     return line.toString().strip() + (ids.isEmpty() ? "" : " (" + String.join(", ", ids) + ")");
   }
 
-  /** A backtick would end a code span, and not every viewer keeps HTML inside one as text. */
+  /**
+   * Formats text as a code span, or escapes it if it contains a backtick or a less-than sign. A backtick would end the span, and some viewers interpret HTML inside one.
+   */
   private static String literal(String text) {
     return text.matches("[^`<]*") ? code(printable(text)) : escape(text);
   }

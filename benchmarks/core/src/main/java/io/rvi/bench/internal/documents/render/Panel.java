@@ -21,7 +21,9 @@ final class Panel {
   /** Keeps the outermost points, and their labels, away from the edges. */
   private static final int INSET = 24;
 
-  /** How much farther than its own curve every other must be from a label, in pixels. */
+  /**
+   * A label must be this many pixels closer to its own curve than to any other curve.
+   */
   private static final int CLEARANCE = 4;
 
   /** Candidate label offsets in order of preference: x in label widths, y in pixels. */
@@ -121,7 +123,9 @@ final class Panel {
     return mark;
   }
 
-  /** Writes a point's value if there is room, and the letters of its marks in any case. */
+  /**
+   * Writes a point's value if there is room. The letters of its marks are always written.
+   */
   private void place(Label label) {
     String value = Plot.label(label.figure());
     String letters = Mark.letters(label.figure().marks()).strip();

@@ -18,7 +18,9 @@ public abstract sealed class Plot permits LinePlot, BarPlot {
     this.palette = this.series;
   }
 
-  /** Assigns colours in another order than that of the series. An empty name skips a colour. */
+  /**
+   * Assigns colours in the given order instead of the order of the series. An empty name skips a colour.
+   */
   public void colourAs(List<String> order) {
     palette = List.copyOf(order);
   }

@@ -10,7 +10,9 @@ import io.rvi.bench.internal.documents.render.Block.Paragraph;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Walks blocks. Those that only arrange others have a plain default form. */
+/**
+ * Visits the blocks of a document. Blocks that only arrange other blocks have a plain default rendering.
+ */
 abstract class Renderer {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 

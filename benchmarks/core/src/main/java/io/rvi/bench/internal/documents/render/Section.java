@@ -7,11 +7,13 @@ import java.util.Locale;
  * A heading and its content. Nesting sets the heading's level.
  *
  * @param id the target of links to it
- * @param firstScreen what a run's first screen shows of it, besides the table of metrics
+ * @param firstScreen the blocks of this section that a run's first screen shows in addition to the table of metrics
  */
 public record Section(String id, String title, List<Block> blocks, List<Block> firstScreen)
     implements Block {
-  /** A section that only the whole report shows. */
+  /**
+   * A section that appears only in the full report, not on the first screen.
+   */
   public Section(String id, String title, List<Block> blocks) {
     this(id, title, blocks, List.of());
   }
@@ -26,7 +28,9 @@ public record Section(String id, String title, List<Block> blocks, List<Block> f
     return new Section(title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"), title, blocks);
   }
 
-  /** The same section, which the first screen shows whole. */
+  /**
+   * Returns a copy of this section whose blocks all appear on the first screen.
+   */
   public Section onFirstScreen() {
     return new Section(id, title, blocks, blocks);
   }

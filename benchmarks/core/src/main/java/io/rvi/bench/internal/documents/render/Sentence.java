@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Inline text in which each number knows its figure. */
+/**
+ * Inline text in which each number is linked to its figure.
+ */
 public final class Sentence {
   private final List<Piece> pieces = new ArrayList<>();
 
@@ -26,7 +28,9 @@ public final class Sentence {
     FILE
   }
 
-  /** A run of text; the method that appends each kind says what its target is. */
+  /**
+   * A piece of text. The meaning of {@code target} depends on the kind; see the method that appends that kind.
+   */
   record Piece(Kind kind, String text, String target) {
     String plain() {
       return switch (kind) {
@@ -95,7 +99,7 @@ public final class Sentence {
   /**
    * Appends a line of small print.
    *
-   * @param brief what other formats than a page put in parentheses instead; may be empty
+   * @param brief the text that formats other than HTML show in parentheses instead; may be empty
    */
   public Sentence label(String text, String brief) {
     return add(Kind.LABEL, text, brief);
@@ -111,7 +115,9 @@ public final class Sentence {
     return add(Kind.LINK, text, id);
   }
 
-  /** Appends a figure as a text whose first number is its value. A large rate is rounded. */
+  /**
+   * Appends text that shows a figure. The first number in the text must be the figure's value, and is rounded if it is a large rate.
+   */
   public Sentence show(CitedFigure figure, String text) {
     String shown =
         LargeRate.of(figure)

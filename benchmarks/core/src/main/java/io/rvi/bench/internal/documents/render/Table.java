@@ -4,10 +4,14 @@ import io.rvi.bench.result.CitedFigure;
 import io.rvi.bench.result.FigureId;
 import java.util.List;
 
-/** A table whose cells know the ids of their figures. The caption may be empty. */
+/**
+ * A table whose cells carry the ids of their figures. The caption may be empty.
+ */
 public record Table(String caption, List<Heading> headings, List<Row> rows) implements Block {
 
-  /** The head of a column. A terminal leaves out the wide ones. */
+  /**
+   * A column heading. Wide columns are omitted in a terminal.
+   */
   public record Heading(String title, boolean isNumber, boolean isWide) {}
 
   /**
@@ -20,11 +24,13 @@ public record Table(String caption, List<Heading> headings, List<Row> rows) impl
   /**
    * One cell.
    *
-   * @param ids of the numbers in the text, in their order
+   * @param ids the figure ids of the numbers in the text, in their order
    * @param detail a second line, which narrow terminals omit, such as an interval; may be empty
    */
   public record Cell(String text, List<FigureId> ids, String detail) {
-    /** Both lines as one. */
+    /**
+     * The text and the detail on one line.
+     */
     String whole() {
       return detail.isEmpty() ? text : text + " (" + detail + ")";
     }

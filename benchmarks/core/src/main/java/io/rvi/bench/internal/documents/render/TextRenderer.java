@@ -23,7 +23,9 @@ public final class TextRenderer extends Renderer {
     this.width = width;
   }
 
-  /** The lines. Only a long word, a command or a table with many columns exceeds the width. */
+  /**
+   * Renders the blocks as lines. Only a long word, a command or a table with many columns exceeds the width.
+   */
   public static List<String> render(List<? extends Block> blocks, int width) {
     TextRenderer renderer = new TextRenderer(width);
     renderer.add(blocks);
@@ -118,7 +120,9 @@ public final class TextRenderer extends Renderer {
     return layout(table, columns, List.of(titles), false);
   }
 
-  /** With {@code isStacked}, each row's first cell precedes it on a line of its own. */
+  /**
+   * Lays out the given columns of a table. With {@code isStacked}, each row's first cell is printed on its own line above the row.
+   */
   private List<String> layout(
       Table table, List<Integer> columns, List<List<String>> head, boolean isStacked) {
     List<List<String>> rows = new ArrayList<>(head);
@@ -141,7 +145,9 @@ public final class TextRenderer extends Renderer {
     return lines;
   }
 
-  /** Wraps the headings and the first column. Without room for that, it precedes each row. */
+  /**
+   * Lays out a table with its headings and first column wrapped. If it still does not fit, each row's first cell is printed above the row.
+   */
   private List<String> folded(Table table, List<Integer> columns) {
     List<Integer> rest = columns.subList(1, columns.size());
     int room =
@@ -186,7 +192,7 @@ public final class TextRenderer extends Renderer {
               .mapToInt(String::length)
               .max()
               .orElse(0);
-      // A heading that lists settings breaks between them.
+      // A heading that lists several settings is wrapped between the settings.
       int room = title.contains(", ") ? Math.max(widest, SETTING_WIDTH) : widest;
       titles.add(
           Stream.of(title.split(", ", -1)).flatMap(part -> wrap(part, room, "").stream()).toList());

@@ -39,7 +39,9 @@ record Appendix(ReportData data, Summary summary) {
               + " cannot happen.",
           "Each backend is one implementation, so a difference reflects both protocol and code.");
 
-  /** The whole of it, for a page. */
+  /**
+   * Returns the complete appendix, for the HTML page.
+   */
   Section section() {
     String citing =
         "Cite a figure as "
@@ -53,9 +55,9 @@ record Appendix(ReportData data, Summary summary) {
   }
 
   /**
-   * What the Markdown report has in its place.
+   * Returns the section of links that replaces the appendix in the Markdown report.
    *
-   * @param bundle the address of the bundle's directory, from that of the report
+   * @param bundle the address of the bundle's directory, relative to the report's directory
    */
   Section links(String bundle) {
     Sentence links =
@@ -72,7 +74,9 @@ record Appendix(ReportData data, Summary summary) {
     return new Section("reference", "Reference", new Paragraph(Style.PLAIN, links));
   }
 
-  /** The same as {@link #section} for Markdown, which links to the figures instead. */
+  /**
+   * Returns the appendix for Markdown. Unlike {@link #section}, it omits the table of all figures, because the Markdown report links to them.
+   */
   Section withoutFigures() {
     return new Section("reference", "Reference", List.<Block>copyOf(sections()));
   }
@@ -121,7 +125,9 @@ record Appendix(ReportData data, Summary summary) {
     return new Section("limits", "Method, limits and marks", Items.of(lines));
   }
 
-  /** A bundle of existing clusters has none. */
+  /**
+   * Whether the decision table has rows. It has none in a bundle of existing clusters.
+   */
   private boolean hasCells() {
     return !data.table().rows().isEmpty();
   }
@@ -152,7 +158,9 @@ record Appendix(ReportData data, Summary summary) {
     return columns.table("Settings compared across backends", data.parity());
   }
 
-  /** Empty if the run judged no claim. */
+  /**
+   * Returns the section with the verdicts on claims, or empty if the run judged no claim.
+   */
   private Optional<Section> claims() {
     List<Claims.Claim> judged =
         data.claims().stream().filter(one -> one.status() != Claims.Status.NOT_RUN).toList();

@@ -27,7 +27,9 @@ record Charts(ReportData data, Readings run) {
         .toList();
   }
 
-  /** A chart whose values are all equal tells no designs apart, so it comes last. */
+  /**
+   * Whether all values of a chart are equal. Such a chart does not distinguish the designs, so it comes last.
+   */
   private static boolean isFlat(Block.Answer answer) {
     List<Double> values = answer.chart().plot().drawn().map(Figures::value).toList();
     return values.size() > 1 && values.stream().distinct().count() == 1;

@@ -47,7 +47,9 @@ record Definitions(Summary summary) {
     return summary.readings().stream().filter(one -> one.metric().kind == Kind.BASELINE);
   }
 
-  /** Such as {@code for all beside isr and kafka}. */
+  /**
+   * Says which replicas the baseline waits for when it is shown beside these backends, such as {@code for all beside isr and kafka}.
+   */
   private static String rule(List<Reading> alike) {
     Reading first = alike.get(0);
     String rule = first.run().rule(first.design());

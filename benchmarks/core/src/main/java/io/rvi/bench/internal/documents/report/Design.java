@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a figure was measured on: a cell of the run, or an existing cluster.
  *
- * @param backend for an existing cluster, its name
- * @param replicas 0 for an existing cluster, of which only the name is known
- * @param minInSync 0 if the backend has no such setting
- * @param row null where there is no stored table
+ * @param backend the name of the backend, or of the existing cluster
+ * @param replicas the replica count; 0 for an existing cluster, of which only the name is known
+ * @param minInSync the min ISR; 0 if the backend has no such setting
+ * @param row the design's row in the decision table; null if there is no stored table
  */
 record Design(
     String cell,
@@ -72,7 +72,9 @@ record Design(
     return minInSync > 0;
   }
 
-  /** The baseline that has its acknowledgement rule. */
+  /**
+   * The baseline with the same acknowledgement rule as this design.
+   */
   FloorSpec baseline() {
     return baseline(waitsForAll() ? Replication.IN_SYNC_SET : Replication.MAJORITY);
   }
@@ -81,12 +83,16 @@ record Design(
     return BaselineSpecs.of(rule, replicas, flush, recordBytes);
   }
 
-  /** Such as {@code 3 replicas}. */
+  /**
+   * The replica count in words, such as {@code 3 replicas}.
+   */
   String size() {
     return replicas == 0 ? "" : Figures.count(replicas, "replica", "replicas");
   }
 
-  /** Such as {@code isr (3 replicas, min ISR 2, without fsync)}. */
+  /**
+   * The design's full name, such as {@code isr (3 replicas, min ISR 2, without fsync)}.
+   */
   String fullName(List<Design> all) {
     return replicas == 0
         ? backend
@@ -96,12 +102,16 @@ record Design(
             + ")";
   }
 
-  /** What distinguishes it from the other designs, apart from the replica count. */
+  /**
+   * A name that distinguishes this design from the others, apart from its replica count.
+   */
   String name(List<Design> all) {
     return ConditionsText.join(backend, minIsr(all), storage(all));
   }
 
-  /** Its flush class and record size, each only if it varies. */
+  /**
+   * Describes the flush class and the record size, each only if it varies among the designs.
+   */
   String storage(List<Design> all) {
     return ConditionsText.join(varies(all, Design::flush) ? Figures.flush(flush) : "", bytes(all));
   }
@@ -110,7 +120,9 @@ record Design(
     return varies(all, Design::recordBytes) ? recordBytes + " B" : "";
   }
 
-  /** A minimum that follows the replica count has one name, so that it gets one column. */
+  /**
+   * Describes the min ISR. If it is a majority at every replica count, it is called "min ISR majority", so that those designs share one column.
+   */
   String minIsr(List<Design> all) {
     List<Design> raised =
         all.stream().filter(one -> one.backend.equals(backend) && one.minInSync > 1).toList();

@@ -22,7 +22,9 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     this(reports, data, Summary.of(data));
   }
 
-  /** A page is read from the top, so problems and losses precede a table of any length. */
+  /**
+   * The first screen for an HTML page. A page is read from the top, so problems and losses come before the table, which may be long.
+   */
   List<Block> page() {
     List<Block> blocks = new ArrayList<>(status());
     blocks.add(warnings());
@@ -32,7 +34,9 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     return blocks;
   }
 
-  /** A terminal keeps its last lines in view, so the losses follow the table. */
+  /**
+   * The first screen for a terminal. A terminal keeps its last lines in view, so the losses come after the table.
+   */
   public List<Block> terminal() {
     List<Block> blocks = new ArrayList<>(results());
     blocks.add(new Paragraph(""));
@@ -53,7 +57,9 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
     return MarkdownRenderer.fragment(quoted(notes(), source));
   }
 
-  /** The same for a decision record, which leaves the definitions of the rows to its report. */
+  /**
+   * The quotation's blocks for a decision record. They omit the definitions of the rows, which the report gives.
+   */
   List<Block> options() {
     return quoted(conditions().differences(), "");
   }
@@ -80,7 +86,8 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
 
   private List<Block> results() {
     List<Block> blocks = Stream.concat(summary.table().stream(), extras()).toList();
-    // A run whose experiments have no row in the table of metrics shows their own tables.
+    // If no experiment of the run has a row in the table of metrics, show the experiments' own
+    // tables.
     return !blocks.isEmpty()
         ? blocks
         : data.tables().stream()
@@ -95,7 +102,9 @@ public record FirstScreen(List<ExperimentReport> reports, ReportData data, Summa
         data.tables().stream().flatMap(section -> section.firstScreen().stream()));
   }
 
-  /** A failed trial, an unread log or a fault schedule can hold a loss that no figure counts. */
+  /**
+   * Whether the figures account for every lost record. A failed trial, an unread log or a fault schedule can hide a loss that no figure counts.
+   */
   private boolean countsEveryLoss() {
     return !new Caveats(data).isGrave()
         && data.meanings().problems().stream().noneMatch(one -> one.mark() == Mark.NOT_READ_BACK)

@@ -12,15 +12,23 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One row of {@link Metrics}. Its builder methods are called only while that table is made. */
+/**
+ * One row of {@link Metrics}. Its builder methods are called only while that table is being built.
+ */
 final class Metric {
-  /** Selects the figure of the baseline under a design, instead of the design's own. */
+  /**
+   * The id prefix that selects the figure of a design's baseline instead of the design's own figure.
+   */
   static final String BASELINE = "baseline:";
 
-  /** Selects the figure of the baseline that waits for all replicas, whatever the design's rule. */
+  /**
+   * The id prefix that selects the figure of the baseline that waits for all replicas, regardless of the design's acknowledgement rule.
+   */
   static final String WAITING_FOR_ALL = "all:";
 
-  /** What a metric measures, where that decides which notes and conditions its table needs. */
+  /**
+   * What a metric measures. The kind determines which notes and conditions its table needs.
+   */
   enum Kind {
     OTHER,
     LATENCY,
@@ -33,7 +41,9 @@ final class Metric {
     CONTROL
   }
 
-  /** JMH appends the parameters and the mode that a command varied, or else their digest. */
+  /**
+   * Matches the suffix of a JMH figure's id, which holds the parameters and the mode that the command varied, or their digest.
+   */
   private static final String VARIANT =
       "(?<variant>\\.(?:\\w+=.*|(?:[0-9a-f]{6,}\\.?)?(?:thrpt|avgt|sample|ss)?))?";
 
@@ -59,11 +69,10 @@ final class Metric {
   BiFunction<Design, Rules, String> scenario = (design, rules) -> "";
 
   /**
-   * A metric that is shown nowhere yet.
+   * Creates a metric. It is not shown anywhere until a builder method says where.
    *
-   * @param name may contain {@code #} for the level
-   * @param ids as {@code experiment/metric}. One {@code #} may stand for a number, or one {@code *}
-   *     for a word; that is the figure's level. For each design, the first id with a value counts.
+   * @param name the display name, which may contain {@code #} for the level
+   * @param ids patterns of figure ids, in the form {@code experiment/metric}. One {@code #} may stand for a number, or one {@code *} for a word; that is the figure's level. For each design, the first id with a value counts.
    */
   Metric(String name, String... ids) {
     this.name = name;
@@ -83,7 +92,9 @@ final class Metric {
     return this;
   }
 
-  /** Shows it in the summary, with the notes that its kind needs. */
+  /**
+   * Shows this metric in the summary, with the notes that its kind needs.
+   */
   Metric summary(Kind measured) {
     kind = measured;
     return summary();
@@ -94,25 +105,33 @@ final class Metric {
     return this;
   }
 
-  /** Lists the figures that meet a condition on the first screen, whatever their number. */
+  /**
+   * Makes this metric a warning. The first screen lists all figures that meet the condition, however many there are.
+   */
   Metric warnIf(Predicate<Reading> condition) {
     isWarning = true;
     return onlyIf(condition);
   }
 
-  /** A warning that names only the designs. */
+  /**
+   * Makes the warning name only the designs, without their values.
+   */
   Metric withoutValues() {
     showsValues = false;
     return this;
   }
 
-  /** A warning that also decides whether a run can say that nothing was lost. */
+  /**
+   * Makes this metric a warning about lost records. It also determines whether a run can say that nothing was lost.
+   */
   Metric lostRecords() {
     countsLostRecords = true;
     return count().warnIf(one -> one.value() > 0);
   }
 
-  /** Says that the warning leaves open whether records were lost. */
+  /**
+   * Declares that this warning is about unread records, so it is unknown whether they were lost.
+   */
   Metric unreadRecords() {
     countsUnreadRecords = true;
     return this;
@@ -124,13 +143,17 @@ final class Metric {
     return essentialIf(true);
   }
 
-  /** Keeps it even in a decision record, which is short. */
+  /**
+   * If the condition holds, keeps this metric even in a decision record, which is short.
+   */
   Metric essentialIf(boolean condition) {
     isEssential = condition;
     return this;
   }
 
-  /** Adds the load to its name. */
+  /**
+   * Adds a description of the load to this metric's name.
+   */
   Metric underLoad() {
     namesLoad = true;
     return this;
@@ -141,12 +164,16 @@ final class Metric {
     return this;
   }
 
-  /** Its name says what it counts, so it has no unit. */
+  /**
+   * Omits the unit, because this metric's name says what it counts.
+   */
   Metric count() {
     return unit("");
   }
 
-  /** A caveat that a terminal and a quotation need too, because the name alone would mislead. */
+  /**
+   * Sets a caveat that is also shown in a terminal and in a quotation, because the metric's name alone would mislead.
+   */
   Metric definition(String sentence) {
     definition = sentence;
     return this;
@@ -169,13 +196,17 @@ final class Metric {
     return this;
   }
 
-  /** Says why a design has no value, where it was tried. */
+  /**
+   * Sets the text that explains a missing value for the designs whose row meets the condition.
+   */
   Metric absentIf(Predicate<Row> condition, String words) {
     absence = row -> condition.test(row) ? words : "";
     return this;
   }
 
-  /** Ends its name with the event's scenario, which depends on the design. */
+  /**
+   * Appends the event's scenario, which depends on the design, to this metric's name.
+   */
   Metric when(DurabilityEvent event) {
     scenario =
         (design, rules) ->

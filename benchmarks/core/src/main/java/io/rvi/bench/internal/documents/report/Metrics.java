@@ -16,8 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Every figure that a summary, warning or chart shows, in their order. To show another one, add a
- * row. A caveat must hold whatever was measured, so no row names a cause.
+ * Every figure that a summary, warning or chart shows, in their order. To show another one, add a row. A caveat must be true for any measured result, so no row names a cause.
  */
 public final class Metrics {
   /** The definition of a stall in the experiment {@code deployment}. */
@@ -56,7 +55,9 @@ public final class Metrics {
 
   private Metrics() {}
 
-  /** A figure's position in a summary, for ranking. Those that no summary shows come last. */
+  /**
+   * Returns a figure's position in a summary, for ranking. Figures that no summary shows come last.
+   */
   public static int rank(FigureId id) {
     String key = Readings.key(id);
     return (int)
@@ -68,7 +69,9 @@ public final class Metrics {
             .count();
   }
 
-  /** What a summary calls a figure; empty if it does not show it. */
+  /**
+   * Returns a figure's name in a summary, or an empty string if no summary shows it.
+   */
   public static String name(FigureId id) {
     int rank = rank(id);
     return rank < ALL.size() ? ALL.get(rank).name : "";
@@ -146,7 +149,8 @@ public final class Metrics {
     row(LOST + after, id + ".lost").lostRecords();
     row(OFFLINE + after, id + ".served")
         .beside(" of ", id + ".restarts")
-        // A log that lacks records does not count as served, although it is available.
+        // A log that lost records does not count as served even if it is available, so warn only if
+        // none were lost.
         .warnIf(
             one ->
                 one.differsFromCompanion()
@@ -191,7 +195,7 @@ public final class Metrics {
   private void stall(OutageEvent event) {
     String id = "outage/" + event.label();
     String name = ": " + Scenarios.describe(event);
-    // Without outage trials, the kills of the crash trials take their place.
+    // If there are no outage trials, the stalls after the kills in crash trials are used instead.
     String[] medians =
         switch (event) {
           case NONE -> new String[] {id + ".p50", id, JMH_FAILURES + "healthyGap"};
@@ -310,7 +314,9 @@ public final class Metrics {
         .chart(Topic.END_TO_END);
   }
 
-  /** Compares the two acknowledgement rules where the table's backends have only one of them. */
+  /**
+   * Adds a row that compares the baselines of the two acknowledgement rules. It is shown only if all of the table's designs use the same rule.
+   */
   private void rules(String words, String id) {
     row(RULES + words, Metric.WAITING_FOR_ALL + id)
         .unit("x")
@@ -413,7 +419,9 @@ public final class Metrics {
     row("p99 latency", "rate/#.p99").chart(Topic.OFFERED_RATE).onlyIf(Metrics::isBelowMissedRates);
   }
 
-  /** Higher rates would show only the better clusters. */
+  /**
+   * Whether the reading's rate is below every rate that its design missed. Figures at higher rates would reflect only the better clusters.
+   */
   private static boolean isBelowMissedRates(Reading at) {
     return at.run().all(new Metric("", "rate/#.missed")).stream()
         .noneMatch(

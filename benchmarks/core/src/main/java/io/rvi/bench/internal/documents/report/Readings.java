@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Matches a run's figures with the rows of {@link Metrics}. */
 final class Readings {
-  /** Three replicas are the fewest with which a majority survives a crash. Five come next. */
+  /**
+   * Orders replica counts by how common they are. Three comes first, as the fewest with which a majority survives a crash, and five comes next.
+   */
   private static final Comparator<Integer> USUAL_FIRST =
       Comparator.comparingInt(replicas -> replicas == 5 ? 1 : 2 * Math.abs(replicas - 3));
 
@@ -36,16 +38,22 @@ final class Readings {
   private final @Nullable ReportData data;
   private final Function<CitedFigure, Set<Uncitable>> reasons;
 
-  /** By {@code experiment/metric}. */
+  /**
+   * The figure of each design, keyed by {@code experiment/metric}.
+   */
   private final Map<String, Map<Design, CitedFigure>> measured = new LinkedHashMap<>();
 
-  /** Readings of figures that are in no bundle, with the reasons not to cite each. */
+  /**
+   * Creates readings of figures that are not in a bundle. {@code reasons} says why a figure must not be cited.
+   */
   Readings(
       List<Design> designs, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
     this(designs, figures, null, reasons);
   }
 
-  /** Without designs, the figures are of existing clusters. Without a bundle, there is no data. */
+  /**
+   * Creates the readings. If {@code designs} is empty, the figures belong to existing clusters. {@code data} is null if there is no bundle.
+   */
   private Readings(
       List<Design> designs,
       FigureIndex book,
@@ -170,7 +178,8 @@ final class Readings {
         .flatMap(known -> readings.stream().map(one -> known.meanings().basis(one.figure())))
         .flatMap(basis -> Stream.ofNullable(basis.sample()))
 
-        // Released entry points pass no findings, so their count of trials run can be too low.
+        // Callers of the released entry points pass no findings, so the count of trials run can be
+        // too low. Skip such samples.
         .filter(sample -> sample.size() <= sample.outOf())
         .map(Sample::words)
         .distinct()
@@ -191,7 +200,9 @@ final class Readings {
     return reasons.apply(figure);
   }
 
-  /** What else makes a figure unreliable. Early bundles mark the cell instead of the figure. */
+  /**
+   * Returns the reasons to doubt a figure, other than those that make it uncitable. The marks of its cell are included, because early bundles mark the cell instead of the figure.
+   */
   List<String> doubts(CitedFigure figure) {
     List<String> stated = against(figure).stream().map(Uncitable::label).toList();
     return Stream.concat(

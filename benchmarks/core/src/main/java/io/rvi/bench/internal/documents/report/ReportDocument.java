@@ -65,7 +65,7 @@ public final class ReportDocument {
   /**
    * Only the Markdown and its charts, for a directory outside the bundle.
    *
-   * @param bundle the address of the bundle's directory, from that directory
+   * @param bundle the address of the bundle's directory, relative to the output directory
    */
   public Map<String, String> markdown(String bundle) {
     Map<String, String> files = texts(bundle);
@@ -73,7 +73,9 @@ public final class ReportDocument {
     return files;
   }
 
-  /** Markdown is read and pasted whole, so the reference sections have a file of their own. */
+  /**
+   * Returns the Markdown files by name. The reference sections get their own file, because a Markdown report is read and pasted whole.
+   */
   private Map<String, String> texts(String bundle) {
     Appendix appendix = new Appendix(data, first.summary());
     List<Block> text = new ArrayList<>(answers());
@@ -95,7 +97,9 @@ public final class ReportDocument {
     return files;
   }
 
-  /** The run's preset, its experiments if it chose others, or its JMH benchmarks; may be empty. */
+  /**
+   * The run's name: its experiments if the user chose them, otherwise its preset, or else its JMH benchmarks. It may be empty.
+   */
   private String name() {
     Conditions conditions = data.conditions();
     boolean isOwnChoice =
@@ -104,7 +108,9 @@ public final class ReportDocument {
     return conditions.value(isOwnChoice ? "experiment" : "preset").orElseGet(this::benchmarks);
   }
 
-  /** The metrics of JMH start with the name of their benchmark. */
+  /**
+   * Lists the run's JMH benchmarks. Each JMH metric starts with the name of its benchmark.
+   */
   private String benchmarks() {
     return Sentence.names(
         data.book().all().stream()

@@ -58,7 +58,9 @@ public final class Summary {
     return new Summary(Readings.of(data), SIZES_MAX);
   }
 
-  /** The summary of figures that are in no bundle yet. It names no loads or samples. */
+  /**
+   * The summary of figures that are not in a bundle yet. It does not describe loads or samples.
+   */
   public static Summary of(List<Cell> cells, List<CitedFigure> figures) {
     Set<String> inOneJvm =
         cells.stream()
@@ -68,14 +70,18 @@ public final class Summary {
     return of(cells, new FigureIndex(figures), figure -> against(figure, inOneJvm));
   }
 
-  /** The same for a caller that knows why each figure must not be cited. */
+  /**
+   * The summary of figures that are not in a bundle, for a caller that supplies the reasons why each must not be cited.
+   */
   public static Summary of(
       List<Cell> cells, FigureIndex figures, Function<CitedFigure, Set<Uncitable>> reasons) {
     List<Design> designs = cells.stream().map(Design::of).toList();
     return new Summary(new Readings(designs, figures, reasons), SIZES_MAX);
   }
 
-  /** The same for the rows of a stored table. */
+  /**
+   * The summary of the rows of a stored decision table.
+   */
   public static Summary of(DecisionTable table, List<CitedFigure> figures) {
     List<Design> designs = table.rows().stream().map(row -> Design.of(row, false)).toList();
     return new Summary(
@@ -94,7 +100,9 @@ public final class Summary {
     return reasons;
   }
 
-  /** The same with every replica count. */
+  /**
+   * Returns a summary of the same run that shows every replica count.
+   */
   public Summary ofEverySize() {
     return new Summary(run, Integer.MAX_VALUE);
   }
@@ -105,7 +113,9 @@ public final class Summary {
         run, ofEverySize().shown.stream().filter(one -> !shown.contains(one)).toList());
   }
 
-  /** If the run compares replica counts, only the metrics that help to choose one. */
+  /**
+   * If the run compares replica counts, returns a summary of only the metrics that help to choose a count. Otherwise returns this summary.
+   */
   Summary forSizing() {
     Predicate<List<Reading>> comparesSizes =
         some -> Design.varies(some.stream().map(Reading::design).toList(), Design::replicas);
@@ -176,7 +186,9 @@ public final class Summary {
         : Optional.of(new Paragraph(heading + ": " + text + "."));
   }
 
-  /** What follows a figure in the table; may be empty. */
+  /**
+   * Returns the warning symbols that follow a figure in the table, if any.
+   */
   private String signs(CitedFigure figure) {
     return (run.doubts(figure).isEmpty() ? "" : CAUTION)
         + (run.against(figure).isEmpty() ? "" : UNCITABLE);

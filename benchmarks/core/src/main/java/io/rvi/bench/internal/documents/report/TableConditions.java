@@ -22,7 +22,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a table's figures were measured under: the machine, the settings and the backends. */
+/**
+ * Describes the conditions under which a table's figures were measured: the machine, the settings and the backends.
+ */
 record TableConditions(ReportData data, Summary summary) {
   /** What applied to all backends, and then each backend's own settings. */
   String settings() {
@@ -46,7 +48,9 @@ record TableConditions(ReportData data, Summary summary) {
     return sentences(Stream.concat(Stream.of("Conditions: " + shared + "."), own));
   }
 
-  /** The notes of a JMH table list these for each benchmark, because a command can vary them. */
+  /**
+   * Whether the run recorded JMH settings. The notes of a JMH table list them for each benchmark, because a command can vary them.
+   */
   private boolean hasJmhSettings() {
     return data.conditions().value("jmh.settings").filter(text -> !text.isEmpty()).isPresent();
   }
@@ -64,7 +68,9 @@ record TableConditions(ReportData data, Summary summary) {
             one -> one.value() != null && data.meanings().basis(one).has(Basis.Trait.UNDER_LOAD));
   }
 
-  /** The rows of failures do not name their load, which limits how precise a stall is. */
+  /**
+   * Describes the load during failure trials. Their rows do not name it, although it limits the precision of a measured stall.
+   */
   private String failureLoad() {
     String loads =
         summary.readings().stream()
@@ -145,7 +151,9 @@ record TableConditions(ReportData data, Summary summary) {
         || (summary.shows(Kind.LATENCY) && !new ConditionsText(data).linkDelay().isEmpty());
   }
 
-  /** The limits on messages in flight, which decide a latency once requests wait for each other. */
+  /**
+   * Describes the limits on messages in flight, which determine latency once requests queue.
+   */
   private String windows() {
     boolean isPipelined =
         stated(ParityItem.IN_FLIGHT, "kafka").filter(limit -> !limit.equals("1")).isPresent();
@@ -165,7 +173,9 @@ record TableConditions(ReportData data, Summary summary) {
                 : ""));
   }
 
-  /** What rvi changes in other people's products, even if the user sets nothing. */
+  /**
+   * Describes the settings that rvi changes in third-party products, even if the user sets nothing.
+   */
   private String products() {
     List<String> products = having(Cell.Trait.EXTERNAL).toList();
     boolean showsLatency = summary.shows(Kind.LATENCY, Kind.QUEUED_LATENCY);
@@ -216,8 +226,7 @@ record TableConditions(ReportData data, Summary summary) {
   }
 
   /**
-   * Whether a difference can decide a figure and is stated nowhere else. No table stalls a disk,
-   * and where leaders are matters only with several partitions.
+   * Whether a difference in this item can determine a figure and is not stated elsewhere. The limit on disk stalls is excluded because no table involves a stalled disk, and leader placement matters only with several partitions.
    */
   private boolean decides(ParityRow row) {
     Set<ParityItem> others =
@@ -260,7 +269,7 @@ record TableConditions(ReportData data, Summary summary) {
   /** What each backend is, such as {@code raft is Ratis 3.3.0, modified by rvi, on gRPC}. */
   String implementations() {
     if (row(ParityItem.IMPLEMENTATION).isEmpty()) {
-      // The first bundles state only the transport.
+      // The earliest bundles record only the transport.
       return row(ParityItem.TRANSPORT).map(row -> "Transports: " + row.values() + ".").orElse("");
     }
     return sentences(
@@ -298,7 +307,9 @@ record TableConditions(ReportData data, Summary summary) {
     return names.isEmpty() ? "" : sentence.replace("%s", names);
   }
 
-  /** Those that are not empty, as one paragraph. */
+  /**
+   * Joins the sentences that are not empty into one paragraph.
+   */
   static String sentences(Stream<String> all) {
     return all.filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
   }

@@ -6,7 +6,9 @@ import io.rvi.bench.internal.documents.render.Plot;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The charts of a report, in their order. Their names are those of released files. */
+/**
+ * The charts of a report, in display order. The constants' names determine file names that earlier releases have published.
+ */
 enum Topic {
   TOLERANCE("How many crashes does a cluster survive?", Setup.FAILURES),
   DATA_LOSS("Were acknowledged records lost?", Setup.OWN),
@@ -37,7 +39,9 @@ enum Topic {
   final String question;
   final Setup setup;
 
-  /** Null for a bar chart. */
+  /**
+   * The horizontal axis of a line chart; null for a bar chart.
+   */
   final @Nullable Across across;
 
   /** The settings of the run that apply to a chart, and that its footer therefore names. */
@@ -75,7 +79,9 @@ enum Topic {
 
     private final String title;
 
-    /** How a label names a position on it, with {@code %s} for the position. */
+    /**
+     * The format of a label for a position on this axis, with {@code %s} for the position.
+     */
     final String position;
 
     Across(String title, String position) {

@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * A trial counts as finished once its entry is durable, and its files are made durable BEFORE that.
  */
 public final class Journal implements AutoCloseable {
-  /** Version 2 adds the places that paths lead to. */
+  /**
+   * The version of the journal's format. Version 2 adds the hashes of the locations that paths resolve to.
+   */
   private static final int VERSION = 2;
 
   private final JournalFile file;
@@ -42,12 +44,13 @@ public final class Journal implements AutoCloseable {
   private Path bundle;
   private String lastProgress = "";
 
-  /** The first line. */
+  /**
+   * The first line of the journal.
+   */
   record Start(int version, String started, RunIdentity identity) {}
 
   /**
-   * A further line: a trial's findings, an interruption, or only the files written before any
-   * trial.
+   * A later line of the journal. It records a trial's findings, an interruption, or only the files written before the first trial.
    */
   record Entry(
       String time,
@@ -182,18 +185,16 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Takes the files of the trial that was running out of the bundle. Some findings are files, and
-   * would count.
+   * Removes the files of the interrupted trial from the bundle. Some findings are stored as files, and would otherwise count as results.
    *
-   * @param notes told of the files that leave the bundle
+   * @param notes receives a note on the files that are removed from the bundle
    */
   public void discardUnfinished(Consumer<String> notes) throws IOException {
     kept.clearOthers(bundle, notes);
   }
 
   /**
-   * The plan that the run continues with. Its predictions depend on the first calibration, so they
-   * are the stored ones.
+   * Checks that the run is unchanged, and returns the plan to continue with. That plan keeps the stored predictions, because they depend on the original calibration.
    *
    * @param home what {@code ~} stands for
    * @throws StartException if the build, configuration or machine differs
@@ -211,11 +212,9 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Records the interruption, and returns a writer for a bundle with only the finished trials'
-   * files. A bundle that was closed after the loss of a host may have been cited, so it is copied
-   * and not changed.
+   * Records the interruption, and returns a writer for a bundle with only the finished trials' files. A bundle that was closed after the loss of a host may have been cited, so it is copied and not changed.
    *
-   * @param notes told of the files that leave the bundle
+   * @param notes receives a note on the files that are removed from the bundle
    */
   public BundleWriter resume(List<Trial> trials, Consumer<String> notes)
       throws IOException, NoSuchBundleException {

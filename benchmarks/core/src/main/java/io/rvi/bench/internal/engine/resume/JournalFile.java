@@ -42,9 +42,11 @@ final class JournalFile implements AutoCloseable {
     }
   }
 
-  /** The whole lines. The next one is appended after them. */
+  /**
+   * Returns the complete lines. A partial last line is discarded, so that the next line is appended after the complete ones.
+   */
   List<String> read() throws IOException {
-    // Through the same descriptor: closing a second one would release the lock.
+    // Read through the same descriptor, because closing a second one would release the lock.
     byte[] bytes = Channels.newInputStream(channel.position(0)).readAllBytes();
     int end = bytes.length;
     while (end > 0 && bytes[end - 1] != '\n') {

@@ -71,7 +71,9 @@ final class KeptFiles {
     }
   }
 
-  /** Leaves only the files of finished work in the bundle, and names those that leave it. */
+  /**
+   * Removes all files that finished work did not write from the bundle, and reports them to {@code notes}.
+   */
   void clearOthers(Path bundle, Consumer<String> notes) throws IOException {
     removeUnfinished(bundle, notes);
     setAsideOthers(bundle, notes);
@@ -89,8 +91,7 @@ final class KeptFiles {
   }
 
   /**
-   * A file in the directory of a finished trial may be the user's. Trials share directories, so it
-   * may also be the unfinished trial's, but setting that aside loses nothing.
+   * Whether a file certainly belongs to the unfinished trial. A file in the directory of a finished trial does not, because it may be the user's. Trials share directories, so the unfinished trial may have written it, but such a file is only set aside and nothing is lost.
    */
   private boolean isOfUnfinishedTrial(String path) {
     Matcher repetition = REPETITION.matcher(path);

@@ -34,10 +34,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What must be unchanged for the trials of two processes to belong to one run. It holds no path or
- * host name, because output directories are shared.
+ * The properties that must be unchanged for a new process to resume a run. It holds no path or host name, because output directories are shared.
  *
- * @param parts in the order in which differences are reported
+ * @param parts the properties, in the order in which differences are reported
  * @param options the keys to set again when resuming, as {@code key=value}
  */
 public record RunIdentity(List<Part> parts, List<String> options) {
@@ -51,7 +50,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
   /**
    * One property of a run; a hidden value is stored as its hash.
    *
-   * @param place the hash of where a local path leads; null for other values, and in version 1
+   * @param place the hash of the location that a local path resolves to; null for other values, and in journal version 1
    */
   public record Part(
       Kind kind, String name, String value, boolean isHidden, @Nullable String place) {
@@ -63,7 +62,9 @@ public record RunIdentity(List<Part> parts, List<String> options) {
       return new Part(kind, name, hash(value), true, null);
     }
 
-    /** Equal text is enough, so that a relative path survives a move of the directory above it. */
+    /**
+     * Whether two parts have the same name, and either the same value or the same location. The same value is enough, so that a relative path still matches after its parent directory has moved.
+     */
     boolean matches(Part other) {
       return name.equals(other.name)
           && (value.equals(other.value) || (place != null && place.equals(other.place)));
@@ -104,7 +105,8 @@ public record RunIdentity(List<Part> parts, List<String> options) {
         Part.hidden(
             Kind.MACHINE, "the machine id", id.isEmpty() ? "" : Files.readString(id.get())));
     for (RemoteHost host : fleet.hosts()) {
-      // Two machines of one type differ in their distance from the others.
+      // Include each host's address, because machines of the same type can differ in network
+      // distance.
       HostSpec spec = host.spec();
       Pod pod = spec.pod();
       // A pod that was replaced on its node has another address, but is the same machine.
@@ -131,7 +133,9 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     return given.origin().isUsers() && Secrets.isKey(given.key());
   }
 
-  /** The bundle's directory takes the place of the key {@code output}. */
+  /**
+   * Returns the run's assignments without the key {@code output}, which the bundle's directory replaces.
+   */
   private static Stream<Assignment> assignments(PlannedRun run) {
     return run.config().assignments().stream().filter(given -> !given.key().equals("output"));
   }
@@ -143,7 +147,9 @@ public record RunIdentity(List<Part> parts, List<String> options) {
         || !run.withoutDirectories(json).equals(json);
   }
 
-  /** The bundle keeps the configuration file, so only the other sources must be given again. */
+  /**
+   * Whether the user set a key outside the configuration file. The bundle keeps that file, so only the other keys must be given again.
+   */
   private static boolean isOption(Assignment given) {
     return given.origin().isUsers() && given.origin().kind() != Origin.Kind.FILE;
   }
@@ -171,7 +177,7 @@ public record RunIdentity(List<Part> parts, List<String> options) {
     add.accept("the number of processors", environment.at("/machine/processors").asString(""));
     add.accept("the CPU quota", environment.at("/machine/cpuQuota").asString("none"));
     add.accept("the processor", environment.at("/machine/processorModel").asString(""));
-    // The memory that a kernel reserves varies from boot to boot.
+    // Round to GiB, because the memory that a kernel reserves varies from boot to boot.
     add.accept(
         "the memory",
         Math.round(environment.at("/machine/memoryBytes").asDouble(0) / (1 << 30)) + " GiB");

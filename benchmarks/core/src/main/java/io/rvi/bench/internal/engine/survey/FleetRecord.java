@@ -35,12 +35,16 @@ public record FleetRecord(
     List<Trip> roundTrips,
     List<List<String>> sharedKernels,
     @Nullable Client client) {
-  /** The machine of the harness. */
+  /**
+   * The name of the machine on which the harness runs.
+   */
   public static final String CLIENT = "client";
 
   private static final int VERSION = 2;
 
-  /** The number of pairs grows with the square of the number of hosts. */
+  /**
+   * The longest time spent on the round trips of one pair of hosts. It is short because the number of pairs grows with the square of the number of hosts.
+   */
   private static final Duration TRIPS_MAX = Duration.ofMillis(600);
 
   /** The echo has no flow control of its own, so a record must fit the socket buffers. */
@@ -49,9 +53,9 @@ public record FleetRecord(
   /**
    * One host.
    *
-   * @param cuts {@code nftables} or {@code proxy}
+   * @param cuts how links are cut: {@code nftables} or {@code proxy}
    * @param calibration measured on that host
-   * @param zone empty if it is unknown; null in version 1
+   * @param zone the host's zone; empty if it is unknown; null in version 1
    */
   public record Machine(
       String name,
@@ -64,7 +68,7 @@ public record FleetRecord(
    * The machine of the harness.
    *
    * @param inPod whether it is a pod of the hosts' namespace
-   * @param zone empty if it is unknown
+   * @param zone the machine's zone; empty if it is unknown
    */
   public record Client(boolean inPod, String zone) {}
 
@@ -160,7 +164,7 @@ public record FleetRecord(
   }
 
   /**
-   * The client's calibration, with the fsync of the median host and the median pair's round trip.
+   * Returns the client's calibration, with its fsync times replaced by those of the median host, and its round trips by those of the median pair of hosts.
    */
   public Calibration calibration(Calibration client) {
     return new Calibration(
@@ -185,14 +189,18 @@ public record FleetRecord(
     return sharesZone(machines.stream().map(one -> Objects.toString(one.zone(), "")).toList());
   }
 
-  /** The same for the zones of some hosts, of which the unknown ones are empty. */
+  /**
+   * Whether two hosts that represent different zones have the same real zone. {@code zones} lists each host's real zone, with an empty string if it is unknown.
+   */
   public static boolean sharesZone(List<String> zones) {
     return IntStream.range(0, zones.size())
         .filter(i -> !zones.get(i).isEmpty())
         .anyMatch(i -> Layouts.zone(i + 1) != Layouts.zone(zones.indexOf(zones.get(i)) + 1));
   }
 
-  /** Whether some host can be throttled, which loads detect only on the client. */
+  /**
+   * Whether any host has a CPU quota. Loads detect throttling only on the client, not on the hosts.
+   */
   public boolean hasCpuQuota() {
     return machines.stream().anyMatch(one -> one.environment().path("machine").has("cpuQuota"));
   }

@@ -18,7 +18,9 @@ import java.time.Duration;
  * the configured delay.
  */
 public record LinkOverhead(int version, double medianUs) {
-  /** It is no whole number of milliseconds, so that a coarse timer shows. */
+  /**
+   * The delay to measure with. It is not a whole number of milliseconds, so that a coarse timer becomes visible.
+   */
   private static final long DELAY_NS = 400_000;
 
   /** Measures on this machine for about a second. */

@@ -15,7 +15,9 @@ import java.net.Socket;
 import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 
-/** Measures this machine, with data in the place's directory. */
+/**
+ * Measures this machine, and writes its test data to the directory of {@code place}.
+ */
 public record LocalSurvey(Place place) implements Survey {
   private static final int WAIT_MS = 5_000;
 
@@ -36,7 +38,7 @@ public record LocalSurvey(Place place) implements Survey {
 
   @Override
   public Endpoint echo() throws IOException {
-    // A port like those of the nodes, so that the trip meets the same firewall rules.
+    // Take the port from the same range as the nodes, so that the same firewall rules apply.
     int port;
     try {
       port = place.host().takePort().port();
@@ -58,7 +60,7 @@ public record LocalSurvey(Place place) implements Survey {
       socket.setSoTimeout(WAIT_MS);
       socket.getInputStream().transferTo(socket.getOutputStream());
     } catch (IOException e) {
-      // The measuring end fails too, and reports why.
+      // The side that measures the round trips fails too, and reports the cause.
     }
   }
 

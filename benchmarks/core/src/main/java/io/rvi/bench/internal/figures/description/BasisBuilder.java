@@ -29,7 +29,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Completes what experiments say of their figures with the conditions that the run recorded. */
+/**
+ * Builds the basis of each figure from its experiment's description and the conditions that the run recorded.
+ */
 public final class BasisBuilder {
   /** The units of times, rates and their ratios, as opposed to counts and sizes. */
   private static final Set<String> SPEEDS = Set.of("ms", "us", "records/s", "x");
@@ -80,8 +82,8 @@ public final class BasisBuilder {
     boolean hasValue = described.figure().value() != null;
     // A load that missed its rate has no value, but its conditions still matter.
     boolean isMeasured = (hasValue ? described.size() : how.made) > 0;
-    // A stall in the loads' JVM is no more citable than they are, whereas a count is. Their marks
-    // do not apply to it.
+    // A stall measured in the JVM that ran the loads is as uncitable as those loads, whereas a
+    // count stays citable. The loads' marks do not apply to the stall.
     boolean isHaltedTime = isHalted(how) && SPEEDS.contains(described.figure().unit());
     Predicate<Basis.Trait> has =
         trait ->
@@ -93,7 +95,7 @@ public final class BasisBuilder {
               case OWN_MARKS ->
                   (how.traits.contains(trait) || isHaltedTime) && run.plan().marksFigures();
             };
-    // First, because a citation drops its last caveats when it is too long.
+    // The deviations come first, because a citation that is too long drops its last caveats.
     List<String> caveats = new ArrayList<>(deviations.labels(how.cells::contains));
     if (isCold && has.test(Basis.Trait.SPEED)) {
       caveats.add("cold JVMs");
@@ -163,7 +165,7 @@ public final class BasisBuilder {
       Shape shape = run.plan().shape();
       boolean hasWorkload = how.conditions.contains(Condition.WORKLOAD);
       conditions.add(load);
-      // Early, because a citation drops its last conditions when it is too long.
+      // The zones come early, because a citation that is too long drops its last conditions.
       boolean isInZones = how.conditions.contains(Condition.ZONES) && cell.topology().isRemote();
       conditions.add(isInZones ? zones.inWords() : "");
       conditions.addAll(how.phrases);
@@ -194,7 +196,9 @@ public final class BasisBuilder {
     return conditions.stream().filter(phrase -> !phrase.isEmpty()).toList();
   }
 
-  /** What a replication protocol's figures mean nothing without. */
+  /**
+   * Returns the replication conditions without which a figure cannot be interpreted, such as min ISR.
+   */
   private static List<String> replication(Measurement how, Cell cell) {
     List<String> conditions = new ArrayList<>();
     if (cell.declaration().protocol() == ReplicationProtocol.IN_SYNC_SET

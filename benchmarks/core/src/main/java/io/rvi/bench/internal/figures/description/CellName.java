@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 public record CellName(String cell, String backend, int replicas, int minInSync, String flush) {
   private static final Pattern FORM = Pattern.compile("(.+?)-n(\\d+)(?:-m(\\d+))?-([a-z]+)-\\d+");
 
-  /** Empty for a name of another form, such as that of a theoretical configuration. */
+  /**
+   * Parses a cell's name. Returns empty for a name of another form, such as that of a theoretical configuration.
+   */
   public static Optional<CellName> of(String cell) {
     Matcher name = FORM.matcher(cell);
     if (!name.matches()) {

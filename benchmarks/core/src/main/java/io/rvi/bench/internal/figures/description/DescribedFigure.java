@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A figure with what its experiment knows about it. {@link Measurement} makes these.
+ * A figure together with its meaning and how it was measured. {@link Measurement} creates instances.
  *
  * @param meaning one sentence that says what it is
- * @param size the observations that entered its value
+ * @param size the number of observations that its value is based on
  */
 public record DescribedFigure(
     CitedFigure figure, String meaning, Measurement measurement, long size) {

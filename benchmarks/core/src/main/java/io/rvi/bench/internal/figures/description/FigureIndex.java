@@ -26,7 +26,9 @@ public final class FigureIndex {
     this(figures, Map.of());
   }
 
-  /** With the operations behind each pooled percentile, by figure id. */
+  /**
+   * Indexes figures, together with the number of operations behind each pooled percentile, by figure id.
+   */
   public FigureIndex(Collection<CitedFigure> figures, Map<String, Long> pooled) {
     this(figures, pooled, Map.of());
   }
@@ -38,7 +40,9 @@ public final class FigureIndex {
     figures.forEach(figure -> byId.put(figure.id(), figure));
   }
 
-  /** The same figures, with the words for {@link #variant}. */
+  /**
+   * Returns an index of the same figures with the descriptions that {@link #variant} returns.
+   */
   public FigureIndex withVariants(Map<FigureId, String> words) {
     return new FigureIndex(byId.values(), pooled, words);
   }
@@ -66,7 +70,9 @@ public final class FigureIndex {
     return List.copyOf(byId.values());
   }
 
-  /** Their ids, in the same order. */
+  /**
+   * The ids of all figures, in the order of the bundle.
+   */
   public Set<FigureId> ids() {
     return byId.keySet();
   }
@@ -88,7 +94,9 @@ public final class FigureIndex {
         .filter(one -> one.id().experiment().equals(experiment) && matches.test(one.id().metric()));
   }
 
-  /** Such as {@code pooled over 6600 operations}; empty if none is a pooled percentile. */
+  /**
+   * Describes the pooling, such as {@code pooled over 6600 operations}. It is empty if no figure is a pooled percentile.
+   */
   public Optional<String> pooling(Collection<CitedFigure> figures) {
     return PooledPercentile.inWords(
         figures.stream().mapToLong(one -> pooled.getOrDefault(one.id().toString(), 0L)));

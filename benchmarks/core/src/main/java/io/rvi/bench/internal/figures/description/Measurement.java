@@ -36,22 +36,32 @@ public final class Measurement {
   /** The number of trials or repetitions that were run. A total covers all of them. */
   final long made;
 
-  /** Null if each observation had a cluster of its own. */
+  /**
+   * The number of clusters that the observations shared; null if each had its own cluster.
+   */
   @Nullable Long clusters;
 
-  /** The operations that its percentile is pooled over; 0 if it is not pooled. */
+  /**
+   * The number of operations that the percentile is pooled over; 0 if it is not pooled.
+   */
   long pooled;
 
   /** Whether a sample says how many of the trials that were run contributed to a figure. */
   boolean showsShare;
 
-  /** What its figures count, in words; null if their unit says so. */
+  /**
+   * What the figures count, in words; null if their unit already says it.
+   */
   @Nullable String counted;
 
-  /** Null for the plan's cell of that name. */
+  /**
+   * The variant of the cell that was measured; null if it was the plan's cell of that name.
+   */
   @Nullable Cell cell;
 
-  /** The existing cluster that it ran on, in words; empty if rvi started the cluster. */
+  /**
+   * The existing cluster that was measured, in words; empty if rvi started the cluster.
+   */
   String existing = "";
 
   /** Settings of the run that apply to only some measurements. */
@@ -66,7 +76,9 @@ public final class Measurement {
     GRID_LOAD,
     /** A crash trial of the grid, which may halt nodes in the client's JVM. */
     GRID_CRASH,
-    /** A separate ZooKeeper or controllers were never failed. */
+    /**
+     * No fault was injected into the separate ZooKeeper or controllers.
+     */
     SERVICE_KEPT_RUNNING
   }
 
@@ -91,62 +103,79 @@ public final class Measurement {
     return new Measurement(experiment, cell, Sample.Unit.TRIAL, trials);
   }
 
-  /** Its trials shared this many clusters. */
+  /**
+   * Records that the trials shared this many clusters.
+   */
   public Measurement onClusters(long count) {
     clusters = count;
     return this;
   }
 
-  /** It ran on one cluster that rvi did not start, and that the plan has no cell for. */
+  /**
+   * Records that the measurement ran on one cluster that rvi did not start, and for which the plan has no cell.
+   */
   public Measurement onExistingCluster(String words) {
     existing = words;
     return onClusters(1);
   }
 
-  /** Its figures may rest on only some of the trials, and then say so. */
+  /**
+   * Makes a figure that is based on only some of the trials say so.
+   */
   public Measurement showingShare() {
     showsShare = true;
     return this;
   }
 
-  /** Its figure is a percentile of this many operations of all repetitions; 0 if it is not. */
+  /**
+   * Records that the figure is a percentile pooled over this many operations of all repetitions; 0 means that it is not pooled.
+   */
   public Measurement pooledOver(long operations) {
     pooled = operations;
     return this;
   }
 
-  /** It ran on bare sockets, so no problem of the cell concerns it. */
+  /**
+   * Records that this is a baseline. It ran on bare sockets, so the cell's problems do not apply to it.
+   */
   public Measurement asBaseline() {
     cells.clear();
     return onClusters(0);
   }
 
-  /** Citations name these instead of its figures' unit. */
+  /**
+   * Sets what the figures count. Citations show this text instead of the unit.
+   */
   public Measurement counting(String things) {
     counted = things;
     return this;
   }
 
-  /** Its load, in words. */
+  /**
+   * Sets the description of the load.
+   */
   public Measurement load(Function<RunData, String> words) {
     load = words;
     return this;
   }
 
-  /** Its load was an open loop at this rate. */
+  /**
+   * Records that the load was an open loop at this rate.
+   */
   public Measurement atRate(double perSecond) {
     return load(run -> rate(perSecond));
   }
 
   /**
-   * The same with the rate of a part of the plan. Released entry points accept findings without
-   * that part.
+   * Records that the load was an open loop at the rate of {@code planned}, which is a part of the plan. It does nothing if that part is null, which the released entry points allow.
    */
   public <T> Measurement atRate(@Nullable T planned, ToDoubleFunction<T> perSecond) {
     return planned == null ? this : atRate(perSecond.applyAsDouble(planned));
   }
 
-  /** Its load had the plan's rate and arrival pattern. */
+  /**
+   * Records that the load had the plan's rate and arrival pattern.
+   */
   public Measurement atPlannedRate() {
     return load(run -> openLoop(run.plan().shape()));
   }
@@ -160,7 +189,9 @@ public final class Measurement {
             : " (" + rhythm.name().toLowerCase(Locale.ROOT) + ")");
   }
 
-  /** Such as {@code 500 appends/s}. */
+  /**
+   * Formats a rate, such as {@code 500 appends/s}.
+   */
   public static String rate(double perSecond) {
     return Figures.plain(perSecond) + " appends/s";
   }
@@ -203,27 +234,32 @@ public final class Measurement {
     return this;
   }
 
-  /** Names the event or level, as the experiment's problems do. */
+  /**
+   * Sets the event or level that was measured, under the same name that the experiment's problems use.
+   */
   public Measurement part(String name) {
     part = name;
     return this;
   }
 
-  /** Its figures depend on these cells too. */
+  /**
+   * Records that the figures also depend on these cells.
+   */
   public Measurement comparing(List<String> others) {
     others.stream().filter(other -> !cells.contains(other)).forEach(cells::add);
     return this;
   }
 
-  /** It ran on a variant of the plan's cell, which has the same name. */
+  /**
+   * Records that the measurement ran on a variant of the plan's cell that has the same name.
+   */
   public Measurement on(Cell variant) {
     cell = variant;
     return this;
   }
 
   /**
-   * A statistic of as many observations as the figure has forks; with none, it is not a
-   * measurement.
+   * Describes a statistic whose sample size is the figure's number of forks. With zero forks, the figure does not count as measured.
    */
   public DescribedFigure statistic(CitedFigure figure, String meaning) {
     return new DescribedFigure(figure, meaning, this, figure.forks());

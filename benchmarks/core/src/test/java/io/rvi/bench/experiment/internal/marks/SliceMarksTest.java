@@ -34,7 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trends and tails, on synthetic series and on those of a published run. */
 final class SliceMarksTest {
-  /** Preset standard: ten repetitions of 20 warm cells in nine rounds, on a shared host. */
+  /**
+   * A run of the preset standard on a shared host: ten repetitions of 20 warm cells in nine rounds.
+   */
   private static final Path RECORDED = Checkout.RESULTS.resolve("20261226T083233Z-a03e4f2d/raw");
 
   private static final long LEAD_IN_NS = 630_000_000;
