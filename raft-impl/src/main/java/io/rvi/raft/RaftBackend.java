@@ -29,12 +29,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The majority-quorum backend, {@code raft}; needs no outside service. */
+/**
+ * The majority-quorum backend, named {@code raft}. It needs no external service.
+ */
 public final class RaftBackend implements LogBackend {
-  /** About as many groups as three cold nodes on two cores open within the default deadline. */
+  /**
+   * The number of partitions above which a warning is given. It is about as many groups as three newly started nodes on two cores can open within the default deadline.
+   */
   private static final int PARTITIONS_WITHOUT_WARNING = 24;
 
-  /** For {@link java.util.ServiceLoader}. */
+  /**
+   * Called by {@link java.util.ServiceLoader}.
+   */
   public RaftBackend() {}
 
   @Override

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A candidate keeps dialling a voter that is away, so that it notices the return at once. */
+/**
+ * Tests that a candidate keeps trying to connect to an absent voter, so that it notices at once when the voter returns.
+ */
 final class AbsentVoterTest {
   /** With gRPC's own backoff, this many attempts take more than twenty minutes. */
   private static final int DIALS = 20;

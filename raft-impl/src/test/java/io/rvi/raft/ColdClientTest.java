@@ -19,7 +19,9 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The first client of a process, modelled by a class loader that has loaded nothing yet. */
+/**
+ * Tests the first client of a process, which is modelled by a class loader that has loaded nothing yet.
+ */
 final class ColdClientTest {
   private static final String SHADED = "org.apache.ratis.thirdparty.io.";
 

@@ -38,7 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node is restored from a backup, another lags, and only the third has the latest records. */
+/**
+ * Tests a cluster in which one node is restored from a backup, another lags, and only the third has the latest records.
+ */
 @Tag("slow")
 final class CommittedRecordsTest {
   private static final NodeId OWNER = new NodeId(1);
@@ -111,7 +113,7 @@ final class CommittedRecordsTest {
     }
     cluster.start(LAGGING);
     await("the owner to fail", () -> cluster.status(OWNER).state() == NodeStatus.State.FAILED);
-    cluster.kill(LAGGING); // It must learn of the commits from a node whose replica is closed.
+    cluster.kill(LAGGING); // It must learn of the commits from the owner's closed replica.
     if (refusesConnections) {
       toOwner.cut();
     }
@@ -198,7 +200,9 @@ final class CommittedRecordsTest {
     cluster.start(RESTORED);
   }
 
-  /** An election is overdue only after the timers have ended. */
+  /**
+   * Asserts that the other nodes elect no leader. The wait ends when the election is reported as overdue, which happens only after all timers have expired.
+   */
   private void assertThatTheyWait() {
     String cause = "t/0 is overdue: " + OWNER + " has a newer log and must lead";
     await(

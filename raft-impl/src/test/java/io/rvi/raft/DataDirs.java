@@ -6,11 +6,15 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** What tests do to the directories of stopped nodes. */
+/**
+ * Copies and deletes the data directories of stopped nodes.
+ */
 final class DataDirs {
   private DataDirs() {}
 
-  /** Copies a directory and all in it to a path that does not exist yet. */
+  /**
+   * Copies a directory and its contents to a path that does not exist yet.
+   */
   static void copyTree(Path root, Path copy) throws IOException {
     try (Stream<Path> tree = Files.walk(root)) {
       for (Path path : tree.toList()) {
@@ -20,9 +24,9 @@ final class DataDirs {
   }
 
   /**
-   * Deletes a directory and all in it.
+   * Deletes a directory and its contents.
    *
-   * @param root which
+   * @param root the directory to delete
    */
   static void deleteTree(Path root) throws IOException {
     try (Stream<Path> tree = Files.walk(root)) {

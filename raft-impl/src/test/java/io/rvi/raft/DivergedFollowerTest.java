@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How a leader finds the last entry that it shares with a follower whose log has diverged. */
+/**
+ * Tests how a leader finds the last entry that it shares with a follower whose log has diverged.
+ */
 @Tag("slow")
 @ParameterizedClass
 @EnumSource(Transport.class)
@@ -50,7 +52,9 @@ final class DivergedFollowerTest {
     group.close();
   }
 
-  /** Each batch can take seconds on a slow link, and the group has no quorum until the last. */
+  /**
+   * Each batch can take seconds on a slow link, and the group has no quorum until the last batch has arrived.
+   */
   @Test
   void shouldReplaceHundredsOfEntriesInAFewBatches() throws Exception {
     group.start(2, 1, 2, 3);
@@ -130,7 +134,9 @@ final class DivergedFollowerTest {
     assertThat(requestedIndex(entries(2, 2, 997, 1_001))).isEqualTo(993);
   }
 
-  /** Sends a request that the follower must refuse, and returns where it asks to continue. */
+  /**
+   * Sends a request that the follower must refuse, and returns the index from which the follower asks to continue.
+   */
   private long requestedIndex(AppendEntriesRequestProto.Builder request) throws Exception {
     AppendEntriesReplyProto reply = group.exchange(1, request).get();
     assertThat(reply.getResult()).isEqualTo(AppendResult.INCONSISTENCY);

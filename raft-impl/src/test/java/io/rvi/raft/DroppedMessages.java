@@ -7,7 +7,9 @@ import java.util.function.BiPredicate;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.CodeInjectionForTesting;
 
-/** Drops Raft's own messages between the nodes in this JVM, which still answer queries. */
+/**
+ * Drops Raft protocol messages between the nodes in this JVM. The nodes still answer queries.
+ */
 final class DroppedMessages {
   /** Ratis calls these hooks with the receiver and the sender of a message. */
   private static final List<String> RECEIVERS =
@@ -19,7 +21,9 @@ final class DroppedMessages {
     RECEIVERS.forEach(CodeInjectionForTesting::remove);
   }
 
-  /** Fails the entries, heartbeats and vote requests between some senders and receivers. */
+  /**
+   * Fails the appends, heartbeats and vote requests on each link for which the predicate is true.
+   */
   static void drop(BiPredicate<NodeId, NodeId> link) {
     for (String receiver : RECEIVERS) {
       CodeInjectionForTesting.put(
@@ -33,7 +37,9 @@ final class DroppedMessages {
     }
   }
 
-  /** Has no stack trace, because Ratis logs each one. */
+  /**
+   * The failure of a dropped message. It has no stack trace, because Ratis logs every such failure.
+   */
   private static final class Dropped extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the catalog, which has nothing above it, makes of a node whose directory was emptied. */
+/**
+ * Tests how the catalog treats a node whose data directory was emptied. Unlike a partition, the catalog has no higher-level group to rely on.
+ */
 @Tag("slow")
 final class EmptiedCatalogTest {
   private static final int PARTITIONS = 3;
@@ -56,12 +58,11 @@ final class EmptiedCatalogTest {
   }
 
   /**
-   * Two of three know of a topic; one of them is emptied. It must not vote for the third, which
-   * does not know of it, and votes again once it was filled.
+   * Two of three nodes know of a topic, and one of those two is emptied. The emptied node must not vote for the third node, which does not know of the topic. It votes again once it has been refilled.
    */
   @Test
   void shouldNotVoteInTheCatalogAfterItsDirectoryWasEmptied() throws Exception {
-    // given a topic that the third has not heard of
+    // given a topic that the third node has not heard of
     List<NodeId> nodes = cluster.nodes();
     NodeId whole = nodes.get(0);
     NodeId emptied = nodes.get(1);
@@ -73,20 +74,20 @@ final class EmptiedCatalogTest {
     cluster.kill(whole);
     deleteTree(cluster.dataDir(emptied));
 
-    // when the emptied and the one behind are a majority
+    // when the emptied node and the lagging node form a majority
     cluster.start(emptied);
     cluster.start(behind);
 
-    // then they decide nothing
+    // then they cannot create a topic
     LogClient hasty = cluster.connect("hasty", Map.of("request.deadline", "2s"));
     assertThatExceptionOfType(ExecutionException.class)
         .isThrownBy(() -> hasty.createTopic("undecided", 1, 1).get());
 
-    // and the topic is there once the whole one is back
+    // and the existing topic is found once the intact node is back
     cluster.start(whole);
     await("the topic to be found again", () -> isKnown("late"));
 
-    // and the emptied one has a vote again, without which there would be no majority now
+    // and the emptied node becomes a voter again, which the next majority depends on
     for (NodeId node : List.of(emptied, behind)) {
       await(node + " to hear that all have votes", () -> voters(node).size() == 3);
     }
@@ -132,8 +133,7 @@ final class EmptiedCatalogTest {
   }
 
   /**
-   * Whether a topic is known: then a partition that it lacks is the complaint. Asked by a client of
-   * its own each time, as one remembers topics.
+   * Whether the cluster knows a topic. Appends to a partition that does not exist, which fails with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client, because clients cache topics.
    */
   private boolean isKnown(String topic) {
     try (LogClient asking = cluster.connect("asking", Map.of("request.deadline", "2s"))) {
@@ -171,7 +171,7 @@ final class EmptiedCatalogTest {
         }
       }
     } catch (IOException e) {
-      voters.clear(); // A file that is being renamed; the next look finds it.
+      voters.clear(); // A file is being renamed. The next call will find it.
     }
     return voters;
   }

@@ -25,11 +25,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A replica whose disk takes no new log file or vote, as a full one does not. */
+/**
+ * Tests a replica that cannot store a new log file or vote, as on a full disk.
+ */
 final class FailedLogTest {
   private static final String TOPIC = "t";
 
-  /** More entries than an idle group's log gains between a look at it and the next election. */
+  /**
+   * The number of log file names to block. It exceeds the number of entries that an idle group can log before the next election.
+   */
   private static final int FILES = 20;
 
   private ContractCluster cluster;
@@ -51,7 +55,7 @@ final class FailedLogTest {
 
   @Test
   void shouldFailTheNodeNamingWhatTheDiskSaidAndLetTheOthersGoOn() throws Exception {
-    // given a replica that can't make the file which the next term begins
+    // given a replica that cannot create the log file for the next term
     NodeId leader = leader();
     NodeId broken =
         cluster.nodes().stream().filter(n -> !n.equals(leader)).findFirst().orElseThrow();
@@ -65,7 +69,7 @@ final class FailedLogTest {
     cluster.kill(leader);
     await("the replica to fail", () -> cluster.status(broken).state() == NodeStatus.State.FAILED);
 
-    // then its status says what the disk said, in one line
+    // then its status reports the disk error in one line
     assertThat(cluster.status(broken).detail())
         .contains(cluster.dataDir(broken).toString())
         .contains("NoSuchFileException")
@@ -73,14 +77,14 @@ final class FailedLogTest {
         .doesNotContain("already failed")
         .doesNotContain("\n");
 
-    // and the others go on once they are a majority
+    // and the other nodes accept writes once they form a majority
     cluster.start(leader);
     assertThat(client.open(TOPIC, 0).append(new byte[1]).get().offset()).isEqualTo(1);
   }
 
   @Test
   void shouldKeepTheStoredVoteAndSaySoWhenTheNextTermCannotBeStored() throws Exception {
-    // given a replica whose next vote goes to a full device, whether Ratis writes it or we do
+    // given a replica whose next vote goes to a full device, whether Ratis or rvi writes it
     Path full = Path.of("/dev/full");
     assumeTrue(Files.isWritable(full), "needs " + full);
     NodeId leader = leader();
@@ -102,7 +106,7 @@ final class FailedLogTest {
     assertThat(cluster.status(broken).detail()).contains("can't store term", vote.toString());
     assertThat(vote).hasContent(stored);
 
-    // and it completes a majority once there is space again
+    // and the replica counts towards a majority once its disk has space again
     cluster.kill(broken);
     for (Path file : temporary) {
       Files.deleteIfExists(file);
@@ -129,8 +133,7 @@ final class FailedLogTest {
   }
 
   /**
-   * Puts, where the next log files would be made, links into a directory that is not there. To
-   * Ratis there is no such file, and it can't make one.
+   * Creates dangling symbolic links with the names of the next log files. Ratis sees no such files, but cannot create them either.
    */
   private static void obstruct(Path group) throws IOException {
     List<SegmentFile> files = SegmentFile.of(group);

@@ -5,15 +5,17 @@ import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Stands in for Ratis's large interfaces. */
+/**
+ * Creates stubs of Ratis's large interfaces.
+ */
 public final class Fakes {
   private Fakes() {}
 
   /**
-   * Answers some methods, and no other that may be asked of it.
+   * Returns a stub that implements only the given methods. Other methods throw, except for {@code equals} and {@code hashCode}.
    *
-   * @param type the interface
-   * @param answers by the method's name; a {@link Supplier} is asked each time
+   * @param type the interface to implement
+   * @param answers the return values by method name; a {@link Supplier} is called on each invocation
    */
   public static <T> T answering(Class<T> type, Map<String, Object> answers) {
     InvocationHandler handler =

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A follower behind a link that is slow, or that has lost all packets for a while. */
+/**
+ * Tests a follower whose link is slow, or has lost all packets for a while.
+ */
 @Tag("slow")
 final class FaultyLinkTest {
   private static final NodeId LEADER = new NodeId(1);
@@ -52,7 +54,9 @@ final class FaultyLinkTest {
     link.close();
   }
 
-  /** With a second copy of each entry, it could not keep up with producers at half its speed. */
+  /**
+   * If each entry were sent twice, the follower could not keep up with producers that write at half the speed of its link.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1_000, 1_000_000})
   void shouldSendABacklogOverASlowLinkOnlyOnce(int recordBytes) throws Exception {

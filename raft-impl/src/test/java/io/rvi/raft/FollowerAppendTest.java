@@ -30,7 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a real follower stores and acknowledges when its append thread or its disk is delayed. */
+/**
+ * Tests what a real follower stores and acknowledges when its append thread or its disk is delayed.
+ */
 @Tag("slow")
 @ParameterizedClass
 @EnumSource(Transport.class)
@@ -39,7 +41,9 @@ final class FollowerAppendTest {
   private static final String COMPOSE = "raft.server.log.append-entries.compose.enabled";
   private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
-  /** A batch this long goes to a pool. A stalled network thread would deliver nothing else. */
+  /**
+   * The end index of a batch that is long enough to be handled on a thread pool. A shorter batch would stall the network thread, which could then deliver no other message.
+   */
   private static final int POOLED_END = 30;
 
   private final CompletableFuture<Void> released = new CompletableFuture<>();
@@ -130,7 +134,7 @@ final class FollowerAppendTest {
   }
 
   /**
-   * From index 5 the batch truncates the log, and the flush index is stale; from 10 it does not.
+   * A batch that starts at index 5 truncates the log, which leaves the flush index stale. A batch that starts at index 10 truncates nothing.
    */
   @ParameterizedTest
   @ValueSource(ints = {5, 10})
@@ -242,8 +246,7 @@ final class FollowerAppendTest {
   }
 
   /**
-   * Ratis has no hook between its term check and its append. These entries block the first access
-   * after it has left the lock under which it checks the term.
+   * A list of entries that stalls an append after its term check, where Ratis has no hook. The list blocks when Ratis accesses it after releasing the lock under which it checks the term.
    */
   private final class StallingEntries extends AbstractList<LogEntryProto> {
     private final Object lock;

@@ -17,7 +17,9 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A partition returns to its first node, whose log begins with that node as the only voter. */
+/**
+ * Tests moving a partition back to its original node. The partition's log begins with a configuration in which that node is the only voter.
+ */
 @Tag("slow")
 final class InterruptedRefillTest {
   private static final String ON_APPEND = "RaftServerImpl.appendEntries";

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A deposed leader crashes while it removes its uncommitted entries. */
+/**
+ * Tests a deposed leader that crashes while it removes its uncommitted entries.
+ */
 @Tag("slow")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other watch services miss short-lived files")
 final class InterruptedTruncationTest {
@@ -46,7 +48,8 @@ final class InterruptedTruncationTest {
             .create(
                 3,
                 Map.of("request.deadline", "30s", "raft.server.log.segment.size.max", "64KiB"))) {
-      // given an uncommitted tail of several segments, and the marker of its real truncation
+      // given an uncommitted tail of several segments, and the marker file from a real truncation
+      // of that tail
       LogClient client = cluster.connect("client", Map.of());
       crashWithATail(cluster, client);
       Path home = StoredGroups.home(cluster.dataDir(DEPOSED), "t");

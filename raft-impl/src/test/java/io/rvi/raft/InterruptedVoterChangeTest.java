@@ -32,7 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Real Ratis servers in the states that a failure during a voter change leaves behind. */
+/**
+ * Tests real Ratis servers in the states that a failure during a voter change leaves behind.
+ */
 @Tag("slow")
 @ParameterizedClass
 @EnumSource(Transport.class)
@@ -140,7 +142,7 @@ final class InterruptedVoterChangeTest {
       await(
           "an election, which recreates the appenders",
           () -> leader.getInfo().getCurrentTerm() > 2);
-    } else { // This appender survives the failure, so Ratis has no reason to drop it.
+    } else { // The TCP appender survives the failure, so no election is needed.
       write(leader);
       long end = leader.getRaftLog().getNextIndex();
       await(

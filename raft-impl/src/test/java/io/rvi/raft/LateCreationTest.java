@@ -17,7 +17,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A topic creation that has spent half of its deadline waiting for the catalog. */
+/**
+ * Tests a topic creation that has spent half of its deadline waiting for the catalog.
+ */
 @Tag("slow")
 final class LateCreationTest {
   private static final Duration DEADLINE = Duration.ofSeconds(12);
@@ -41,7 +43,7 @@ final class LateCreationTest {
       CompletableFuture<Void> created = client.createTopic("topic", 1, 3);
       Thread.sleep(DEADLINE.dividedBy(2).toMillis());
 
-      // when the request ends; whether it succeeds depends on the machine's speed
+      // when the request completes (whether it succeeds depends on the machine's speed)
       electing.set(true);
       created.exceptionally(late -> null).get();
 

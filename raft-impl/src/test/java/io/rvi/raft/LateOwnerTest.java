@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node returns with committed records of several partitions, which the others have replaced. */
+/**
+ * Tests a node that returns with committed records of several partitions, after the other nodes have replaced those records.
+ */
 @Tag("slow")
 final class LateOwnerTest {
   private static final NodeId OWNER = new NodeId(1);

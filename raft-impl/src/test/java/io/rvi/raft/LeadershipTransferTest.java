@@ -12,10 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What it costs writers that somebody else is to lead. */
+/**
+ * Tests how a leadership transfer affects writers.
+ */
 @Tag("slow")
 final class LeadershipTransferTest {
-  /** Ratis refuses all writes while it hands over, whether or not the other is there. */
+  /**
+   * Ratis refuses all writes during a leadership transfer, even if the target is down.
+   */
   @Test
   void shouldGoOnWritingWhileAReplicaThatIsDownIsAskedToLead() throws Exception {
     try (ContractCluster cluster = EmbeddedClusters.of(new RaftBackend()).create(3, Map.of())) {

@@ -19,12 +19,16 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What partitions share: a node's request window, catalog calls and retries. */
+/**
+ * Tests the resources that partitions share: a node's request window, catalog calls and retries.
+ */
 final class ManyPartitionsTest {
   private static final String ON_WRITE = "RaftServerImpl.appendTransaction";
   private static final int BATCH_BYTES = 1_024;
 
-  /** Enough to share heartbeats, and more than a node announces to the catalog at once. */
+  /**
+   * A partition count that is high enough for groups to share heartbeats, and higher than the number that a node announces to the catalog at once.
+   */
   private static final int MANY = 36;
 
   @Test

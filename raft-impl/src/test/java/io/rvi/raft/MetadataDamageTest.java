@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a node starts on metadata files that are damaged, missing or of version 1. */
+/**
+ * Tests how a node starts with metadata files that are damaged, missing or in format version 1.
+ */
 @Tag("slow")
 final class MetadataDamageTest {
   private static final NodeId NODE = new NodeId(1);

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a replica that has not been sent anything yet counts for. */
+/**
+ * Tests how a replica that has not received any entries yet counts towards a majority.
+ */
 @Tag("slow")
 final class NewReplicaTest {
   private ContractCluster cluster;
@@ -37,17 +39,19 @@ final class NewReplicaTest {
     cluster.close();
   }
 
-  /** Raft's majority of two is one that has the record and one that has nothing. */
+  /**
+   * The majority consists of one replica that has the record and one that is still empty.
+   */
   @Test
   void shouldElectALeaderByTheVoteOfAReplicaThatHasNothingYet() throws Exception {
-    // given a topic of which one replica knows nothing
+    // given a topic that was created while one of its replicas was down
     NodeId absent = cluster.nodes().get(2);
     cluster.kill(absent);
     client.createTopic("topic", 1, 3).get();
     ReplicatedLog log = client.open("topic", 0);
     log.append("committed".getBytes(StandardCharsets.UTF_8)).get();
 
-    // when the leader goes before the absent one comes
+    // when the leader dies before the absent replica starts
     NodeId leader = Waits.awaitLeader(client, "topic");
     cluster.kill(leader);
     cluster.start(absent);

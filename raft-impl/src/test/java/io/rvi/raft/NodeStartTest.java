@@ -23,7 +23,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a node that can't start says so, and that it leaves nothing behind. */
+/**
+ * Tests that a node that cannot start reports the cause and leaves nothing behind.
+ */
 final class NodeStartTest {
   private static final NodeId ONE = new NodeId(1);
 
@@ -87,7 +89,9 @@ final class NodeStartTest {
     assertThat(tree()).isEqualTo(before);
   }
 
-  /** Where partitions lie follows from them: a node would delete what it alone has. */
+  /**
+   * Partition placement depends on the set of nodes. With a different set, a node could delete the only copy of a partition.
+   */
   @Test
   void shouldRefuseOtherNodesThanTheClusterBeganWith() throws Exception {
     // given

@@ -15,7 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A partition without a leader says why, until it has one again. */
+/**
+ * Tests that a partition without a leader reports the cause until it has a leader again.
+ */
 @Tag("slow")
 final class OfflineReasonTest {
   @Test
@@ -45,7 +47,7 @@ final class OfflineReasonTest {
         assertThatThrownBy(call::get).hasMessageContaining(cause);
       }
 
-      // The restarted node waits for the third one only for a while.
+      // The restarted node waits only a limited time for the third node.
       cluster.start(new NodeId(2));
       client.open("t", 0).append(new byte[1]).get();
       await("the report to clear", () -> cluster.status(survivor).detail().isEmpty());

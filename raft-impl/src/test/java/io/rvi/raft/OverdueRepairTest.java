@@ -14,7 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A voter change that cannot finish shows in node status until it does. */
+/**
+ * Tests that a blocked voter change appears in the node's status until the change finishes.
+ */
 @Tag("slow")
 final class OverdueRepairTest {
   @Test

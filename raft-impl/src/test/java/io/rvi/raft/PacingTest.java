@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a leader does while a follower is down. */
+/**
+ * Tests what a leader does while a follower is down.
+ */
 @Tag("slow")
 final class PacingTest {
   private static final long WATCHED_MS = 3_000;
@@ -23,7 +25,7 @@ final class PacingTest {
   @ParameterizedTest
   @ValueSource(strings = {"tcp", "grpc"})
   void shouldNotKeepAProcessorBusyWhileAFollowerIsDown(String transport) throws Exception {
-    // given an idle partition of which one follower is down
+    // given an idle partition with one follower down
     try (ContractCluster cluster =
             EmbeddedClusters.of(new RaftBackend())
                 .create(3, Map.of("request.deadline", "30s", "raft.transport", transport));
@@ -39,7 +41,7 @@ final class PacingTest {
       TimeUnit.MILLISECONDS.sleep(WATCHED_MS);
       long used = appenderCpuNanos() - before;
 
-      // then all appenders together take far less than one processor
+      // then all appenders together use far less than one CPU core
       assertThat(TimeUnit.NANOSECONDS.toMillis(used)).isLessThan(WATCHED_MS / 4);
     }
   }

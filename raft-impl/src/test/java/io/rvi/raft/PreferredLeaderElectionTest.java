@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
-/** Leaders are spread evenly again after a node was away. */
+/**
+ * Tests that leaders are spread evenly again after a node has been down.
+ */
 final class PreferredLeaderElectionTest {
   private static final int PARTITIONS = 3;
 
@@ -26,7 +28,7 @@ final class PreferredLeaderElectionTest {
       Waits.await("each preferred leader leads", () -> areAllPreferred(client));
       NodeId away = partitions(client).get(0).replicas().get(0);
 
-      // when others lead, and records are written, while it is away
+      // when other nodes take over leadership and records are written while the node is down
       cluster.kill(away);
       for (int partition = 0; partition < PARTITIONS; partition++) {
         client.open("t", partition).append(new byte[1]).get();

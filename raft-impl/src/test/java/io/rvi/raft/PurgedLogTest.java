@@ -53,7 +53,9 @@ final class PurgedLogTest {
   private static final NodeId THIRD = new NodeId(3);
   private static final int RECORDS = 40;
 
-  /** A record stays for at least two seconds, which is twice the nodes' deadline. */
+  /**
+   * With these settings, a record is retained for at least two seconds, which is twice the nodes' request deadline.
+   */
   private static final Map<String, String> SETTINGS =
       Map.of(
           "log.retention.bytes", "32KiB",
@@ -79,7 +81,8 @@ final class PurgedLogTest {
 
   @Test
   void shouldStartAfterACrashAtAnyStepOfTakingASnapshotAndPurging() throws Exception {
-    // given the files before and after a purge, which an obstacle has delayed
+    // given copies of the files from before and after a purge, which is blocked until the first
+    // copy is taken
     start(1);
     Path obstacle = Files.createDirectory(snapshot(FIRST).resolveSibling("snapshot-1.new"));
     append(0, RECORDS);
@@ -249,7 +252,9 @@ final class PurgedLogTest {
     log = client.open("t", 0);
   }
 
-  /** A client refuses a cluster that has gone back in time. */
+  /**
+   * Opens a new client, because an existing client refuses a cluster that has been rolled back.
+   */
   private void reconnect() throws StartException {
     client.close();
     client = cluster.connect("client-" + UUID.randomUUID(), Map.of("request.deadline", "50s"));

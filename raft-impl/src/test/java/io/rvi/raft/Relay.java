@@ -39,7 +39,9 @@ final class Relay implements AutoCloseable {
     this.listener = bind();
   }
 
-  /** Forwards every call to the backend, and gives the other nodes this relay's address. */
+  /**
+   * Wraps a backend, so that the other nodes get this relay's address in place of the target's. All calls are forwarded to the backend.
+   */
   LogBackend before(LogBackend backend) {
     return (LogBackend)
         Proxy.newProxyInstance(
@@ -76,7 +78,9 @@ final class Relay implements AutoCloseable {
     return listen;
   }
 
-  /** Limits each direction of each connection. */
+  /**
+   * Limits the throughput in each direction of each connection.
+   */
   void limit(long bytesPerSecond) {
     this.bytesPerSecond = bytesPerSecond;
   }
@@ -87,8 +91,7 @@ final class Relay implements AutoCloseable {
   }
 
   /**
-   * Admits no new connection until {@link #heal}. The open ones stay silent for ever, like those
-   * whose retransmissions have backed off during a long loss of packets.
+   * Refuses new connections until {@link #heal}. Open connections stay silent forever, like TCP connections whose retransmissions have backed off during a long period of packet loss.
    */
   void cut() throws IOException {
     listener.close();
@@ -127,7 +130,7 @@ final class Relay implements AutoCloseable {
       threads.execute(() -> copy(origin, to, from));
       copy(origin, from, to);
     } catch (IOException nodeIsDown) {
-      // The dialling node sees its connection end.
+      // The connecting node sees its connection close.
     }
   }
 
@@ -143,7 +146,7 @@ final class Relay implements AutoCloseable {
         }
       }
     } catch (IOException ended) {
-      // Closing the other socket passes the end on.
+      // Closing the other socket tells its peer that the connection has ended.
     }
   }
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every node is restored from a backup while a client stays open. */
+/**
+ * Tests a client that stays open while every node is restored from a backup.
+ */
 @Tag("slow")
 final class RestoredClusterTest {
   @TempDir private Path backups;
@@ -68,7 +70,7 @@ final class RestoredClusterTest {
 
     restoreAll();
     LogClient reopened = cluster.connect("reopened", Map.of());
-    for (int i = 0; i < 12; i++) { // The terms then give no evidence.
+    for (int i = 0; i < 12; i++) { // Raise the term, so that it does not reveal the restore.
       reopened.transferLeadership("t", 0, cluster.nodes().get(i % 3)).get();
     }
 

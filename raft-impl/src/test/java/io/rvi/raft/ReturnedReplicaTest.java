@@ -18,7 +18,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Replicas that are wanted back while they are sent away: the group may count on them still. */
+/**
+ * Tests replicas that are reassigned back while they are being removed, when the group may still depend on them.
+ */
 @Tag("slow")
 final class ReturnedReplicaTest {
   private static final String TOPIC = "t";
@@ -46,7 +48,8 @@ final class ReturnedReplicaTest {
     for (int i = 0; i < 5; i++) {
       // when
       var unused = client.reassign(TOPIC, 0, List.of(all.get(0), all.get(2)));
-      // An outgoing replica is listed last. Until then, the next request could overtake this one.
+      // Wait until the outgoing replica is listed last, which shows that the request has been
+      // applied. Otherwise the next request could overtake this one.
       await("the request to show", () -> !describe().replicas().equals(all));
       log.append(new byte[1]).get();
       client.reassign(TOPIC, 0, all).get();
@@ -66,7 +69,7 @@ final class ReturnedReplicaTest {
         cluster.nodes().stream().filter(node -> !home.contains(node)).findFirst().orElseThrow();
 
     for (int i = 0; i < 5; i++) {
-      // when it is called back as soon as the other node has a vote
+      // when the partition is moved back as soon as the other node has become a voter
       var unused = client.reassign(TOPIC, 0, List.of(other));
       await("the other to vote", () -> describe().inSync().contains(other));
       log.append(new byte[1]).get();

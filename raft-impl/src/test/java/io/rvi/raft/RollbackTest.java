@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose data directory is replaced by an older copy of itself. */
+/**
+ * Tests a node whose data directory is replaced by an older copy of itself.
+ */
 @Tag("slow")
 final class RollbackTest {
   private static final NodeId INTACT = new NodeId(1);
@@ -49,7 +51,9 @@ final class RollbackTest {
     cluster.close();
   }
 
-  /** The lagging node never restarts, and honours the commits of the intact one all the same. */
+  /**
+   * The lagging node must respect the intact node's commits even though it never restarts.
+   */
   @Test
   void shouldStayOfflineAndSayWhyUntilTheIntactReplicaLeads() throws Exception {
     // given records and a topic that only two nodes have
@@ -60,14 +64,15 @@ final class RollbackTest {
     backUp(RESTORED);
     cluster.start(RESTORED);
     awaitOnAll("old", 1);
-    // While in doubt, it would vote only for a cut-off leader that has logged the next request.
+    // Until the restarted node has caught up, its log is in doubt. It would then vote only for a
+    // cut-off leader that has logged the next request.
     await("the restarted node to catch up in all groups", () -> !nodes.isInDoubt(RESTORED));
     drop((from, to) -> from.equals(LAGGING) || to.equals(LAGGING));
     assertThat(append("old")).isEqualTo(1);
     client.createTopic("new", 1, 3).get();
     assertThat(append("new")).isZero();
 
-    // when one of them forgets both, and the other responds but wins no election
+    // when one of those nodes is rolled back, and the other responds but cannot win an election
     rollBackAndMuteTheIntactNode();
 
     // then
@@ -91,10 +96,13 @@ final class RollbackTest {
     awaitOnAll("new", 2);
   }
 
-  /** The lagging node would vote for the copy, which is ahead of it. */
+  /**
+   * The lagging node would vote for the restored node, because the restored log is ahead of its own.
+   */
   @Test
   void shouldNotCampaignWhileAPeerHasANewerLog() throws Exception {
-    // given a copy that is newer than one node's logs and older than the other's
+    // given a backup that is newer than the lagging node's logs and older than the intact node's
+    // logs
     client.createTopic("old", 1, 3).get();
     assertThat(append("old")).isZero();
     awaitOnAll("old", 1);
@@ -118,7 +126,9 @@ final class RollbackTest {
     awaitOnAll("old", 4);
   }
 
-  /** The same restart and the same muted peer, but nothing was rolled back. */
+  /**
+   * A node restarts while its peer is muted, as in the rollback tests, but nothing was rolled back.
+   */
   @Test
   void shouldElectALeaderBesideAMutedPeerWithAnUncommittedTail() throws Exception {
     // given an entry that only the leader has
@@ -172,7 +182,7 @@ final class RollbackTest {
 
   @Test
   void shouldReplaceAConflictingTailBelowTheLeadersMatchIndex() throws Exception {
-    // given a copy that ends in an entry that was never committed
+    // given a backup that ends in an entry that was never committed
     client.createTopic("t", 1, 3).get();
     assertThat(append("t")).isZero();
     awaitOnAll("t", 1);
@@ -193,7 +203,8 @@ final class RollbackTest {
     cluster.start(deposed);
     awaitOnAll("t", end);
 
-    // when it returns under a leader that has seen the node acknowledge more
+    // when the node returns from the backup, and the leader has already seen it acknowledge later
+    // entries
     cluster.stop(deposed);
     restore(deposed);
     cluster.start(deposed);
@@ -244,7 +255,9 @@ final class RollbackTest {
     assertThat(append("t")).isEqualTo(2);
   }
 
-  /** Leaves the first voter stopped, with a copy that has one of two records. */
+  /**
+   * Backs up a partition's only voter, adds replicas and appends a second record. Returns the original voter, which is stopped and restored from the backup with only the first record.
+   */
   private NodeId growAfterBackingUpTheOnlyVoter(int replicas) throws Exception {
     client.createTopic("t", 1, 1).get();
     assertThat(append("t")).isZero();

@@ -14,11 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which appends a real follower may handle on its network thread. */
+/**
+ * Tests which appends a real follower may handle on its network thread.
+ */
 final class RoutineAppendTest {
   @TempDir private Path root;
 
-  /** Holds up Ratis's log writer. */
+  /**
+   * A state machine that can block Ratis's log writer.
+   */
   private static final class Disk extends BaseStateMachine {
     volatile CompletableFuture<Void> flush = CompletableFuture.completedFuture(null);
 

@@ -172,13 +172,17 @@ final class ScriptedGroup implements AutoCloseable {
     return request;
   }
 
-  /** Sends a request as node 3, on a new connection. Yields the acknowledged index, or -1. */
+  /**
+   * Sends a request as node 3, on a new connection. Completes with the acknowledged index, or -1.
+   */
   CompletableFuture<Long> send(int node, AppendEntriesRequestProto.Builder request) {
     return exchange(node, request)
         .thenApply(reply -> reply.getServerReply().getSuccess() ? reply.getMatchIndex() : -1);
   }
 
-  /** Like {@link #send}, but yields the reply. It is empty if the request fails. */
+  /**
+   * Like {@link #send}, but completes with the reply, which is empty if the request fails.
+   */
   CompletableFuture<AppendEntriesReplyProto> exchange(
       int node, AppendEntriesRequestProto.Builder request) {
     CompletableFuture<AppendEntriesReplyProto> result = new CompletableFuture<>();
@@ -233,7 +237,9 @@ final class ScriptedGroup implements AutoCloseable {
             .requestVote(request);
   }
 
-  /** Sends a snapshot as node 3. Yields the result, or empty if the request fails. */
+  /**
+   * Sends a snapshot as node 3. Returns the result, or empty if the request fails.
+   */
   Optional<InstallSnapshotResult> install(int node, InstallSnapshotRequestProto request) {
     InstallSnapshotRequestProto built =
         request.toBuilder().setServerRequest(header(3, node)).build();
@@ -272,7 +278,9 @@ final class ScriptedGroup implements AutoCloseable {
     return result.orTimeout(30, TimeUnit.SECONDS).join();
   }
 
-  /** What a vote request throws if it gets no reply. */
+  /**
+   * Returns the type of exception that a vote request throws if it gets no reply.
+   */
   Class<? extends Exception> failure() {
     return transport == Transport.TCP ? IOException.class : StatusRuntimeException.class;
   }
@@ -292,7 +300,9 @@ final class ScriptedGroup implements AutoCloseable {
     return channel;
   }
 
-  /** Has a running node ask another for its vote, over the node's own transport. */
+  /**
+   * Makes a running node request another node's vote, over the candidate's own transport.
+   */
   void campaign(int candidate, int voter) throws IOException {
     replica(candidate)
         .getRaftServer()

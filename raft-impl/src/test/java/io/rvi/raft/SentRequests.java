@@ -12,7 +12,9 @@ final class SentRequests {
 
   private SentRequests() {}
 
-  /** On either transport, the code gets the sender first and the request as its only argument. */
+  /**
+   * Runs {@code code} for each request that is sent. On either transport, the code receives the sender as its first parameter, and the request as the only element of its arguments.
+   */
   static void intercept(CodeInjectionForTesting.Code code) {
     HOOKS.forEach(hook -> CodeInjectionForTesting.put(hook, code));
   }

@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new cluster in which one node responds to the others but has yet to hear from them. */
+/**
+ * Tests a new cluster in which one node responds to the others but has not heard from them yet.
+ */
 @Tag("slow")
 final class SlowFounderTest {
   private static final long SEED = 39;

@@ -11,7 +11,9 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** First elections on a machine or network where votes outlast the first-election timeout. */
+/**
+ * Tests first elections on a machine or network where votes take longer than the first-election timeout.
+ */
 final class SlowVotesTest {
   private static final long SEED = 39;
   private static final int FIRST_ELECTION_MAX_MS = 40;

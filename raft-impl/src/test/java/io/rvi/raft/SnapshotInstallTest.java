@@ -38,7 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A real follower with the entries 0 to 9 of term 1, committed up to 2, receives a snapshot. */
+/**
+ * Tests how a real follower installs a snapshot. The follower has the entries 0 to 9 of term 1, which are committed up to index 2.
+ */
 @Tag("slow")
 @ParameterizedClass
 @EnumSource(Transport.class)

@@ -46,19 +46,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of a node whose disk was harmed while it was down, or hangs while it leads. */
+/**
+ * Tests a node whose files were damaged while it was down, or whose disk hangs while it leads.
+ */
 @Tag("slow")
 final class StorageFaultsTest {
   private static final String TOPIC = "t";
   private static final int RECORDS = 20;
   private static final byte[] HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
 
-  /** Marks tests that wait for another leader. */
+  /**
+   * The tag of tests that wait for a new leader to be elected.
+   */
   private static final String ELECTION = "election";
 
   /**
-   * A leader that heard nobody for so long, be it for a pause of the machine, steps down; the next
-   * term begins another file.
+   * Long timeouts that keep the leader stable. A leader steps down if it hears from no follower in time, even if the machine was merely paused, and the next term would start a new segment file.
    */
   private static final Map<String, String> STEADY =
       Map.of("failureDetection", "4s", "raft.client.rpc.request.timeout", "2s");
@@ -103,11 +106,13 @@ final class StorageFaultsTest {
     // when
     cluster.start(follower);
 
-    // then, though nobody appends
+    // then the follower catches up without any further append
     await("the follower to catch up", () -> highWatermarkOn(follower) == RECORDS);
   }
 
-  /** It has said that it has them, so the leader sends heartbeats alone (RATIS-2523). */
+  /**
+   * The follower has already acknowledged the lost entries, so the leader sends it only heartbeats (RATIS-2523).
+   */
   @Test
   void shouldFillAFollowerThatLostTheEndOfItsLogThoughNobodyAppends() throws Exception {
     // given
@@ -122,7 +127,9 @@ final class StorageFaultsTest {
     await("the follower to be level", () -> isLevel(follower));
   }
 
-  /** The former leader loses the most and starts first. With 1, every replica loses a record. */
+  /**
+   * The former leader loses the most entries and starts first. If {@code lostByFollowers} is 1, every replica loses a record.
+   */
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void shouldRecoverTheLogOfTheMajorityAfterAllNodesCrash(int lostByFollowers) throws Exception {
@@ -198,7 +205,9 @@ final class StorageFaultsTest {
     assertThat(append).isNotDone();
   }
 
-  /** Longer than the servers remember what they answered (RATIS-1873). */
+  /**
+   * Deduplication must not depend on Ratis's retry cache, whose entries expire (RATIS-1873).
+   */
   @Test
   void shouldStoreOnceWhatWasLoggedAgainWhileNothingWasCommitted() throws Exception {
     // given a client that does not wait long for an answer
@@ -217,7 +226,9 @@ final class StorageFaultsTest {
     assertThat(log.append(new byte[1]).get().offset()).isEqualTo(RECORDS + 1);
   }
 
-  /** Leaves followers that answer, and whose logs take nothing until {@link #healed}. */
+  /**
+   * Restarts the followers with log writers that block until {@link #healed} is released. The followers still respond to requests.
+   */
   private void hangWritersOfFollowers() throws Exception {
     NodeId leader = leader();
     List<NodeId> followers = cluster.nodes().stream().filter(n -> !n.equals(leader)).toList();
@@ -233,7 +244,9 @@ final class StorageFaultsTest {
     }
   }
 
-  /** A place in the last entry of a closed file, and in its first bytes. */
+  /**
+   * Where to flip a bit in a closed segment: in the file header, or in the payload or checksum of the last entry.
+   */
   enum Flipped {
     HEADER,
     PAYLOAD,
@@ -269,7 +282,7 @@ final class StorageFaultsTest {
 
   @Test
   void shouldCutATornTailAndStart() throws Exception {
-    // given an entry of which the end was not written
+    // given a last entry that was only partly written
     NodeId follower = follower();
     cluster.kill(follower);
     SegmentFile newest = newestSegment(follower);
@@ -292,7 +305,8 @@ final class StorageFaultsTest {
   @Test
   void shouldStartWhenTheNewestSegmentWasJustCreated() throws Exception {
     for (int bytes : new int[] {0, 3, 8, 4_096}) {
-      // given a newest segment with none, a part or all of its header, or zeros alone
+      // given a newest segment that is empty, has a partial or complete header, or contains only
+      // zeros
       NodeId follower = follower();
       cluster.kill(follower);
       SegmentFile newest = newestSegment(follower);
@@ -314,7 +328,7 @@ final class StorageFaultsTest {
 
   @Test
   void shouldRefuseADamagedLogAndNameFileAndIndex() throws Exception {
-    // given a bit flipped in the payload of a record with good ones after it
+    // given a flipped bit in the payload of a record that is followed by intact records
     NodeId follower = follower();
     cluster.kill(follower);
     SegmentFile newest = newestSegment(follower);
@@ -335,7 +349,7 @@ final class StorageFaultsTest {
 
   @Test
   void shouldRefuseADamagedLengthInTheNewestFileAndLeaveItAsItIs() throws Exception {
-    // given a length that points to where nothing was written, with good entries after it
+    // given an entry whose length points beyond the written data, followed by intact entries
     NodeId follower = follower();
     cluster.kill(follower);
     SegmentFile newest = newestSegment(follower);
@@ -347,7 +361,8 @@ final class StorageFaultsTest {
 
   @Test
   void shouldRefuseADamagedLengthInAClosedFileAndLeaveItAsItIs() throws Exception {
-    // given the same in the last file with entries, of which Ratis would cut off all that follows
+    // given a damaged length in the last segment that has entries, where Ratis would truncate
+    // everything after the damage
     NodeId follower = follower();
     cluster.kill(follower);
     SegmentFile closed = closeAndBeginAnother(newestSegment(follower));
@@ -366,7 +381,7 @@ final class StorageFaultsTest {
     while (bytes[at] < 0) {
       at++;
     }
-    bytes[at] ^= (byte) 0x80; // So the length goes on into the entry.
+    bytes[at] ^= (byte) 0x80; // Makes the varint length continue into the entry.
     Files.write(file.path(), bytes);
 
     // when, then
@@ -429,7 +444,7 @@ final class StorageFaultsTest {
 
   @Test
   void shouldRefuseToStartWithoutTheNewestFileOfALog() throws Exception {
-    // given a file of which it was noted that it is there
+    // given a segment file whose existence the node has recorded
     NodeId follower = follower();
     await("the note", () -> isNewestSegmentNoted(follower));
     SegmentFile newest = newestSegment(follower);
@@ -454,7 +469,7 @@ final class StorageFaultsTest {
     cluster.nodes().forEach(cluster::kill);
     Files.write(newest.path(), new byte[0]);
 
-    // when a first life ends before it has met a leader
+    // when the node starts and stops again before it has contacted a leader
     cluster.start(follower);
     cluster.stop(follower);
 
@@ -491,14 +506,13 @@ final class StorageFaultsTest {
       Files.write(gone.path(), content);
     }
 
-    // and with all of them it starts
+    // and the node starts once all files are present
     cluster.start(follower);
     await("the follower to be level", () -> highWatermarkOn(follower) == RECORDS);
   }
 
   /**
-   * Two of three have a record; one of them is emptied. It must not vote for the third, which lacks
-   * the record, and is filled again once the other is back.
+   * Two of three nodes have a record, and one of those two is emptied. The emptied node must not vote for the third node, which lacks the record. It is refilled once the intact node is back.
    */
   @Test
   @Tag(ELECTION)
@@ -517,7 +531,7 @@ final class StorageFaultsTest {
     cluster.kill(leader);
     deleteTree(cluster.dataDir(emptied));
 
-    // when the emptied and the one behind are a majority
+    // when the emptied node and the lagging node form a majority
     cluster.start(emptied);
     cluster.start(behind);
     LogClient hasty = cluster.connect("hasty", Map.of("request.deadline", "3s"));
@@ -525,7 +539,7 @@ final class StorageFaultsTest {
         .isThrownBy(() -> hasty.open(TOPIC, 0).append(new byte[1]).get())
         .withCauseInstanceOf(NotCommittedException.class);
 
-    // then nobody leads without the record, and the emptied one gets it
+    // then no node leads without the record, and the emptied node receives it
     cluster.start(leader);
     await("the emptied to be filled", () -> highWatermarkOn(emptied) == RECORDS + 1);
     await("all to be voters again", () -> describe().inSync().size() == 3);
@@ -536,14 +550,14 @@ final class StorageFaultsTest {
   @Test
   @Tag(ELECTION)
   void shouldHandOverWhenTheDiskOfTheLeaderHangs() throws Exception {
-    // given a node whose log writers hang from their start on
+    // given a node whose log writers hang as soon as they start
     NodeId hung = leader();
     hangLogWritersOf(hung);
     cluster.kill(hung);
     cluster.start(hung);
     await("a leader", () -> describe().leader().isPresent());
 
-    // when whoever leads hands over, if it is not the hung node already
+    // when a record is appended, which forces a leader change if the hung node leads
     Appended appended = log.append("past the hung disk".getBytes(StandardCharsets.UTF_8)).get();
 
     // then
@@ -560,7 +574,8 @@ final class StorageFaultsTest {
   @Test
   @Tag(ELECTION)
   void shouldReplaceALeaderWhoseDiskHangsBeforeItsFirstCommit() throws Exception {
-    // given a node with a hung disk that wins, because the only other running node lacks a record
+    // given a node with a hung disk that wins the election, because the only other running node
+    // lacks a record
     NodeId hung = leader();
     List<NodeId> others = cluster.nodes().stream().filter(node -> !node.equals(hung)).toList();
     NodeId behind = others.get(0);
@@ -582,14 +597,18 @@ final class StorageFaultsTest {
     assertThat(log.append(new byte[1]).get().offset()).isEqualTo(RECORDS + 1);
   }
 
-  /** Affects the log writers that the node starts from now on. */
+  /**
+   * Blocks every log writer that the node starts from now on.
+   */
   private void hangLogWritersOf(NodeId node) {
     CodeInjectionForTesting.put(
         "SegmentedRaftLogWorker.runWorker",
         (local, remote, arguments) -> local.toString().equals(node.toString()) && hang());
   }
 
-  /** As long as the test lasts, and at most a minute. */
+  /**
+   * Blocks until {@link #healed} is released, or for at most a minute.
+   */
   private boolean hang() {
     try {
       healed.await(60, TimeUnit.SECONDS);
@@ -633,7 +652,7 @@ final class StorageFaultsTest {
   }
 
   /**
-   * Whether a node has all records, on its disk too: a follower may apply what is not there yet.
+   * Whether a node has all records, both applied and on disk. A follower may apply records before it has written them.
    */
   private boolean isLevel(NodeId node) {
     try {
@@ -660,7 +679,9 @@ final class StorageFaultsTest {
     }
   }
 
-  /** The newest file of the group that holds the records; each new term begins another file. */
+  /**
+   * Returns the newest segment of the group that holds the records. Each new term starts a new segment.
+   */
   private Optional<SegmentFile> findNewestSegment(NodeId node) throws IOException {
     try (Stream<Path> groups = Files.list(cluster.dataDir(node).resolve("groups"))) {
       for (Path group : groups.toList()) {
@@ -681,12 +702,14 @@ final class StorageFaultsTest {
   private static int endOfEntries(SegmentFile file) throws IOException {
     SegmentScanner scanner = SegmentScanner.open(file);
     for (Optional<LogEntryProto> e = scanner.next(); e.isPresent(); e = scanner.next()) {
-      // On to the end.
+      // Skip to the end of the entries.
     }
     return Math.toIntExact(scanner.position());
   }
 
-  /** Where its entries begin. */
+  /**
+   * Returns the byte position of each entry in a segment file.
+   */
   private static List<Integer> entries(SegmentFile file) throws IOException {
     SegmentScanner scanner = SegmentScanner.open(file);
     List<Integer> entries = new ArrayList<>();
@@ -698,7 +721,9 @@ final class StorageFaultsTest {
     return entries;
   }
 
-  /** As Ratis does with a full file; returns the closed one. */
+  /**
+   * Closes the newest segment and starts a new one, as Ratis does when a segment is full. Returns the closed segment.
+   */
   private static SegmentFile closeAndBeginAnother(SegmentFile newest) throws IOException {
     long next = newest.firstIndex() + entries(newest).size();
     SegmentFile closed = close(newest);
@@ -706,10 +731,12 @@ final class StorageFaultsTest {
     return closed;
   }
 
-  /** Renames a file and cuts its zeros off, as Ratis does when it closes one. */
+  /**
+   * Renames an open segment and removes its trailing zeros, as Ratis does when it closes a segment.
+   */
   private static SegmentFile close(SegmentFile open) throws IOException {
     if (open.lastIndex().isPresent()) {
-      return open; // Ratis has closed it, and has begun no other since.
+      return open; // Ratis has already closed it, and has not started a new segment.
     }
     long last = open.firstIndex() + entries(open).size() - 1;
     Path path = open.path().resolveSibling("log_" + open.firstIndex() + "-" + last);
@@ -719,7 +746,9 @@ final class StorageFaultsTest {
     return new SegmentFile(path, open.firstIndex(), Optional.of(last));
   }
 
-  /** Makes three files of one, as if segments were shorter. */
+  /**
+   * Splits a segment into three files, as if the segment size were smaller.
+   */
   private static void split(SegmentFile open) throws IOException {
     List<Integer> entries = entries(open);
     int third = entries.size() / 3;

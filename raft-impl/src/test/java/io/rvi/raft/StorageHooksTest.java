@@ -22,12 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the state machines of a partition and of the catalog tell their node about the disk. */
+/**
+ * Tests which storage events the state machines of a partition and of the catalog report to their node.
+ */
 final class StorageHooksTest {
   private final List<Long> truncations = new CopyOnWriteArrayList<>();
   private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
-  /** Unlike a node, it leaves a failed replica open. */
+  /**
+   * A host that leaves a failed replica open, unlike a real node.
+   */
   private final ReplicaHost host =
       new ReplicaHost() {
         @Override

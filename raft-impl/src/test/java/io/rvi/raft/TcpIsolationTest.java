@@ -31,14 +31,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On the TCP transport, a bad connection or a slow disk holds up nothing but itself. */
+/**
+ * Tests that a bad connection or a slow disk delays no other work on the TCP transport.
+ */
 final class TcpIsolationTest {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   private final Disk disk = new Disk();
   private ScriptedGroup group;
 
-  /** Holds up Ratis's log writer. */
+  /**
+   * A state machine that can block Ratis's log writer.
+   */
   private static final class Disk extends BaseStateMachine {
     volatile CompletableFuture<Void> flush = CompletableFuture.completedFuture(null);
 
@@ -142,7 +146,7 @@ final class TcpIsolationTest {
       int expected = Math.min(i, 3);
       await(expected + " batches", () -> batches.get() >= expected);
     }
-    // Without answers to these, the leader would step down after fewer.
+    // If the heartbeats went unanswered, the leader would step down before it had sent this many.
     int before = heartbeats.get();
     await("further heartbeats", () -> heartbeats.get() >= before + 10);
 
@@ -168,7 +172,9 @@ final class TcpIsolationTest {
                 .build());
   }
 
-  /** Yields the acknowledged index. */
+  /**
+   * Sends an append request, and completes with the acknowledged index.
+   */
   private static CompletableFuture<Long> append(
       Connection connection, AppendEntriesRequestProto.Builder request) {
     CompletableFuture<Long> result = new CompletableFuture<>();

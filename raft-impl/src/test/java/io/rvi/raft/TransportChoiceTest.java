@@ -31,7 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which transport nodes and clients use, and what they say if they differ. */
+/**
+ * Tests which transport nodes and clients use, and the errors that they report if their transports differ.
+ */
 @Tag("slow")
 final class TransportChoiceTest {
   private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));

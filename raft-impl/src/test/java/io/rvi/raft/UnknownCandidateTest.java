@@ -15,7 +15,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A majority in which the only up-to-date replica joined while the other one was down. */
+/**
+ * Tests an election in which the only up-to-date replica of the majority joined while the other replica was down.
+ */
 @Tag("slow")
 final class UnknownCandidateTest {
   @Test

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A bit flips in the oldest segment of a running leader. */
+/**
+ * Tests a flipped bit in the oldest segment of a running leader.
+ */
 @Tag("slow")
 final class UnreadableLogTest {
   private static final int RECORDS = 20;
@@ -49,7 +51,7 @@ final class UnreadableLogTest {
 
   @Test
   void shouldServeTheReadFromAnotherReplicaAndNameTheFile() throws Exception {
-    fill(2); // Too few for the damaged replica to be replaced.
+    fill(2); // Too few replicas for the damaged one to be replaced.
     NodeId damaged = leader();
     Path file = flipBit(damaged);
 

@@ -18,7 +18,9 @@ import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which files of a partition are synced under flush none. */
+/**
+ * Tests which files of a partition are fsynced with {@code flush=none}.
+ */
 final class UnsyncedSegmentsTest {
   private static final int APPENDS = 60;
 
@@ -82,7 +84,9 @@ final class UnsyncedSegmentsTest {
     }
   }
 
-  /** The catalog's log is too short to fill a segment. */
+  /**
+   * Returns the partition's log directory. It is the only one with full segments, because the catalog's log is too short to fill one.
+   */
   private static Path directoryOfFullSegments(Path data) throws Exception {
     try (Stream<Path> files = Files.walk(data)) {
       return files

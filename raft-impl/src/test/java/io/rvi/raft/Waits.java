@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Waits of tests on clusters in this JVM. */
+/**
+ * Helps tests wait for conditions in clusters that run in this JVM.
+ */
 final class Waits {
   private static final long WAIT_MAX_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private Waits() {}
 
-  /** The leader of a topic's first partition. Any one description may show none. */
+  /**
+   * Waits for a topic's first partition to have a leader, and returns that leader. A single description of the topic may show no leader.
+   */
   static NodeId awaitLeader(LogClient client, String topic) {
     List<NodeId> seen = new ArrayList<>();
     await(
@@ -28,10 +32,10 @@ final class Waits {
   }
 
   /**
-   * Waits until a condition holds; fails when it does not within half a minute.
+   * Waits until a condition holds, and fails after 30 seconds.
    *
-   * @param what is waited for
-   * @param condition asked again and again
+   * @param what a description of the condition, for the failure message
+   * @param condition the condition, which is polled repeatedly
    */
   static void await(String what, BooleanSupplier condition) {
     long start = System.nanoTime();

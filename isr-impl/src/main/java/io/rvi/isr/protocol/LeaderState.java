@@ -340,7 +340,9 @@ final class LeaderState {
     out.add(new ReplicaEffect.AnswerFetch(fetch.requestId(), head, upTo, request.maxBytes()));
   }
 
-  /** Whether every other electable replica still followed this leader after the round began. */
+  /**
+   * Whether every other electable replica still followed this leader after the given confirmation round began.
+   */
   private boolean isConfirmed(long wanted) {
     return followers.haveEchoed(isr.state(), wanted);
   }
@@ -362,7 +364,8 @@ final class LeaderState {
     List<Member> elr = EligibleReplicas.beside(stored, next, required());
     long inAll = elr.isEmpty() ? HighWatermark.over(next, this::counted) : -1;
     CommonPrefix held = prefix.next(stored, Math.max(log.highWatermark(), inAll));
-    // Without a prefix, a log comparison cannot tell given-up records from committed ones (R26).
+    // Store a prefix if there is none. Without it, a log comparison cannot distinguish committed
+    // records from records that an unclean election gave up (R26).
     writeDue |= stored.prefix() == null && held != null;
     if (!next.equals(now) || endsEligibility || writeDue || isr.isUnresolved()) {
       isr.propose(next, elr, held, out);
@@ -370,8 +373,7 @@ final class LeaderState {
   }
 
   /**
-   * Whether to store the state unchanged, because no follower has joined an ISR that is too small.
-   * The write shows the controller that it need not allow for a log comparison any more (R25).
+   * Whether to store the state even though it is unchanged. This is needed if the ISR is too small and no follower has joined it. The write tells the controller that the log comparison is over, so the controller no longer allows extra time for it (R25).
    */
   private boolean mustAnnounce(PartitionState stored, long nowMs) {
     return !isr.hasProposed()

@@ -14,27 +14,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The phase in which an elected replica compares its log with the other replicas' logs before it
- * leads (R21).
- *
- * <p>A restarted replica cannot tell from its own disk whether its log is complete or an older
- * version of itself. If the log lacks committed records, it either lacks the stored {@link
- * CommonPrefix} or ranks below the log of every intact electable replica. One such replica is
- * therefore enough to expose the loss. The other replicas report their log ends in their fetches.
- * Those log ends do not change during the comparison: a follower that fetches in this epoch accepts
- * no more records from earlier leaders, and does not truncate while its fetches are refused.
- *
- * <p>Timers end the wait for replicas that are absent or cannot be fetched from, but never in
- * favour of a log that lacks a record which a node has reported as committed (R26).
- *
- * <p>Nothing is stored until the outcome is known, so another restart or election simply compares
- * again.
+ * The phase in which an elected replica compares its log with the other replicas' logs before it leads (R21).
+ * <p>A restarted replica cannot tell from its own disk whether its log is complete or an older version of itself. If the log lacks committed records, it either lacks the stored {@link CommonPrefix} or ranks below the log of every intact electable replica. One such replica is therefore enough to expose the loss. The other replicas report their log ends in their fetches. Those log ends do not change during the comparison: a follower that fetches in this epoch accepts no more records from earlier leaders, and does not truncate while its fetches are refused.
+ * <p>Timeouts end the wait for replicas that are absent or cannot be fetched from. However, a timeout never lets a log win if it lacks a record that any node has reported as committed (R26).
+ * <p>Nothing is stored until the outcome is known, so another restart or election simply compares again.
  */
 final class LogComparison {
   static final Comparator<OffsetAndEpoch> COMPLETENESS =
       Comparator.comparingLong(OffsetAndEpoch::epoch).thenComparingLong(OffsetAndEpoch::offset);
 
-  /** A running replica that stays silent for this many lag limits counts as cut off. */
+  /**
+   * A running replica counts as cut off once it has been silent for this multiple of {@code lagTimeMaxMs}.
+   */
   private static final int CUT_OFF_LAG_LIMITS = 4;
 
   private final ReplicaLog log;
@@ -50,9 +41,9 @@ final class LogComparison {
   private Metadata metadata;
   private long probeAtMs;
 
-  // When a replica last appeared, either by registering or by fetching. Every wait starts over
-  // then, so that it includes neither the time in which no append could have committed anyway, nor
-  // ends just before an intact replica can fetch.
+  // When a replica last appeared, either by registering or by fetching. Every wait restarts at that
+  // moment. This excludes the time in which no append could have committed anyway, and keeps a wait
+  // from ending just before an intact replica can fetch.
   private long changedMs;
 
   // The replica chosen to lead the next epoch. Once it is chosen, this replica never leads this
@@ -97,7 +88,8 @@ final class LogComparison {
 
   /** Applies a newer list of the running replicas. */
   void running(List<Member> live, long nowMs) {
-    // Each node counts once, so that one that keeps restarting cannot prolong the wait forever.
+    // Each node counts only once, so that a node that keeps restarting cannot prolong the wait
+    // forever.
     if (appeared.addAll(live.stream().map(Member::node).toList())) {
       changedMs = nowMs;
     }
@@ -123,8 +115,7 @@ final class LogComparison {
   }
 
   /**
-   * Restarts the wait for an unconfirmed log, because evidence may be held up: an earlier leader's
-   * records are still arriving, or the reports in ZooKeeper cannot be read.
+   * Restarts the wait if no other replica has confirmed this log yet. Called when evidence may be delayed: records from an earlier leader are still arriving, or the reports in ZooKeeper cannot be read.
    */
   void keepWaiting(long nowMs) {
     changedMs = awaited().isEmpty() ? changedMs : nowMs;
@@ -192,7 +183,9 @@ final class LogComparison {
     }
   }
 
-  /** The other replicas' reports of committed records that bind this comparison. */
+  /**
+   * Returns the other replicas' reports of committed records that this comparison must respect.
+   */
   private Map<NodeId, OffsetAndEpoch> reports() {
     boolean binding = PrefixRule.appliesTo(config) && state.restored() == null;
     Map<NodeId, OffsetAndEpoch> reports = commits.of(binding ? metadata.replicas() : List.of());
@@ -202,19 +195,22 @@ final class LogComparison {
         (node, fetch) ->
             reports.computeIfPresent(
                 node, (same, report) -> reaches(fetch, report) ? report : null));
-    // A later leader has kept all that remains of earlier epochs. The rest was given up, and its
-    // holder halts.
+    // Ignore reports of earlier epochs, because a later leader has kept all surviving records of
+    // those epochs. Any other records were given up, and a replica that still holds them halts.
     long firstEpoch = Math.max(log.lastEpoch(), prefix == null ? 0 : prefix.leaderEpoch());
     reports.values().removeIf(report -> report.epoch() < firstEpoch);
-    // Unclean elections erase the prefix, in the same write that lets them give up records. Until a
-    // new prefix is stored, only the electable replicas are known to have taken part in that.
+    // The write that enables an unclean election to give up records also erases the prefix. Until a
+    // new prefix is stored, only the electable replicas are known to have taken part in that
+    // election, so only their reports count.
     if (prefix == null) {
       reports.keySet().retainAll(state.electable().map(Member::node).toList());
     }
     return reports;
   }
 
-  /** The newest report. It includes the others, unless their records were given up before it. */
+  /**
+   * Returns the newest report of committed records. It covers the records of all other reports, except for records that were given up before it was made.
+   */
   private OffsetAndEpoch committed() {
     return reports().values().stream().reduce(commits.own(), BinaryOperator.maxBy(COMPLETENESS));
   }
@@ -244,12 +240,13 @@ final class LogComparison {
     if (!awaited().isEmpty()) {
       return isWritable() && waited;
     }
-    // A fetch from a replica that is not listed as running shows that more may have started.
+    // A fetch from a replica that is not listed as running shows that the list may be out of date.
     boolean listIsCurrent =
         silent().isEmpty()
             || nowMs - changedMs >= times.lagTimeMaxMs()
             || fetches.values().stream().allMatch(one -> metadata.live().contains(one.follower()));
-    // A replica that has lost only ZooKeeper is not listed, and may know more than all the others.
+    // A replica that has lost only its ZooKeeper connection is not listed as running, but may know
+    // of more committed records than all the others.
     boolean probed = !awaitsProbes() || nowMs - changedMs >= times.lagTimeMaxMs();
     return waited
         || (probed && listIsCurrent && metadata.live().stream().noneMatch(this::isSilent));
@@ -297,7 +294,7 @@ final class LogComparison {
   /** The replica that should lead, or null if none is known to have every committed record. */
   private @Nullable Member mostComplete() {
     if (state.restored() != null) {
-      return incomplete ? null : state.leaderMember(); // The others have conceded by fetching.
+      return incomplete ? null : state.leaderMember(); // By fetching, the others accept this log.
     }
     Member witness = electableFetches().map(FetchRequest::follower).findFirst().orElse(null);
     if (incomplete && witness == null && state.electable().count() > 1) {
@@ -311,7 +308,8 @@ final class LogComparison {
             Comparator.comparing(LogComparison::end, COMPLETENESS)
                 .thenComparing(fetch -> state.isElectable(fetch.follower())))
         .map(FetchRequest::follower)
-        // A witness whose log end proves nothing checks its own log once it is elected.
+        // If no log end proves to be complete, hand over to an electable replica that has fetched.
+        // That replica checks its own log once it is elected.
         .orElse(incomplete ? witness : self);
   }
 
@@ -320,10 +318,9 @@ final class LogComparison {
   }
 
   /**
-   * Whether a longer log is not needed, and may be longer only by records that were given up. As
-   * leader, its replica would call them committed again while it has the only copy, and its crash
-   * would then stop all the others. Without a prefix, such a log is needed if no other electable
-   * replica could expose a loss in this one.
+   * Whether to disregard the longer log of a replica that is not electable, because its extra records may have been given up and this replica does not need them. As leader, that replica would report those records as committed again while it has the only copy. Its crash would then stop all other replicas.
+   *
+   * <p>If no prefix is stored and this is the only electable replica, the longer log is not disregarded, because no other log could expose a loss in this replica's log.
    */
   private boolean mayHoldGivenUp(FetchRequest fetch) {
     if (!PrefixRule.appliesTo(config) || state.isElectable(fetch.follower()) || lacksCommitted()) {
@@ -335,8 +332,7 @@ final class LogComparison {
   }
 
   /**
-   * Whether to disregard a more complete log because it cannot be fetched. Records that are known
-   * to be committed are never given up: this log, or a reachable electable one, must have them.
+   * Whether to disregard a more complete log because it cannot be fetched. Records that are known to be committed are never given up: either this replica or a reachable electable replica must have them.
    */
   private boolean isPassedOver(FetchRequest fetch) {
     return unreachable.contains(fetch.follower())
@@ -367,9 +363,7 @@ final class LogComparison {
   }
 
   /**
-   * A running electable replica to hand over to, if this replica cannot serve without replicas that
-   * it is cut off from, and those are enough to serve without it (R25). If it lacks committed
-   * records, one is enough, because that one may reach followers that have fetched here.
+   * Returns a running electable replica to hand leadership to, or null if no handover is due (R25). A handover is due if this replica cannot serve without the replicas that it is cut off from, and those replicas are enough to serve by themselves. If this replica lacks committed records, a single such replica is enough, because it may be able to reach the followers that have fetched from this replica.
    */
   private @Nullable Member beyondCut(long nowMs) {
     boolean stuck =

@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class NextState {
   /**
-   * How many retry intervals a leader gets to readmit a running eligible replica. Such a replica
-   * lacks only uncommitted records, so it needs a few round trips unless the two are cut off.
+   * How many retry intervals a leader gets to readmit a running eligible replica. Such a replica lacks only uncommitted records, so it needs a few round trips unless it is cut off from the leader.
    */
   private static final int READMISSION_RETRIES = 10;
 
   /**
-   * How often that wait doubles while replacing the leader does not help. The links may only be
-   * slow, and each replacement interrupts the transfer that the followers need.
+   * The maximum number of times that the wait for readmission doubles when replacing the leader does not help. The wait grows because the links may only be slow, and each replacement interrupts the followers' catch-up.
    */
   private static final int DOUBLINGS_MAX = 4;
 
-  /** The rank of a leader that replaces the one whose rank was stored. Any log may take over. */
+  /**
+   * The lowest possible log rank, so that any replica may take over. It is stored when the leader changes during the recovery from a restored ZooKeeper, because the stored rank described the previous leader's log.
+   */
   private static final OffsetAndEpoch RANKLESS = new OffsetAndEpoch(0, EpochHistory.NO_EPOCH);
 
   private final ControllerConfig config;
@@ -89,12 +89,11 @@ final class NextState {
   }
 
   /**
-   * Replaces a leader whose ISR is too small because of broken links (R25).
+   * Replaces a leader whose ISR is too small because of broken links (R25). There are two cases.
    *
-   * <p>A leader that the controller cannot reach may need the replica on the controller's node. An
-   * in-sync follower that responds to the controller has working links to both. A leader may also
-   * be cut off from replicas that are enough to serve without it. The controller cannot see those
-   * links, so it tries the eligible replicas in turn.
+   * <p>If the controller cannot reach the leader, the leader may be unable to use the replica on the controller's node. Leadership then moves to an in-sync follower that responds to the controller, because that follower has working links to both nodes.
+   *
+   * <p>The leader may also be cut off from replicas that are enough to serve by themselves. The controller cannot see those links, so it tries the eligible replicas in turn.
    */
   private Election.@Nullable Elected replaceCutOff(
       PartitionControl control, PartitionState state, long nowMs) {
@@ -116,9 +115,9 @@ final class NextState {
     Election.Elected eligible =
         cluster.live(others).size() < required ? null : election.moveToEligible(state, others);
     long waitedMs = control.awaitReadmission(eligible != null, nowMs);
-    // A leader that has not changed the ISR in its epoch may still be comparing logs, and a replica
-    // that appears late in that wait starts it over.
-    long recoveryMs = Math.min(config.recoveryWaitMs(), Long.MAX_VALUE / 4); // The sum must fit.
+    // A leader that has not changed the ISR in its epoch may still be comparing logs. Allow two
+    // recovery waits, because a replica that appears late restarts the wait.
+    long recoveryMs = Math.min(config.recoveryWaitMs(), Long.MAX_VALUE / 4); // Avoids overflow.
     long comparisonMs = control.hasLeaderWritten() ? 0 : 2 * recoveryMs;
     long readmissionMs = READMISSION_RETRIES * config.metadataRetryMs();
     int doublings = Math.min(DOUBLINGS_MAX, control.futileReplacements(state, readmissionMs));

@@ -43,7 +43,7 @@ final class PartitionControl {
   // When the unclean election began waiting for absent replicas.
   private @Nullable Long awaitingSinceMs;
 
-  // Since when the current state has left out an eligible replica that is running.
+  // The time since which a running eligible replica has been missing from the current state's ISR.
   private @Nullable Long excludedSinceMs;
   // Whether the current state is known to have replaced another of the same epoch.
   private boolean leaderWrote;
@@ -52,9 +52,10 @@ final class PartitionControl {
   private @Nullable Replacement replacement;
 
   /**
-   * A replacement of the leader of {@code epoch}, when the stored prefix ended at {@code
-   * committed}.
+   * A replacement of a leader that seemed to be cut off.
    *
+   * @param epoch the epoch of the replaced leader
+   * @param committed the end of the stored prefix at the time of the replacement
    * @param repeats how many replacements in a row had not helped before this one
    */
   private record Replacement(long epoch, long committed, long atMs, int repeats) {}
@@ -129,7 +130,7 @@ final class PartitionControl {
   boolean isLatestRequest(long requestId) {
     Placement stored = current == null ? null : current.state().placement();
     if (requestIds.isEmpty() && stored != null) {
-      stored.wishes().forEach(this::remember); // Requests seen by earlier controllers.
+      stored.wishes().forEach(this::remember); // Add the requests that earlier controllers saw.
     }
     remember(requestId);
     return requestId == latestRequestId;
@@ -267,7 +268,9 @@ final class PartitionControl {
     return leaderWrote;
   }
 
-  /** How long the leader has had to readmit an eligible replica; 0 if none is {@code waiting}. */
+  /**
+   * Returns how long an eligible replica has been waiting for the leader to readmit it to the ISR. If {@code waiting} is false, resets the timer and returns 0.
+   */
   long awaitReadmission(boolean waiting, long nowMs) {
     if (!waiting) {
       excludedSinceMs = null;
@@ -280,9 +283,7 @@ final class PartitionControl {
   }
 
   /**
-   * How many leaders in a row were replaced in vain. A replacement was in vain if nothing has been
-   * committed since, and the leader was short of replicas again within {@code soonMs}. That may be
-   * the old leader, if a log comparison has handed leadership back to it.
+   * Returns how many leader replacements in a row did not help. A replacement did not help if nothing has been committed since, and the leader was short of replicas again within {@code soonMs}. The current leader may be the replaced one, if a log comparison has handed leadership back to it.
    */
   int futileReplacements(PartitionState state, long soonMs) {
     Replacement last = replacement;
@@ -290,7 +291,7 @@ final class PartitionControl {
       return 0;
     }
     if (state.leaderEpoch() == last.epoch) {
-      return last.repeats; // The replacement has not been stored.
+      return last.repeats; // The replacement is not stored yet.
     }
     boolean futile =
         state.leaderEpoch() > last.epoch

@@ -22,7 +22,7 @@ public final class ProducerState {
   private final int committedBatchesMax;
   private final int producersMax;
 
-  // Least recently active first.
+  // The producers by id, least recently active first.
   private final Map<Long, Producer> producers = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
@@ -153,7 +153,7 @@ public final class ProducerState {
 
   /** One producer's recent batches. */
   private static final class Producer {
-    // In offset order. Producer epochs never decrease along the queue.
+    // The batches in offset order. Producer epochs never decrease along the queue.
     private final ArrayDeque<Stored> batches = new ArrayDeque<>(4);
     private int epoch;
     // The sequence after the last record of `epoch`.

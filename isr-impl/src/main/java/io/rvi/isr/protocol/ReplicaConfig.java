@@ -141,7 +141,9 @@ public record ReplicaConfig(
       }
     }
 
-    /** Derives defaults for the other times from the lag limit. */
+    /**
+     * Returns the default times for a given {@code lagTimeMaxMs}.
+     */
     public static Times ofLagTimeMax(long lagTimeMaxMs) {
       return new Times(
           lagTimeMaxMs,

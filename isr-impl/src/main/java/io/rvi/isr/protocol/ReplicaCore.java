@@ -208,12 +208,16 @@ public final class ReplicaCore {
     return commits.own();
   }
 
-  /** Takes the value of {@link #committed} that each node has stored in ZooKeeper (R26). */
+  /**
+   * Receives the value of {@link #committed} that each node has stored in ZooKeeper (R26).
+   */
   public void commitsReported(Map<NodeId, OffsetAndEpoch> reports) {
     commits.stored(reports);
   }
 
-  /** Notes where the log really ends after a failed write, so that no later record is reported. */
+  /**
+   * Records where the log really ends after a failed write, so that no record beyond that offset is reported as committed.
+   */
   public void writesEndAt(long offset) {
     commits.writesEndAt(offset);
   }

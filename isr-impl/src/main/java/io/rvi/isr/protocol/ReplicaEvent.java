@@ -120,7 +120,9 @@ public sealed interface ReplicaEvent {
       nodes = List.copyOf(nodes);
     }
 
-    /** A state without the cluster around it, which cannot begin a recovery from a restore. */
+    /**
+     * Creates an event without the lists of replicas and nodes. Such an event cannot start the recovery from a restored ZooKeeper.
+     */
     public StateSeen(VersionedState state) {
       this(state, List.of(), List.of());
     }

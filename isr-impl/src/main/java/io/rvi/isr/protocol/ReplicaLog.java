@@ -119,14 +119,16 @@ final class ReplicaLog {
     return epochs.lastRecordEpoch(logEnd);
   }
 
-  /** Whether the log has the prefix that ends there. Retention deletes only committed records. */
+  /**
+   * Whether this log contains the prefix that ends at {@code end}. A prefix below the log start counts as contained, because retention deletes only committed records.
+   */
   boolean holds(OffsetAndEpoch end) {
     return end.offset() <= start
         || (end.offset() <= logEnd && epochs.lastRecordEpoch(end.offset()) == end.epoch());
   }
 
   /**
-   * Takes a report into account. It can be ahead of the checkpoint that this log restarted from.
+   * Applies a node's report of committed records. The report can be ahead of the checkpointed high watermark from which this log restarted.
    */
   void reportedCommitted(OffsetAndEpoch report) {
     if (report.offset() > reportedEnd && PrefixRule.appliesTo(config) && holds(report)) {

@@ -25,7 +25,9 @@ final class TopicCreation {
   private final Map<NodeId, Long> missingSinceMs = new TreeMap<>();
   private final Map<Long, Pending> pending = new LinkedHashMap<>();
 
-  /** The {@code nodes} are all nodes of the cluster, whether registered or not. */
+  /**
+   * Creates an instance for a cluster. {@code nodes} lists all its nodes, whether registered or not.
+   */
   TopicCreation(ControllerConfig config, Collection<NodeId> nodes) {
     this.config = config;
     this.nodes = List.copyOf(nodes);

@@ -8,14 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * The leaders from which this replica has been unable to fetch, across epochs.
- *
- * <p>A node that can dial out but cannot be dialled still reports its log in every {@link
- * LogComparison}. If that log is the longest, the node would regain leadership each time the
- * controller replaces it, and the partition would never accept writes.
- *
- * <p>Failures alone do not show such a cut. After a complete one, the node's report means that its
- * links are back, and its log may hold acknowledged records. So a fetch must also have failed
- * <i>after</i> the node has reported its log.
+ * <p>A node that can dial out but cannot be dialled still reports its log in every {@link LogComparison}. If that log is the longest, the node would regain leadership each time the controller replaces it, and the partition would never accept writes.
+ * <p>Failed fetches alone do not prove such a one-way cut. If the link was cut in both directions, the node's report means that the link works again, and its log may hold acknowledged records. A node therefore counts as unreachable only if a fetch from it has also failed <i>after</i> it reported its log.
  */
 final class UnreachableLeaders {
   private final long waitMs;
@@ -24,7 +18,9 @@ final class UnreachableLeaders {
   /** The incarnation of each node that has reported its log since it last answered a fetch. */
   private final Map<NodeId, Member> reported = new HashMap<>();
 
-  /** Fetches from one incarnation of a leader that failed without a response in between. */
+  /**
+   * A series of failed fetches from one incarnation of a leader, with no response in between.
+   */
   private record Failures(Member leader, long firstMs, long lastMs, boolean oneWay) {}
 
   /** A leader counts as unreachable once fetches from it have failed for {@code waitMs}. */
@@ -32,11 +28,13 @@ final class UnreachableLeaders {
     this.waitMs = waitMs;
   }
 
-  /** Notes the outcome of a fetch, if the event is one. */
+  /**
+   * Records the outcome of a fetch. Other events are ignored.
+   */
   void observe(ReplicaEvent event, FollowerState follower, long nowMs) {
     if (event instanceof ReplicaEvent.FetchAnswered late
         && !follower.hasSent(late.response().correlationId())) {
-      return; // An earlier leader's response says nothing about this one.
+      return; // An earlier leader's response says nothing about the current leader.
     }
     Member leader = follower.leader();
     if (event instanceof ReplicaEvent.FetchAnswered
@@ -54,7 +52,9 @@ final class UnreachableLeaders {
     }
   }
 
-  /** A replica has reached this one with a fetch, which this one could not serve. */
+  /**
+   * Records that another replica has reported its log, in a fetch that this replica could not serve.
+   */
   void reportedBy(Member replica) {
     reported.put(replica.node(), replica);
   }
@@ -67,7 +67,9 @@ final class UnreachableLeaders {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Old failures prove nothing, because the link may have been repaired since. */
+  /**
+   * Whether the failures are recent enough to count. Old failures prove nothing, because the link may have been repaired since.
+   */
   private boolean isRecent(Failures failures, long nowMs) {
     return nowMs - failures.lastMs <= Math.max(waitMs, ReplicaConfig.Times.RECOVERY_WAIT_MS);
   }

@@ -23,13 +23,11 @@ public enum Fault {
   /** A replica falls a little behind, then leadership moves. */
   LAG_AND_MOVE,
   /**
-   * Leadership moves to a replica that lacks the newest records, and then returns to one that did
-   * not notice the move, while messages from both epochs are still in flight.
+   * Leadership moves to a replica that lacks the newest records. It then returns to a replica that did not notice the move, while messages from both epochs are still in flight.
    */
   AWAY_AND_BACK,
   /**
-   * A replica loses its disk while its fetch is in flight, and that fetch arrives after the first
-   * one from the new disk.
+   * A replica loses its disk while its fetch is in flight. That fetch arrives after the replica's first fetch with the new disk.
    */
   LATE_AND_WIPED,
   /** A partition is moved to other nodes, or another node is asked to lead it. */
@@ -49,8 +47,7 @@ public enum Fault {
    */
   RETENTION,
   /**
-   * One node crashes, alone or with all others, and loses fsynced records past its checkpoint
-   * without a trace.
+   * One node crashes, alone or together with all others, and silently loses fsynced records beyond its checkpoint.
    */
   LOST_TAIL,
   /**
@@ -69,12 +66,16 @@ public enum Fault {
   /** A leader stays cut off from all other nodes until writes have resumed. */
   ISOLATED_LEADER;
 
-  /** Whether it leaves stored state that is out of date without a trace. */
+  /**
+   * Whether this fault leaves stored state out of date without any sign of damage.
+   */
   boolean isSilentDamage() {
     return this == LOST_TAIL || this == ROLLBACK || this == ZOOKEEPER_ROLLBACK;
   }
 
-  /** Whether it happens at a planned moment, rather than throughout the walk. */
+  /**
+   * Whether this fault happens at a planned moment, rather than throughout the walk.
+   */
   boolean isEvent() {
     return this != MESSAGES && this != ZOOKEEPER && this != UNCLEAN_ELECTION && this != RETENTION;
   }

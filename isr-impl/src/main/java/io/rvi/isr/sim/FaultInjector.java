@@ -111,7 +111,7 @@ final class FaultInjector {
       case LASTING_CUT -> cuts.fromController(node, random);
       case RETENTION -> deleteOld(random);
       case MESSAGES, ZOOKEEPER, UNCLEAN_ELECTION -> {
-        // These apply to the whole walk.
+        // These faults apply to the whole walk, so there is nothing to inject here.
       }
     }
   }
@@ -197,7 +197,9 @@ final class FaultInjector {
     world.after(random.between(10, 200), () -> restart(node));
   }
 
-  /** Whether every in-sync set that may be stored has another member whose disk is intact. */
+  /**
+   * Whether the node's disk may be destroyed. That requires every ISR that may be stored to have another member with an intact disk, unless unclean elections are enabled.
+   */
   private boolean isSpare(SimNode node) {
     if (cluster.config().uncleanElection()) {
       return true;
@@ -220,7 +222,9 @@ final class FaultInjector {
     return node.storageId().equals(member.storageId()) && !node.isDamaged();
   }
 
-  /** One damaged replica is tolerated, if it can reach an intact one within the recovery wait. */
+  /**
+   * Crashes a node and damages its storage, unless the protocol could not tolerate that. The protocol tolerates one damaged replica, provided that it can reach an intact replica within the recovery wait.
+   */
   void damage(SimNode node, SimRandom random, Runnable toStorage) {
     boolean second = cluster.nodes().stream().anyMatch(other -> other != node && other.isDamaged());
     if (stopped
@@ -266,7 +270,8 @@ final class FaultInjector {
     }
     NodeId laggard = cluster.nodes().get(random.below(cluster.nodes().size())).id();
     long forMs = random.between(5, 60);
-    // Its fetches still arrive and acknowledge records, but the responses are lost.
+    // The lagging replica's fetches still arrive and acknowledge records, but the responses are
+    // lost.
     cluster.network().cut(leader.id(), laggard, forMs);
     world.note(() -> "answers " + leader.id() + " -> " + laggard + " are lost for " + forMs);
     world.after(
@@ -292,7 +297,7 @@ final class FaultInjector {
     others.remove(first);
     SimNode second = others.get(0);
     SimNode witness = others.get(1 + random.below(others.size() - 1));
-    // The next leader lacks what the witness has.
+    // Cut off the next leader, so that it lacks records that the witness has.
     long lacksMs = random.between(8, 40);
     cluster.network().cut(first.id(), second.id(), lacksMs + 5);
     world.note(() -> "leadership goes from " + first.id() + " to " + second.id() + " and back");

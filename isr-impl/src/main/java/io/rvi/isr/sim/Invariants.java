@@ -158,13 +158,16 @@ final class Invariants {
 
   private static boolean isUnclean(PartitionState before, PartitionState after) {
     Member leader = after.leaderMember();
-    // A log comparison or a restore may choose a replica from outside, which G4 or G9 then checks.
+    // A log comparison or a restore may choose a replica that was not electable. That does not
+    // count as unclean, and G4 or G9 checks the choice.
     return after.restored() == null
         && before.electable().noneMatch(leader::sameStorage)
         && !after.elr().contains(before.leaderMember());
   }
 
-  /** Notes that an operator has accepted a loss, which may then need no unclean election. */
+  /**
+   * Records that an operator has accepted a loss. Records may then be lost without an unclean election.
+   */
   void givenUp() {
     givenUp = true;
   }
@@ -238,7 +241,9 @@ final class Invariants {
     }
   }
 
-  /** Whether a disk holds all records before an offset, and they are committed. */
+  /**
+   * Whether a disk holds all records before an offset, and all of those records are committed.
+   */
   boolean isCommitted(SimDisk disk, long offset) {
     return offset <= Math.min(committedEnd, disk.end())
         && disk.prefixHash(offset) == committedHash(offset);

@@ -50,7 +50,9 @@ enum LegacyRules implements ReplicationRules {
     }
   },
 
-  /** A leader serves followers of any epoch, which compared logs only when they started (S4). */
+  /**
+   * A leader serves followers of any epoch, and followers compare logs only when they start (S4).
+   */
   NO_EPOCH_FENCE {
     @Override
     public boolean servesEpoch(long requestEpoch, long leaderEpoch) {

@@ -11,10 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Plays an operator who recovers an offline partition with unclean elections, once or twice, and
- * then disables them. A minority of <em>late</em> nodes misses each recovery and returns with
- * records that were given up. Whenever those nodes return or die, and however the others restart,
- * the others must keep the recovered log and accept writes.
+ * Simulates an operator who recovers an offline partition with unclean elections, once or twice, and then disables them. A minority of <em>late</em> nodes misses each recovery and returns with records that were given up. The other nodes must keep the recovered log and accept writes, no matter when the late nodes return or die, and no matter how the other nodes restart.
  */
 final class OperatorRecovery {
   private static final int RESTARTS_MAX = 5;
@@ -29,7 +26,7 @@ final class OperatorRecovery {
   private final List<SimNode> healthy;
   private final List<SimNode> late = new ArrayList<>();
 
-  // Whether a log comparison was entitled to take a late node's log, and so undo the loss.
+  // Whether a log comparison was allowed to choose a late node's log, which undoes the loss.
   private boolean mayReadmit;
 
   /**
@@ -81,10 +78,12 @@ final class OperatorRecovery {
     }
   }
 
-  /** Stops the cluster. Only some nodes keep the newest records, and they become late. */
+  /**
+   * Stops the cluster and rolls most nodes back. Only {@code keepers} nodes keep the newest records, and they become late nodes.
+   */
   private void loseRecords(int keepers) {
     if (random.percent(70)) {
-      write(); // The late logs will then extend the others within one epoch.
+      write(); // The late nodes' extra records then continue an epoch that all logs have.
     }
     List<List<SimDisk>> copies = healthy.stream().map(node -> node.copyStorage(false)).toList();
     write();

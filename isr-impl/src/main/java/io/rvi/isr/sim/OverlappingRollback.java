@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Rolls a follower back while the leader, which may have the only other copy of the newest
- * committed records, is hindered for many recovery waits. The leader keeps running and can reach
- * ZooKeeper or its peers, so nothing may be lost (R26).
+ * Rolls back a follower's storage, and impairs the leader's links or disk for many recovery waits. The leader may have the only remaining copy of the newest committed records. It keeps running and can reach either ZooKeeper or its peers, so no record may be lost (R26).
  */
 final class OverlappingRollback {
   private static final int RECOVERY_WAITS = 12;
@@ -64,7 +62,7 @@ final class OverlappingRollback {
     pass(random.between(5, 90));
     ReplicaStatus status = keeper.status();
     if (status == null || status.highWatermark() < partition.invariants().committedEnd()) {
-      return false; // Leadership has moved, so no running node knows all that is committed.
+      return false; // Leadership has moved, so no running node knows the commit point.
     }
     victim.restoreStorage(copy);
     boolean onlySlow = hinder(keeper);
@@ -80,12 +78,14 @@ final class OverlappingRollback {
             .anyMatch(member -> others.contains(cluster.node(member.node())));
   }
 
-  /** Returns whether the keeper can still serve its records. */
+  /**
+   * Impairs the links or disk of the replica that has the newest records. Returns whether that replica can still serve them.
+   */
   private boolean hinder(SimReplica keeper) {
     SimNode node = keeper.node();
     if (random.percent(50)) {
       if (keeper.disk().checkpointed() < partition.invariants().committedEnd()) {
-        cluster.stop(node); // A crash would leave no node that knows.
+        cluster.stop(node); // After a crash, no node would know the commit point.
       } else {
         cluster.kill(node);
       }

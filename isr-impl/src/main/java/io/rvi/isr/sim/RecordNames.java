@@ -39,7 +39,9 @@ final class RecordNames {
         .collect(Collectors.joining(" ", "[", "]"));
   }
 
-  /** Rewrites the batches in a message in the script's notation. */
+  /**
+   * Returns the message with each batch that it mentions rewritten in the script's notation.
+   */
   String inWords(String message) {
     return BATCH
         .matcher(message)

@@ -30,10 +30,11 @@ record Scenario(
   private static final int TWO_PARTITIONS_PERCENT = 20;
   private static final long LAG_TIME_MAX_MS = 100;
   private static final long SHORT_WAIT_MS = 80;
-  // Outlasts the faults: a damaged replica that stops waiting for the others is allowed to lose
-  // data.
+  // A recovery wait that outlasts the fault phase. A damaged replica is allowed to lose data once
+  // it stops waiting for the others.
   private static final long LONG_WAIT_MS = FAULTS_MS + 600;
-  // Makes the plan's random numbers independent of the configuration's.
+  // Mixed into the seed, so that the fault plan and the configuration use independent random
+  // numbers.
   private static final long PLAN = 0x5851F42D4C957F2DL;
 
   /** What follows the planned faults. */
@@ -66,7 +67,7 @@ record Scenario(
             && partitions == 1
             && random.percent(OVERLAP_PERCENT);
     if (overlaps) {
-      // The recovery wait is to expire in this walk, so it can have no other silent damage.
+      // This walk lets the recovery wait expire, so it must not contain any other silent damage.
       plan =
           new FaultPlan(
               plan.faults().stream().filter(fault -> !fault.kind().isSilentDamage()).toList(),

@@ -107,7 +107,9 @@ final class Shrinker {
     }
   }
 
-  /** Returns whether a plan also fails with some seed, and if so keeps it as the best. */
+  /**
+   * Returns whether a plan violates the invariant with some seed, and if so keeps it as the best.
+   */
   private boolean violatesWith(List<Planned> faults, Quality quality) {
     FaultPlan plan = new FaultPlan(faults, quality);
     if (plan.equals(best.plan())) {

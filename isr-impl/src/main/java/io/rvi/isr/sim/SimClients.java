@@ -119,8 +119,7 @@ final class SimClients {
   }
 
   /**
-   * The offset from which a log is needed to detect duplicates. For each producer, that includes
-   * the batch before its oldest unacknowledged one.
+   * Returns the lowest offset that a log must retain to detect duplicates. For each producer, the log must retain the batch that precedes the producer's oldest unacknowledged batch.
    */
   long neededFrom(SimPartition partition, SimDisk disk) {
     long from = disk.durableEnd();

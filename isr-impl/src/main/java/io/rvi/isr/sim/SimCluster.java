@@ -41,7 +41,7 @@ final class SimCluster {
   private final SimClients clients;
   private final SimController simController;
   private long lastRequestId;
-  // The setting for the nodes that start from now on.
+  // Whether the nodes that start from now on allow unclean elections.
   private boolean uncleanElection;
 
   private record PendingFetch(SimReplica from, int life, SimReplica servedBy, int servingLife) {}
@@ -216,7 +216,9 @@ final class SimCluster {
     node.start(member, replicaConfigAtStart(), controllerConfigAtStart());
   }
 
-  /** Changes the setting for the nodes that start from now on. */
+  /**
+   * Enables or disables unclean elections for the nodes that start from now on.
+   */
   void allowUncleanElections(boolean allowed) {
     uncleanElection = allowed;
   }
@@ -266,13 +268,17 @@ final class SimCluster {
         });
   }
 
-  /** The node loses its session, and keeps running without one. */
+  /**
+   * Ends the node's ZooKeeper session. The node keeps running without one.
+   */
   void deregister(SimNode node) {
     zooKeeper.expire(node.self());
     simController.lose(node);
   }
 
-  /** Registers the node as a new incarnation. Whatever its last session owned is gone. */
+  /**
+   * Registers the node as a new incarnation. The node loses everything that its previous session owned.
+   */
   void registerAgain(SimNode node) {
     simController.lose(node);
     simController.receive(node, new ControllerEvent.Lost());

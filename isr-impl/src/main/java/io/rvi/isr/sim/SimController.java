@@ -18,8 +18,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Tracks the active controller, and runs the effects of each node that believes it is active. A
- * deposed controller learns of it late.
+ * Tracks the active controller, and runs the effects of each node that believes it is active. A controller learns only after a delay that it has been deposed.
  */
 final class SimController {
   private static final long DETECTION_MAX_MS = 20;
@@ -73,7 +72,7 @@ final class SimController {
     winner.becomeController(epoch);
     receive(winner, new ControllerEvent.Won(epoch));
     if (before != null && !before.equals(winner.id())) {
-      // A deposed controller learns of it later.
+      // The previous controller learns only after a delay that it has been deposed.
       SimNode deposed = cluster.node(before);
       int life = deposed.life();
       long term = deposed.controllerEpoch();
@@ -181,7 +180,9 @@ final class SimController {
     }
   }
 
-  /** A node that is about to stop asks the controller, if there is one, to move its leadership. */
+  /**
+   * Asks the controller, if there is one, to move leadership away from a node that is about to stop.
+   */
   void askForLeave(SimNode node, Consumer<Boolean> answer) {
     NodeId holder = cluster.zooKeeper().controller();
     Member self = node.registeredAs();
@@ -259,7 +260,9 @@ final class SimController {
         });
   }
 
-  /** Lets a node's watch show it a reassignment, possibly after showing a stale state first. */
+  /**
+   * Simulates the watch through which a node learns of a reassignment. The node may see a stale state first.
+   */
   void look(SimReplica replica) {
     SimPartition partition = replica.partition();
     int life = replica.node().life();
@@ -294,7 +297,7 @@ final class SimController {
     if (partition.stored().state().placement() != null) {
       partition.replicas().forEach(this::look);
     }
-    // The controller sees the change either promptly or merged with later ones, but always sees it.
+    // The controller always sees the change, either promptly or merged with later changes.
     long lateMs = world.random().percent(50) ? 0 : world.random().between(50, COALESCED_MAX_MS);
     world.after(lateMs, () -> lookAsController(partition));
   }
@@ -310,7 +313,9 @@ final class SimController {
         });
   }
 
-  /** The read sets a watch on a lagging server, which fires once that server has caught up. */
+  /**
+   * Schedules another read if the state that was read is stale. A stale read sets a watch on a lagging ZooKeeper server, and that watch fires once the server has caught up.
+   */
   private void lookAgainIfStale(SimPartition partition, VersionedState seen) {
     if (seen.version() != partition.stored().version()) {
       lookAsController(partition);

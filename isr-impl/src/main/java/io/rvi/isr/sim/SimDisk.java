@@ -33,11 +33,14 @@ final class SimDisk {
   private int cuts;
   // The log end before fsynced records were lost; 0 once the log is that long again.
   private long endBeforeDamage;
-  // What the log may lack after a rollback; 0 once it holds that many committed records.
+  // After a rollback, the log may lack records below this offset. Reset to 0 once the log holds
+  // that many committed records.
   private long endBeforeRollback;
-  // The greatest end under any storage id. A copy can bring back an earlier id.
+  // The highest log end that this disk has had under any storage id. All ids count, because
+  // restoring a copy can bring back an earlier id.
   private long longest;
-  // Whether the replica exists, rather than only the accepted epoch of a deleted one.
+  // Whether the disk holds the replica. If not, it holds at most the accepted epoch of a deleted
+  // replica.
   private boolean hosts = true;
   private UUID storageId;
 
@@ -108,7 +111,7 @@ final class SimDisk {
   }
 
   /**
-   * Reads at most {@code max} whole batches that start at or after one offset and below another.
+   * Reads at most {@code max} whole batches whose first offset is at least {@code from} and below {@code upTo}.
    */
   List<SimBatch> read(long from, long upTo, int max) {
     if (from < start && from < upTo) {
@@ -150,7 +153,9 @@ final class SimDisk {
     epochStarts.removeIf(start -> start.offset() > offset);
   }
 
-  /** The number of truncations. An fsync that began before one says nothing about later records. */
+  /**
+   * Returns the number of truncations so far. An fsync that began before a truncation does not cover the records written after that truncation.
+   */
   int cuts() {
     return cuts;
   }
@@ -174,7 +179,9 @@ final class SimDisk {
     persistAcceptedEpoch(start.epoch());
   }
 
-  /** The epoch is stored outside the log, so neither a truncation nor a power loss removes it. */
+  /**
+   * Stores the accepted epoch. It is kept outside the log, so neither a truncation nor a power loss removes it.
+   */
   void persistAcceptedEpoch(long epoch) {
     acceptedEpoch = Math.max(acceptedEpoch, epoch);
   }
@@ -191,9 +198,7 @@ final class SimDisk {
   }
 
   /**
-   * Loses the unflushed tail from a random batch on. A torn batch or a gap is equivalent to a
-   * shorter log, because recovery keeps the longest valid prefix (R15). Epoch starts are flushed
-   * separately, so they may now lie beyond the log end.
+   * Discards the unflushed tail, starting at a random batch. A torn batch or a gap is equivalent to a shorter log, because recovery keeps the longest valid prefix (R15). Epoch starts are flushed separately, so they may now lie beyond the log end.
    */
   void losePower(SimRandom random, UUID identityAfter) {
     long lost = random.between(durableEnd, end);
@@ -205,7 +210,9 @@ final class SimDisk {
     storageId = identityAfter;
   }
 
-  /** Loses batches even if they were flushed. Recovery would notice a loss below the checkpoint. */
+  /**
+   * Discards a random tail of the log, even if it was flushed. Records below the checkpoint are kept, because recovery would notice their loss.
+   */
   void loseTail(SimRandom random) {
     long kept = random.between(Math.min(end, Math.max(start, highWatermark)), end);
     while (!isBatchEnd(kept)) {
@@ -217,7 +224,9 @@ final class SimDisk {
     }
   }
 
-  /** A copy of this disk, or of the same storage before it had the replica. */
+  /**
+   * Returns a copy of this disk. If {@code beforeTopic} is true, the copy has the same storage id but no replica.
+   */
   SimDisk copy(boolean beforeTopic) {
     SimDisk copy = new SimDisk(storageId);
     copy.hosts = false;
@@ -227,7 +236,9 @@ final class SimDisk {
     return copy;
   }
 
-  /** Replaces the contents, including the storage id and the accepted epoch, with a copy's. */
+  /**
+   * Replaces the contents of this disk with those of a copy, including the storage id and the accepted epoch.
+   */
   void restore(SimDisk copy) {
     mayLack(longest);
     wipe(copy.storageId);
@@ -246,7 +257,9 @@ final class SimDisk {
     endBeforeRollback = Math.max(endBeforeRollback, offset);
   }
 
-  /** Ends a rollback's damage once the replica durably holds enough committed records. */
+  /**
+   * Notes the replica's high watermark. The damage of a rollback ends once the replica durably holds enough committed records.
+   */
   void committed(long offset) {
     if (Math.min(offset, end) >= endBeforeRollback) {
       endBeforeDamage = Math.max(endBeforeDamage, endBeforeRollback);
@@ -259,7 +272,9 @@ final class SimDisk {
     return endBeforeDamage > 0 || endBeforeRollback > 0;
   }
 
-  /** Ends the damage once the log's counted offset has regained its earlier value. */
+  /**
+   * Marks the log as repaired once its counted offset has reached the log end from before the damage.
+   */
   void checkRepaired(boolean countsDurable) {
     if ((countsDurable ? durableEnd : end) >= endBeforeDamage) {
       endBeforeDamage = 0;

@@ -62,7 +62,9 @@ final class SimNetwork {
     slowByMs.clear();
   }
 
-  /** Until {@link #reconnect}, the node can fetch from its peers, but they cannot fetch from it. */
+  /**
+   * Prevents the node's peers from fetching from it until {@link #reconnect}. The node can still fetch from them.
+   */
   void refuseInbound(NodeId node) {
     refusing.add(node);
   }

@@ -41,7 +41,7 @@ final class SimNode {
   private @Nullable ReplicaConfig config;
   private final ArrayDeque<ControllerEvent> postponed = new ArrayDeque<>();
   private boolean dying;
-  // Counts the processes, so that an event meant for one does not reach the next.
+  // Counts the node's processes, so that an event meant for one process does not reach the next.
   private int life;
   private long pausedUntilMs;
   private long controllerEpoch;
@@ -108,7 +108,9 @@ final class SimNode {
     }
   }
 
-  /** Fsynced records vanish, and the storage keeps its identity. */
+  /**
+   * Discards fsynced records at the end of each log, without changing the storage id.
+   */
   void loseTails(SimRandom random) {
     lostData = true;
     for (SimReplica replica : replicas) {
@@ -134,7 +136,9 @@ final class SimNode {
     }
   }
 
-  /** Whether its storage has ever lost something that it had acknowledged. */
+  /**
+   * Whether this node's storage has ever lost data that the node had acknowledged.
+   */
   boolean hasLostData() {
     return lostData;
   }
@@ -148,12 +152,16 @@ final class SimNode {
     return keptDown;
   }
 
-  /** Notes that this node knows records to be committed that the others go on without. */
+  /**
+   * Notes that this node holds committed records that the other nodes have given up.
+   */
   void holdGivenUpRecords() {
     holdsGivenUpRecords = true;
   }
 
-  /** Whether its replicas may halt rather than truncate (R4). */
+  /**
+   * Whether this node holds records that were given up, in which case its replicas may halt rather than truncate (R4).
+   */
   boolean holdsGivenUpRecords() {
     return holdsGivenUpRecords;
   }
@@ -252,7 +260,9 @@ final class SimNode {
     return Math.max(0, pausedUntilMs - world.nowMs());
   }
 
-  /** The events that its controller will receive when the pause ends. */
+  /**
+   * The events that this node's controller will receive when the pause ends.
+   */
   ArrayDeque<ControllerEvent> postponed() {
     return postponed;
   }
@@ -271,7 +281,9 @@ final class SimNode {
     controllerEpoch = epoch;
   }
 
-  /** Delivers an event to all its replicas. */
+  /**
+   * Delivers an event to all replicas of this node.
+   */
   void receive(ReplicaEvent event) {
     for (SimReplica replica : replicas) {
       replica.receive(event);

@@ -18,7 +18,7 @@ final class SimPartition {
   private final SimZooKeeper zooKeeper;
   // One replica per node, in order of node id.
   private final List<SimReplica> replicas = new ArrayList<>();
-  // The records that retention has deleted somewhere, by the position that follows them.
+  // The records that retention has deleted on any replica, keyed by the position that follows them.
   private final Map<OffsetAndEpoch, List<SimBatch>> deleted = new HashMap<>();
   private boolean changed;
   private long acknowledgements;
@@ -79,7 +79,9 @@ final class SimPartition {
     deleted.put(new OffsetAndEpoch(offset, before.get(before.size() - 1).epoch()), before);
   }
 
-  /** The records before a log start. G9 checks that they are committed once a replica adopts it. */
+  /**
+   * Returns the deleted records that precede a log start. When a replica adopts that log start, G9 checks that these records are committed.
+   */
   List<SimBatch> deletedBefore(OffsetAndEpoch start) {
     List<SimBatch> before = start.offset() == 0 ? List.of() : deleted.get(start);
     if (before == null) {

@@ -31,7 +31,8 @@ final class SimReplica implements ReplicaView {
   private final World world;
   private final SimDisk disk;
 
-  // Lost when the process dies. Null if the node is dead or does not host the partition.
+  // The state machine, which is lost when the process dies. Null if the node is dead or does not
+  // host the partition.
   private @Nullable ReplicaCore core;
   // The replica's view of its registration, which lags until it receives the event.
   private @Nullable Member actingAs;
@@ -46,7 +47,8 @@ final class SimReplica implements ReplicaView {
   private long highWatermark;
   // Whether anything that an invariant covers may have changed since the last check.
   private boolean changed;
-  // The cluster as it was when the replica last reported its committed records.
+  // The state's version and the registered nodes when the replica last reported its committed
+  // records.
   private int reportedVersion;
   private List<Member> reportedLive = List.of();
 
@@ -192,7 +194,9 @@ final class SimReplica implements ReplicaView {
     }
   }
 
-  /** The node reads the stored state, in case the controller cannot reach it (R22). */
+  /**
+   * Lets the node read the stored state itself, in case the controller cannot reach it (R22).
+   */
   void readStoredState() {
     long epoch = core == null ? -1 : core.status().leaderEpoch();
     boolean compares = core != null && core.obstacle() != null;
@@ -216,8 +220,7 @@ final class SimReplica implements ReplicaView {
   }
 
   /**
-   * Reads the reports of committed records, and stores its own if the cluster has changed (R26). As
-   * on a real node, enabling unclean elections erases all reports instead.
+   * Reads the reports of committed records, and stores this replica's report if the cluster has changed (R26). As on a real node, enabling unclean elections erases all reports instead.
    */
   void exchangeReports() {
     if (core == null || node.isPaused() || cluster.network().isCut(id(), SimNetwork.ZOOKEEPER)) {

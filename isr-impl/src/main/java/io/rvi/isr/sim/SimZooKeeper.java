@@ -76,7 +76,9 @@ final class SimZooKeeper {
     return states.get(states.size() - 1);
   }
 
-  /** The nodes' reports of committed records, which they change in place. */
+  /**
+   * Returns the nodes' reports of committed records. The nodes modify the returned map directly.
+   */
   Map<NodeId, OffsetAndEpoch> reports(SimPartition partition) {
     return partitions.get(partition.index()).reports;
   }
@@ -96,7 +98,9 @@ final class SimZooKeeper {
         new Content(states, new ArrayList<>(List.of(0L)), new ArrayList<>(), new TreeMap<>()));
   }
 
-  /** Goes back to an earlier moment. All nodes must be dead, so no session survives. */
+  /**
+   * Restores the state of a random earlier moment. All nodes must be dead, so no session survives.
+   */
   void restore(SimRandom random) {
     long backupMs = random.between(0, world.nowMs());
     restores++;

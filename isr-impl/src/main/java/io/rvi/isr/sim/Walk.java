@@ -8,12 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One random run. Faults are injected first, during which nothing may be lost. Once they have
- * ended, the cluster must converge.
+ * One random run. It first injects faults, during which no record may be lost. Once the faults have ended, the cluster must converge.
  */
 final class Walk {
   private static final long REST_MAX_MS = 3_000;
-  // A cut replica can hold up a log comparison, the one after a handover, and the controller.
+  // A replica that is cut off can cause three recovery waits: in a log comparison, in the next
+  // comparison after a handover, and in the controller.
   private static final int RECOVERY_WAITS_MAX = 3;
   private static final long PENDING_RESTART_MAX_MS = 250;
   private static final long REST_STEP_MS = 100;

@@ -48,8 +48,7 @@ public final class Connection {
   private final ArrayDeque<Pending> overdueOrder = new ArrayDeque<>();
 
   /**
-   * The start of the peer's current silence: the last read, or the last request sent while none was
-   * in flight. It is valid only while requests are in flight.
+   * When the peer's current silence began. This is the time of the last read, or of the last request that was sent while no other was in flight. It is valid only while requests are in flight.
    */
   private long heardNanos;
 
@@ -342,7 +341,9 @@ public final class Connection {
     }
   }
 
-  /** Handles the outcome of a liveness ping. The read itself has already ended the silence. */
+  /**
+   * Handles the outcome of a liveness ping. Reading the reply has already reset the silence timer.
+   */
   private final class PingEnd implements ReplyHandler {
     @Override
     public void replied(Message reply, ByteBuf payload) {
@@ -400,8 +401,7 @@ public final class Connection {
   }
 
   /**
-   * Pings the peer about overdue requests. The ping's reply arrives after everything that the peer
-   * sent earlier, so any reply that is still missing then had not been sent.
+   * Pings the peer to find out whether overdue requests have been answered. The reply to the ping arrives after everything that the peer sent earlier. If a request is still unanswered at that point, the peer had not sent its reply.
    */
   private void probe(List<Pending> overdue) {
     long timeoutNanos = overdue.stream().mapToLong(one -> one.timeoutNanos).max().orElseThrow();

@@ -36,10 +36,12 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter implements Fr
 
   private long bytesRead;
 
-  /** When progress was last reported, or a read last started at a frame boundary. */
+  /**
+   * The time of the last progress report, or of the last read that began at a frame boundary.
+   */
   private long progressNanos;
 
-  // The values at the last stall check.
+  // The byte count and the incomplete frame that the last stall check saw.
   private long bytesReadBefore;
   private long unfinishedBefore = NONE;
 

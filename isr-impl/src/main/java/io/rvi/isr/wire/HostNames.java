@@ -27,7 +27,9 @@ import java.util.concurrent.TimeUnit;
  * than names.
  */
 final class HostNames extends AddressResolverGroup<InetSocketAddress> {
-  /** Longer than a reachable DNS server needs, and much shorter than any connect timeout. */
+  /**
+   * How long to wait for a lookup before using the last good address. It is longer than a reachable DNS server needs, and much shorter than any connect timeout.
+   */
   private static final long PATIENCE_MS = 200;
 
   private final ThreadFactory threads;

@@ -204,7 +204,7 @@ public final class Transport implements AutoCloseable {
             if (loop.inEventLoop()) {
               end.run();
             } else {
-              loop.execute(end); // Out of file descriptors: the channel has no loop.
+              loop.execute(end); // Without a free file descriptor, the channel has no loop.
             }
           }
         });

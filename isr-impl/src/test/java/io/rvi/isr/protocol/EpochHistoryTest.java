@@ -73,7 +73,7 @@ final class EpochHistoryTest {
     List<OffsetAndEpoch> starts = List.of(new OffsetAndEpoch(0, 1), new OffsetAndEpoch(7, 3));
 
     assertThat(EpochHistory.recover(batches, starts, 7).latestEpoch()).isEqualTo(3);
-    // but not if the log has lost the records up to that epoch's start
+    // The empty epoch is not recovered if the log has lost records before that epoch's start.
     assertThat(EpochHistory.recover(batches, starts, 6).latestEpoch()).isEqualTo(1);
   }
 

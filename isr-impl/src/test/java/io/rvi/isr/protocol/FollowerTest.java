@@ -25,7 +25,7 @@ final class FollowerTest {
     // given a replica that was in epoch 5 before it restarted
     Driver restarted = new Driver(M2, log(0, entry(0, 2), entry(2, 5)), CONFIG);
 
-    // when it is told of an older epoch, whose leader may not know yet that it is deposed
+    // when it receives metadata of an older epoch, whose leader may not know yet that it is deposed
     following(restarted, 4);
 
     // then it waits

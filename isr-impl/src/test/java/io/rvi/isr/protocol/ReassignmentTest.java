@@ -133,7 +133,9 @@ final class ReassignmentTest {
     assertThat(all(ControllerEffect.WriteState.class)).isEmpty();
   }
 
-  /** The waiting request names the current replicas, and must not later move the partition back. */
+  /**
+   * The first request names the current replicas and waits for one of them to catch up. Once it is superseded, its retry must not move the partition back.
+   */
   @Test
   void shouldReplaceAWishThatWaitsForAReplicaToBeInSync() {
     inOffice(4, state(N1, 3, M1, M2), M1, M2, M3, M4);
@@ -217,7 +219,8 @@ final class ReassignmentTest {
     // when
     wish(2, N1, N2, N3);
 
-    // then it is not done yet, and the target that is stored in the meantime is replaced
+    // then the second request is not done yet, and the first request's target is replaced once it
+    // has been stored
     assertThat(only(ControllerEffect.AnswerAdmin.class).result()).isEqualTo(AdminResult.NOT_NOW);
     handle(
         new ControllerEvent.WriteAnswered(
@@ -308,7 +311,9 @@ final class ReassignmentTest {
     assertThat(replica.core.status().role()).isEqualTo(ReplicaStatus.Role.REMOVED);
   }
 
-  /** ZooKeeper was restored from before the partition moved here, so this may be the only copy. */
+  /**
+   * ZooKeeper was restored to a time before the partition moved to this node, so this replica may be the only copy.
+   */
   @Test
   void shouldKeepAReplicaThatTookPartInALaterEpochThanTheStateThatExcludesIt() {
     ReplicaConfig config = config(1, Flush.NONE);

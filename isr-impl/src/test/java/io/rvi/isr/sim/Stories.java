@@ -46,7 +46,9 @@ final class Stories {
         .append("A", "x");
   }
 
-  /** B's fetch beyond x is delayed until B has truncated x and A leads again. */
+  /**
+   * B sends a fetch that acknowledges x. The fetch is delayed until B has truncated x and A leads again.
+   */
   private static void lateFetch(Stage stage) {
     withTail(stage)
         .fetch("B")
@@ -62,7 +64,9 @@ final class Stories {
         .replicate("C");
   }
 
-  /** Like {@link #lateFetch}, but the fetch arrives in time, in an earlier epoch of A. */
+  /**
+   * Like {@link #lateFetch}, but the fetch is not delayed, so A receives it in its earlier epoch as leader.
+   */
   private static void earlierEpoch(Stage stage) {
     withTail(stage)
         .replicate("B")
@@ -108,9 +112,7 @@ final class Stories {
   }
 
   /**
-   * B's epoch 3, which A lacks, ends in the middle of a batch that A has from another epoch.
-   * Keeping half of it would leave a batch that no leader wrote, at the offset and epoch of one
-   * that a leader did write.
+   * B's log ends in epoch 3, which A lacks. That epoch ends in the middle of a batch that A has from another epoch. If A kept half of that batch, it would hold a batch that no leader wrote, with the same offset and epoch as a batch that a leader did write.
    */
   private static void cutInsideBatch(Stage stage) {
     stage

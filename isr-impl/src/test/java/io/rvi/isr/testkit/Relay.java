@@ -149,7 +149,8 @@ public final class Relay implements AutoCloseable {
         }
         join(near);
       } catch (IOException e) {
-        // The listener was closed, or this one connection failed: its peer sees it closed.
+        // Either the listener was closed or this connection failed, in which case its peer sees it
+        // close.
       }
     }
   }

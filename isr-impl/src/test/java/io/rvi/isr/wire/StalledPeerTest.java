@@ -199,7 +199,7 @@ class StalledPeerTest {
     FrameReader first = reader(room, true);
     first.read(frame(new SessionMessage.Ping(), 900_000).readSlice(250_000));
 
-    // when other peers start long frames, then a client is rejected and a node is not
+    // when another client and a node start long frames, then only the client is rejected
     ByteBuf beginning = frame(new SessionMessage.Ping(), 900_000).readSlice(200_000);
     assertThatThrownBy(() -> reader(room, true).read(beginning.duplicate()))
         .isInstanceOf(WireFormatException.class)

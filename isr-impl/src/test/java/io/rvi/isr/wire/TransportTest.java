@@ -419,7 +419,7 @@ class TransportTest {
         bytes++;
       }
     } catch (IOException e) {
-      return bytes; // A reset: unread bytes were pending when the server closed.
+      return bytes; // The server closed with unread bytes pending, which resets the connection.
     }
     return bytes;
   }

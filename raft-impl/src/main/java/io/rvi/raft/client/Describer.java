@@ -93,7 +93,9 @@ final class Describer {
     return answer;
   }
 
-  /** The status in a reply; empty if the request failed or the node has no such replica. */
+  /**
+   * Returns the status in a reply, or empty if the request failed or the node has no such replica.
+   */
   static Optional<ReplicaStatus> heard(@Nullable RaftClientReply reply) {
     return reply == null || !reply.isSuccess() || reply.getMessage().getContent().isEmpty()
         ? Optional.empty()

@@ -52,7 +52,7 @@ final class GroupCalls {
    * Starts an operation, and fails it if its deadline passes or the client is closed first.
    *
    * @param what names the operation in error messages
-   * @param obstacle supplies the reason why no leader is found, if there is one at the deadline
+   * @param obstacle is called at the deadline, and supplies the reason why no leader was found, if it is known
    */
   <T> CompletableFuture<T> bounded(
       String what,

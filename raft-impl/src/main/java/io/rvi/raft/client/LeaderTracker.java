@@ -41,7 +41,9 @@ final class LeaderTracker {
   /** For this many rounds, a search ignores a leader to which a request has just timed out. */
   private static final int ROUNDS_OF_DOUBT = 4;
 
-  /** A search that has outlasted a normal election asks the nodes why, every few rounds. */
+  /**
+   * After this many rounds, a search has outlasted a normal election. It then asks the nodes every few rounds why there is no leader.
+   */
   private static final int ROUNDS_BEFORE_INQUIRY = 12;
 
   private static final int ROUNDS_PER_INQUIRY = 4;
@@ -57,7 +59,9 @@ final class LeaderTracker {
 
   private volatile @Nullable Leader known;
 
-  /** Why the group has no leader; null before a search has lasted long, and once it finds one. */
+  /**
+   * Why the group has no leader. Null unless the search has outlasted a normal election, and cleared once a leader is found.
+   */
   private volatile @Nullable String obstacle;
 
   // The remaining fields are accessed only in the mailbox.
@@ -299,8 +303,7 @@ final class LeaderTracker {
   }
 
   /**
-   * A leader with a stale term has usually just been deposed. If a majority still confirms it, that
-   * majority has forgotten the later term, and no search would ever end.
+   * Fails the search if a majority confirms a leader with a stale term. Usually such a leader has just been deposed. If a majority still confirms it, that majority has forgotten the later term, and the search would never end.
    */
   private void checkForRollback(NodeId node) {
     if (search == null || !confirming.add(node)) {

@@ -34,7 +34,9 @@ final class Links {
     this.dialer = new Dialer(properties, network::retain);
   }
 
-  /** What else to check if no node responds; empty if this client adapts to the nodes. */
+  /**
+   * Returns advice about the transport setting, for the error when no node responds. It is empty if this client detects the nodes' transport itself.
+   */
   String transportAdvice() {
     return RaftSettings.requiredTransport(spec.settings())
         .map(
@@ -93,7 +95,7 @@ final class Links {
     synchronized (this) {
       open.remove(link);
     }
-    link.close(); // Outside the lock, because closing can be slow.
+    link.close(); // Close outside the lock, because closing can be slow.
   }
 
   /** Closes all connections. A connection that is opened later is closed at once. */

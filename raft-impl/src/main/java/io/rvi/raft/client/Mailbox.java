@@ -53,7 +53,7 @@ final class Mailbox implements Executor {
   private static void run(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException | Error e) { // Otherwise no later task would ever run.
+    } catch (RuntimeException | Error e) { // If it escaped, no later task would ever run.
       LOG.error("a task of the client failed; report this", e);
     }
   }

@@ -7,25 +7,25 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets a client's partitions take turns at one node while that node is overloaded.
+ * Limits how many of a client's partitions send to one node at a time while that node is overloaded. A partition must hold a <em>turn</em> to send.
  *
- * <p>Each busy Raft group keeps several threads runnable. With dozens of them, heartbeats and the
- * garbage collector wait so long for a core that followers start elections, whose resent appends
- * add more load. Records that wait here instead cost the node nothing, and leave in larger batches.
+ * <p>Each busy Raft group keeps several threads runnable. With dozens of busy groups, heartbeats and the garbage collector wait so long for a core that followers start elections. Clients then resend their appends, which adds more load. Records that wait in the client instead cost the node nothing, and are sent in larger batches.
  *
- * <p>There is no limit at first. It halves when responses become slower than the node's best, and
- * grows by one per round otherwise. A distant node is slow at any load, so it is not limited.
- * Thread-safe; times are monotonic.
+ * <p>There is no limit at first. The limit halves when responses become slower than the node's best response time, and otherwise grows by one per round. A distant node is slow at any load, so it is not limited. This class is thread-safe, and all times are monotonic.
  */
 final class NodeTurns {
-  /** So that the node has work while a response travels back. */
+  /**
+   * The lowest limit. With two turns, the node has work while a response travels back.
+   */
   private static final int LIMIT_MIN = 2;
 
   private final long toleranceNanos;
   private final BooleanSupplier mayLimit;
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
-  /** Turns that are granted or in use. Below the limit only while nobody waits. */
+  /**
+   * The number of turns that are granted or in use. It is below the limit only while no partition is waiting.
+   */
   private int held;
 
   private double limit = Double.POSITIVE_INFINITY;
@@ -51,13 +51,13 @@ final class NodeTurns {
     long tookNanos = nowNanos - sentNanos;
     unloadedNanos = Math.min(unloadedNanos, tookNanos);
     if (wasCut && sentNanos - cutAtNanos < 0) {
-      return; // It reflects the load before the last cut.
+      return; // This batch was sent before the limit was last lowered.
     }
     if (tookNanos - unloadedNanos <= toleranceNanos) {
       limit += 1 / limit;
       grant();
     } else if (held <= LIMIT_MIN || !mayLimit.getAsBoolean()) {
-      unloadedNanos = tookNanos; // Too few partitions are busy to be the cause.
+      unloadedNanos = tookNanos; // Too few partitions are busy to have caused the delay.
     } else {
       limit = Math.max(LIMIT_MIN, Math.min(limit, held) / 2);
       wasCut = true;
@@ -75,17 +75,23 @@ final class NodeTurns {
     }
   }
 
-  /** One partition's place at this node. */
+  /**
+   * One partition's turn at this node, or its place in the queue for a turn.
+   */
   final class Turn {
     private final Runnable onGrant;
     private State state = State.IDLE;
 
-    /** {@code onGrant} runs under a lock, so it must only schedule the next {@link #take}. */
+    /**
+     * Creates an idle turn. {@code onGrant} runs under a lock, so it must only schedule the next {@link #take}.
+     */
     Turn(Runnable onGrant) {
       this.onGrant = onGrant;
     }
 
-    /** Ends the turn in use, if any, and starts another. If false, the partition is queued. */
+    /**
+     * Ends the turn in use, if any, and tries to start another. Returns false if the partition must wait in the queue.
+     */
     boolean take() {
       synchronized (NodeTurns.this) {
         if (state == State.IN_USE) {
@@ -102,7 +108,9 @@ final class NodeTurns {
       }
     }
 
-    /** Whether a partition may add to its batches in flight, or must let them drain first. */
+    /**
+     * Whether the partition may send another batch while others are in flight. If not, it must wait for those batches to complete.
+     */
     boolean mayPipeline() {
       synchronized (NodeTurns.this) {
         return !wasCut || (state == State.IN_USE && waiting.isEmpty() && held <= limit);

@@ -7,16 +7,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** What a client's partitions share per node: the count of batches in flight, and the turns. */
+/**
+ * Holds the state that a client's partitions share for each node: the number of batches in flight, and the {@link NodeTurns}.
+ */
 final class NodeWindows {
-  /** Up to this many partitions never take turns: they cannot start enough threads on a node. */
+  /**
+   * The number of partitions up to which turns are never limited. So few partitions cannot keep enough threads busy to overload a node.
+   */
   private static final int PARTITIONS_FREE = 24;
 
   private final AtomicInteger partitions = new AtomicInteger();
   private final Map<NodeId, AtomicInteger> batches = new ConcurrentHashMap<>();
   private final Map<NodeId, NodeTurns> turns = new ConcurrentHashMap<>();
 
-  /** The turns at a node; {@code tolerance} is the same in every call. */
+  /**
+   * Returns the turns at a node. Every call must pass the same {@code tolerance}.
+   */
   NodeTurns turnsAt(NodeId node, Duration tolerance) {
     return turns.computeIfAbsent(
         node, unused -> new NodeTurns(tolerance, () -> partitions.get() > PARTITIONS_FREE));

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The client's handle to one partition, shared by all callers that open it. */
 final class Partition implements ReplicatedLog {
-  /** A placeholder: a partition's state machine ignores the group id in a status query. */
+  /**
+   * A placeholder group id. A partition's state machine ignores the group id in a status query.
+   */
   private static final UUID NO_GROUP = new UUID(0, 0);
 
   private final String topic;
@@ -72,7 +74,9 @@ final class Partition implements ReplicatedLog {
         reply -> batch(fromOffset, reply));
   }
 
-  /** The refusal of a read gives the start offset, and a node of any release sends one. */
+  /**
+   * Finds the start offset by reading at an invalid offset. The refusal contains the start offset, and nodes of every release send it.
+   */
   @Override
   public CompletableFuture<Long> startOffset() {
     return ask(
@@ -100,9 +104,7 @@ final class Partition implements ReplicatedLog {
   }
 
   /**
-   * Retries until a reply is neither empty nor stale. A reply is stale if its high watermark is
-   * below the one that this client had seen when the read began. It usually comes from a deposed
-   * leader, so the retries are linearizable; a stale reply to one of those proves a rollback.
+   * Retries until a reply is neither empty nor stale. A reply is stale if its high watermark is below the one that this client had seen when the read began. A stale reply usually comes from a deposed leader, so the retries are linearizable. A stale reply to a linearizable read proves that the cluster was rolled back.
    */
   private <R, T> CompletableFuture<T> ask(
       String what,

@@ -223,7 +223,9 @@ final class PartitionAppender {
     }
   }
 
-  /** The leader has no room for the batch, and only an operator can change that. */
+  /**
+   * Fails a batch for which the leader has no room. A retry would not help, because only an operator can make room.
+   */
   private void failWithoutRetry(SentBatch batch, String why) {
     window.remove(batch);
     if (batch.wasResent()) {

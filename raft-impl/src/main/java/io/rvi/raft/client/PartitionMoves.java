@@ -153,7 +153,9 @@ final class PartitionMoves {
             });
   }
 
-  /** The tracker caches its leader, which may have been replaced since. */
+  /**
+   * Confirms that the wanted node really leads, and repeats the transfer if it does not. The tracker's cached leader may have been replaced.
+   */
   private CompletableFuture<Void> confirm(Leader wanted, LeaderTracker leaders, long deadline) {
     return links
         .shared(wanted.node())

@@ -3,11 +3,15 @@ package io.rvi.raft.client;
 import io.rvi.api.ErrorCode;
 import io.rvi.api.RequestFailedException;
 
-/** The error of a client that remembers a later state than a majority of the cluster confirms. */
+/**
+ * Creates the error for a cluster that was rolled back, that is, one whose majority confirms an earlier state than this client has already seen.
+ */
 final class Rollback {
   private Rollback() {}
 
-  /** The evidence must come from a linearizable read that began after the later state was seen. */
+  /**
+   * Returns the error for a proven rollback. The evidence must come from a linearizable read that began after the client saw the later state.
+   */
   static RequestFailedException provenBy(String evidence) {
     return new RequestFailedException(
         ErrorCode.CLOSED,

@@ -47,12 +47,16 @@ final class SentBatch {
     return content;
   }
 
-  /** Whether a refusal of one attempt leaves open what became of another. */
+  /**
+   * Whether the batch was sent more than once. If so, the refusal of one attempt does not prove that no other attempt was stored.
+   */
   boolean wasResent() {
     return sends > 1;
   }
 
-  /** Whether all its records have completed. */
+  /**
+   * Whether all records of this batch have completed.
+   */
   boolean ended() {
     // Records can expire out of order, because appending threads read the clock before they
     // enqueue.

@@ -174,12 +174,16 @@ final class Topics {
             });
   }
 
-  /** Why a partition's leader, or the catalog's while the topic is unknown, is not found. */
+  /**
+   * Returns why no leader is found for a partition. While the topic is unknown, returns why no leader is found for the catalog instead.
+   */
   Optional<String> obstacle(String name, int partition) {
     return trackers.getOrDefault(Names.partition(cluster, name, partition), catalog).obstacle();
   }
 
-  /** Why the catalog's leader is not found. */
+  /**
+   * Returns why no leader is found for the catalog.
+   */
   Optional<String> obstacle() {
     return catalog.obstacle();
   }
@@ -280,8 +284,7 @@ final class Topics {
   }
 
   /**
-   * Topics are never deleted, so a catalog that lacks a known one was rolled back. The read goes to
-   * every node, because a rolled-back catalog's leader may have a term that this client rejects.
+   * Calls {@code onGone} if the catalog lacks a topic that this client knows. Topics are never deleted, so such a catalog was rolled back. The read goes to every node, because the leader of a rolled-back catalog may have a term that this client rejects.
    */
   private void checkExists(String name, Consumer<RequestFailedException> onGone) {
     for (NodeId node : nodes) {

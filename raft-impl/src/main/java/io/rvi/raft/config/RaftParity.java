@@ -79,7 +79,9 @@ public final class RaftParity {
     return Map.of();
   }
 
-  /** Lists the changes to Ratis that affect measured requests. raft-impl/README.md has all. */
+  /**
+   * Lists the changes to Ratis that affect measured requests. The full list is in raft-impl/README.md.
+   */
   private static String implementation(Settings settings, boolean isGrpc) {
     return "Ratis "
         + RatisInternals.VERSION
@@ -113,8 +115,7 @@ public final class RaftParity {
   }
 
   /**
-   * Returns the mean failure detection time. It is the common setting unless Ratis's timeouts are
-   * set explicitly, and empty if the maximum timeout is then not twice the minimum.
+   * Returns the mean failure detection time. This is the common setting, unless Ratis's timeouts are set explicitly. In that case the result is empty if the maximum timeout is not twice the minimum.
    */
   public static Optional<Duration> meanDetection(Settings settings, int nodes) {
     Duration asked = settings.get(CommonSettings.FAILURE_DETECTION);

@@ -15,13 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * This backend's settings: the common ones, and Ratis's own keys under their upstream names. The
- * defaults are this backend's, not upstream's. If a default is derived, the key's description says
- * from what, and its default text is the value for three nodes and default common settings.
- *
- * <p>Ratis keys that would change the meaning of an acknowledgement are not exposed. The common
- * {@code flush} setting takes the place of {@code unsafe-flush} and {@code async-flush}, and the
- * corruption policy is fixed.
+ * This backend's settings: the common ones, and Ratis's own keys under their upstream names. The defaults are this backend's, not upstream's. If a default is derived from other settings, the key's description names them. The default shown for such a key is its value for three nodes and default common settings.
+ * <p>Ratis keys that would change the meaning of an acknowledgement are not exposed. The common {@code flush} setting takes the place of {@code unsafe-flush} and {@code async-flush}, and the corruption policy is fixed.
  */
 public final class RaftSettings {
   static final Setting<Duration> TIMEOUT_MIN =
@@ -106,7 +101,9 @@ public final class RaftSettings {
           "8",
           "Maximum messages in flight per follower; replicationWindow also sets it.");
 
-  /** Whether appends take the shortcuts of this backend, in nodes and clients. */
+  /**
+   * Whether appends use this backend's fast paths, such as skipping thread handoffs, in both nodes and clients.
+   */
   public static final Setting<Boolean> EAGER_APPENDER =
       flag(
           PacedGrpc.EAGER_KEY,
@@ -125,7 +122,9 @@ public final class RaftSettings {
           "true",
           "Whether many groups share heartbeats, pace retries and stretch timeouts. Not a Ratis key.");
 
-  /** The value is only a default: see {@link #requiredTransport}. */
+  /**
+   * The transport setting. Its value is only a default, and {@link #requiredTransport} decides which transport is required.
+   */
   static final Setting<Transport> TRANSPORT =
       Setting.of(
           Transport.KEY,
@@ -149,7 +148,9 @@ public final class RaftSettings {
   private static final Setting<Integer> FLOW_CONTROL_WINDOW =
       bytes("raft.grpc.flow.control.window", "1MiB", "gRPC flow control window.");
 
-  /** Setting one of these selects gRPC, because TCP would ignore it in whole or in part. */
+  /**
+   * The keys that select gRPC when they are set, because the TCP transport would ignore them in whole or in part.
+   */
   private static final List<Setting<?>> GRPC_KEYS =
       List.of(
           MESSAGE_BYTES_MAX,
@@ -316,7 +317,9 @@ public final class RaftSettings {
         bytes -> bytes < 1 || bytes > 1L << 40 ? "must be 1B to 1TiB" : "");
   }
 
-  /** As in Ratis, a bare number counts bytes, and 32MB and 32m are 32 MiB. */
+  /**
+   * Returns a type that parses sizes as Ratis does: a bare number counts bytes, and both 32MB and 32m mean 32 MiB.
+   */
   private static <T> SettingType<T> size(SettingType<T> type) {
     return new SettingType<>(
         "a size, such as 32MB or 32MiB",

@@ -36,12 +36,16 @@ public final class RatisProperties {
   /** A generous bound on the bytes that Ratis adds to a batch in a log entry and a message. */
   private static final int ENVELOPE_BYTES = 64 << 10;
 
-  /** Below this a message to a follower would carry too few entries under load. */
+  /**
+   * The minimum size of the appender's buffer. With less, a message to a follower would carry too few entries under load.
+   */
   private static final int APPENDER_BYTES_MIN = 2 << 20;
 
   private static final int MIB = 1 << 20;
 
-  /** Open segments may take 1/32 of the heap, and cached closed segments as much again. */
+  /**
+   * Open segments may take 1/32 of the heap, and cached closed segments another 1/32.
+   */
   private static final int HEAP_SHARES = 32;
 
   private static final int SEGMENT_BYTES_MIN = MIB;
@@ -156,7 +160,9 @@ public final class RatisProperties {
     return properties;
   }
 
-  /** Ratis does not start unless this size exceeds the appender's buffer by a margin. */
+  /**
+   * Checks that a size exceeds the appender's buffer by a margin, because Ratis does not start otherwise.
+   */
   private static void requireRoom(RaftProperties properties, Setting<Integer> size, int margin) {
     String appender = RaftSettings.APPENDER_BYTES.key();
     long least = properties.getLong(appender, 0L) + margin;

@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * app_node_1}. The gRPC inside Ratis finds this class through {@link java.util.ServiceLoader}.
  */
 public final class AnyHostResolver extends NameResolverProvider {
-  /** Not a valid host name, so no {@code host:port} is mistaken for such a target. */
+  /**
+   * The URI scheme of this resolver. It is not a valid host name, so a plain {@code host:port} is never mistaken for a target of this resolver.
+   */
   private static final String SCHEME = "rvi+host";
 
   /** Called by the service loader. */
@@ -35,7 +37,9 @@ public final class AnyHostResolver extends NameResolverProvider {
     return SCHEME + ":///" + encoded(endpoint);
   }
 
-  /** The inverse of {@link #target}; empty for a target of another form. */
+  /**
+   * Returns the endpoint of a target that {@link #target} produced, or empty for any other target.
+   */
   static Optional<Endpoint> endpoint(String target) {
     String prefix = SCHEME + ":///";
     return target.startsWith(prefix)

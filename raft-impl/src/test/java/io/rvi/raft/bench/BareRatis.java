@@ -32,7 +32,9 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.TimeDuration;
 
-/** Ratis as its examples use it: its own client, and a state machine that does nothing. */
+/**
+ * Runs plain Ratis as its examples do, with Ratis's own client and a state machine that does nothing.
+ */
 final class BareRatis {
   private BareRatis() {}
 
@@ -64,7 +66,9 @@ final class BareRatis {
     return server;
   }
 
-  /** Adds an empty group on the same peers; every server must be given the same number. */
+  /**
+   * Adds an empty group on the same peers. Every server must be given the same {@code number}.
+   */
   static void addGroup(RaftServer server, List<Endpoint> nodes, int number) throws IOException {
     RaftGroup group =
         RaftGroup.valueOf(RaftGroupId.valueOf(new UUID(8, number)), group(nodes).getPeers());

@@ -15,7 +15,7 @@ final class BenchFork {
    * @param p50Us median latency
    * @param p99Us 99th percentile of latency
    * @param perSecond appends per second
-   * @param cpuUs processor time of all processes for each append, client included
+   * @param cpuUs the CPU time per append of all processes, including the client
    */
   record Result(double p50Us, double p99Us, double perSecond, double cpuUs) {}
 

@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Nodes in processes of their own, on free ports; their data goes when they do. */
+/**
+ * Runs nodes in separate processes on free ports. Closing them also deletes their data.
+ */
 final class BenchNodes implements AutoCloseable {
   private final Variant variant;
   private final List<String> flags;
@@ -30,11 +32,11 @@ final class BenchNodes implements AutoCloseable {
   private final Map<Integer, Process> running = new TreeMap<>();
 
   /**
-   * Nodes that are yet to be started.
+   * Prepares the nodes without starting them.
    *
-   * @param variant what they run
-   * @param nodes how many
-   * @param flags of their JVMs
+   * @param variant the variant that the nodes run
+   * @param nodes the number of nodes
+   * @param flags the JVM options of each node
    */
   BenchNodes(Variant variant, int nodes, String... flags) throws IOException {
     this.variant = variant;
@@ -43,18 +45,24 @@ final class BenchNodes implements AutoCloseable {
     this.ports = String.join(",", freePorts(nodes));
   }
 
-  /** Where they listen, as an argument of {@link BenchProcess}. */
+  /**
+   * Returns the nodes' addresses, formatted as an argument of {@link BenchProcess}.
+   */
   String ports() {
     return ports;
   }
 
-  /** Starts a node and returns when it serves. */
+  /**
+   * Starts a node and waits until it is ready.
+   */
   void start(int id) throws IOException {
     spawn(id);
     awaitReady(id);
   }
 
-  /** Starts all nodes at once and returns when all serve. */
+  /**
+   * Starts all nodes at once and waits until they are ready.
+   */
   void startAll() throws IOException {
     int nodes = ports.split(",", -1).length;
     for (int id = 1; id <= nodes; id++) {
@@ -82,7 +90,9 @@ final class BenchNodes implements AutoCloseable {
     return node;
   }
 
-  /** Kills a node and waits for its end. */
+  /**
+   * Kills a node and waits for its process to exit.
+   */
   void kill(int id) {
     Process node = running.remove(id);
     if (node != null) {
@@ -108,7 +118,9 @@ final class BenchNodes implements AutoCloseable {
     }
   }
 
-  /** The CPU time of those that run. */
+  /**
+   * Returns the total CPU time of the running nodes.
+   */
   Duration cpu() {
     return running.values().stream()
         .map(process -> process.info().totalCpuDuration().orElseThrow())
@@ -123,7 +135,9 @@ final class BenchNodes implements AutoCloseable {
                 "bench", "bench", BenchProcess.byId(nodes), BenchProcess.settings(variant)));
   }
 
-  /** Starts a process of this program. */
+  /**
+   * Starts a {@link BenchProcess} in a new JVM.
+   */
   static Process launch(Variant variant, List<String> flags, String role, String... arguments)
       throws IOException {
     List<String> command = new ArrayList<>();
@@ -138,7 +152,9 @@ final class BenchNodes implements AutoCloseable {
         .start();
   }
 
-  /** Ratis takes the first metrics that it finds: its own where it is used bare. */
+  /**
+   * Returns the class path for a variant. Ratis uses the first metrics implementation that it finds, so its default implementation comes first for bare variants.
+   */
   private static String classPath(Variant variant) {
     List<String> entries =
         new ArrayList<>(
@@ -149,7 +165,9 @@ final class BenchNodes implements AutoCloseable {
     return String.join(File.pathSeparator, entries);
   }
 
-  /** The next line of a process that begins with a word. */
+  /**
+   * Reads a process's output up to the next line that starts with {@code word}, and returns that line.
+   */
   static String expect(Process process, String word) throws IOException {
     BufferedReader out = process.inputReader(StandardCharsets.UTF_8);
     for (String line = out.readLine(); line != null; line = out.readLine()) {

@@ -24,12 +24,14 @@ import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * One process of a cell: {@code node VARIANT PORTS DIR ID}, which runs until its input ends and
- * answers each byte of it with its {@link Footprint}, or {@code client VARIANT PORTS WARMUP_S
- * MEASURE_S}, which prints {@code p50us p99us perSecond count}.
+ * A node or client process of a benchmark.
+ *
+ * <p>{@code node VARIANT PORTS DIR ID} runs a node until its standard input ends, and prints its {@link Footprint} for each byte of input. {@code client VARIANT PORTS WARMUP_S MEASURE_S} runs a client, which prints {@code p50us p99us perSecond count}.
  */
 final class BenchProcess {
-  /** The input byte that makes a bare Ratis node add a group instead. */
+  /**
+   * The input byte that makes a bare Ratis node add a group instead of printing its footprint.
+   */
   static final int ADD_GROUP = 'g';
 
   private static final int PAYLOAD_BYTES = 100;
@@ -66,7 +68,7 @@ final class BenchProcess {
                         settings(variant)));
     System.out.println("ready");
     int groups = 0;
-    // Until whoever started this process ends, or closes the pipe.
+    // Run until the parent process exits or closes the pipe.
     for (int command = System.in.read(); command >= 0; command = System.in.read()) {
       if (command == ADD_GROUP) {
         BareRatis.addGroup((RaftServer) node, nodes, groups++);

@@ -7,17 +7,19 @@ import java.util.Locale;
 import org.apache.ratis.thirdparty.io.netty.util.internal.PlatformDependent;
 
 /**
- * What a JVM holds.
+ * The resources that a JVM uses.
  *
- * @param heapBytes live objects, after a full collection
- * @param directBytes buffers outside the heap, Netty's included
- * @param threads living threads
- * @param mbeans registered management beans
+ * @param heapBytes the size of the live objects after a full garbage collection
+ * @param directBytes the size of the off-heap buffers, including Netty's
+ * @param threads the number of live threads
+ * @param mbeans the number of registered management beans
  */
 record Footprint(long heapBytes, long directBytes, int threads, int mbeans) {
   private static final int MIB = 1 << 20;
 
-  /** Of this JVM. */
+  /**
+   * Measures the footprint of this JVM.
+   */
   static Footprint now() {
     System.gc();
     long pools =
@@ -32,7 +34,9 @@ record Footprint(long heapBytes, long directBytes, int threads, int mbeans) {
         ManagementFactory.getPlatformMBeanServer().getMBeanCount());
   }
 
-  /** As one line of a process. */
+  /**
+   * Formats this footprint as one line of a process's output.
+   */
   String encode() {
     return "footprint " + heapBytes + " " + directBytes + " " + threads + " " + mbeans;
   }

@@ -13,15 +13,17 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Interleaves forks of variants and prints each fork, then the ratio of each variant to the first
- * in the same fork, with its 95 % bootstrap interval over forks: {@code latency|saturation|settings
- * FORKS WARMUP_S MEASURE_S [VARIANT...]}; all variants where none is named.
+ * Compares variants in interleaved forks. Prints the results of each fork, and then each variant's ratio to the first variant in the same fork, with a 95 % bootstrap interval over the forks.
+ *
+ * <p>The arguments are {@code latency|saturation|settings FORKS WARMUP_S MEASURE_S [VARIANT...]}. All variants run if none is named.
  */
 final class RaftBench {
   private static final int RESAMPLES = 10_000;
   private static final long SEED = 1;
 
-  /** No elections while latency is measured, also where the machine is busy. */
+  /**
+   * Long timeouts that avoid elections during a latency measurement, even on a busy machine.
+   */
   private static final Map<String, String> CALM =
       Map.of("failureDetection", "5s", "request.deadline", "60s");
 
@@ -118,8 +120,7 @@ final class RaftBench {
   }
 
   /**
-   * Median over forks, and the geometric mean of the ratios to the first variant in the same fork:
-   * what the machine does meanwhile changes from fork to fork more than what is compared.
+   * Formats a variant's median over the forks, and the geometric mean of its ratios to the first variant. Each ratio is taken within one fork, because the machine's background load varies more between forks than the variants differ.
    */
   private String ratio(Variant variant, ToDoubleFunction<BenchFork.Result> metric) {
     double[] mine = values(variant, metric);

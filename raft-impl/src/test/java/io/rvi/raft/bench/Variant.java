@@ -4,13 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What one cell runs.
+ * One configuration to benchmark.
  *
- * @param name for the tables
- * @param bare Ratis's own client and a state machine that does nothing, instead of this backend
- * @param upstream Ratis's own defaults instead of this backend's settings; for bare ones
- * @param window requests under way at once
- * @param settings settings by key, on top of this backend's defaults
+ * @param name the name shown in the tables
+ * @param bare whether to use Ratis's own client and a state machine that does nothing, instead of this backend
+ * @param upstream whether a bare variant uses Ratis's defaults instead of this backend's settings
+ * @param window the number of requests in flight
+ * @param settings the settings that override this backend's defaults, by key
  */
 record Variant(
     String name, boolean bare, boolean upstream, int window, Map<String, String> settings) {
@@ -27,7 +27,9 @@ record Variant(
     return new Variant(name, true, true, window, Map.of());
   }
 
-  /** As one argument of a process. */
+  /**
+   * Encodes this variant as a single command-line argument.
+   */
   String encode() {
     StringBuilder text =
         new StringBuilder(name).append(';').append(bare).append(';').append(upstream);

@@ -29,7 +29,9 @@ final class RaftParityTest {
     assertThat(stated("group")).doesNotContainKey(ParityItem.UNAWAITED_FSYNC);
   }
 
-  /** Citations quote the part before the colon. */
+  /**
+   * The transport must be named before the colon, because citations quote only that part of the description.
+   */
   @ParameterizedTest
   @CsvSource({
     "flush, none, tcp, on framed TCP:",

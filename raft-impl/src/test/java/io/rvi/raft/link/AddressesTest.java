@@ -21,7 +21,9 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The gRPC inside Ratis reaches every host that the JDK can resolve. */
+/**
+ * Tests that the gRPC inside Ratis reaches every host that the JDK can resolve.
+ */
 final class AddressesTest {
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "localhost", "node-1.example.", "[::1]", "[fe80::1%eth0]"})
@@ -56,7 +58,7 @@ final class AddressesTest {
         NettyServerBuilder.forAddress(new InetSocketAddress(address, 0)).build().start();
     ManagedChannel channel = channel(new Endpoint(host, server.getPort()));
     try {
-      // when, then the server itself says so
+      // when a call is made, then the server itself rejects it as unimplemented
       assertThatExceptionOfType(StatusRuntimeException.class)
           .isThrownBy(
               () ->

@@ -49,7 +49,7 @@ final class GrpcRpc implements ClientRpc {
     try {
       var unused = rpc.getProxies().getProxy(peer);
     } catch (IOException | IllegalArgumentException e) {
-      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request reports it again.
+      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request fails later.
     }
   }
 
@@ -58,13 +58,12 @@ final class GrpcRpc implements ClientRpc {
     try {
       DirectReplies.fromServer(rpc, peer);
     } catch (IOException | IllegalArgumentException e) {
-      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request reports it again.
+      LOG.debug("preparing the link to {}: {}", peer, e.toString()); // A request fails later.
     }
   }
 
   /**
-   * Ratis shuts a channel down by waiting up to 3 s for the other side to agree, and 2 s more by
-   * force, so a paused node would hold up the caller. An interrupted thread does not wait.
+   * Closes the channel without waiting for the node. Ratis waits up to 3 s for a graceful shutdown and 2 s more for a forced one, so a paused node would block the caller. This method interrupts its own thread to skip those waits.
    */
   @Override
   public void close() {

@@ -8,8 +8,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 
 /**
- * Uses TCP until the node turns out to speak gRPC. Such a node has not understood any request, so
- * each one is sent again. Thread-safe.
+ * Uses TCP until the node turns out to speak gRPC. Such a node has not understood any of the TCP requests, so they are all sent again over gRPC. Thread-safe.
  */
 final class NegotiatingRpc implements ClientRpc {
   private final Supplier<ClientRpc> grpc;
@@ -46,7 +45,9 @@ final class NegotiatingRpc implements ClientRpc {
     }
   }
 
-  /** After a close, this returns a closed transport, on which every request fails. */
+  /**
+   * Switches to gRPC and returns the current transport. After a close, the returned transport is closed and fails every request.
+   */
   private synchronized ClientRpc fallBack() {
     if (current.equals(tcp) && !closed) {
       ClientRpc next = grpc.get();

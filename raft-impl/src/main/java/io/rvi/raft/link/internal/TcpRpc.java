@@ -29,10 +29,14 @@ final class TcpRpc implements ClientRpc {
   private final Duration timeout;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  /** Completes the requests in order. It is a pool's, because callers' callbacks may block. */
+  /**
+   * Completes the requests in order. By default it runs on a thread pool, because the callers' callbacks may block.
+   */
   private volatile Executor completions;
 
-  /** Takes over one reference to {@code network}. */
+  /**
+   * Creates the transport, which takes ownership of one reference to {@code network}.
+   */
   TcpRpc(NetworkThread network, Endpoint endpoint, Duration timeout, int frameBytesMax) {
     this.network = network;
     this.connection =

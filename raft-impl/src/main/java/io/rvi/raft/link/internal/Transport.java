@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.ratis.conf.RaftProperties;
 
-/** How nodes and clients exchange Ratis's messages. All nodes of a cluster must use the same. */
+/**
+ * How nodes and clients exchange Ratis's messages. All nodes of a cluster must use the same transport.
+ */
 public enum Transport {
   TCP,
   GRPC;
@@ -18,7 +20,9 @@ public enum Transport {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The transport that the properties require; empty if either will do. */
+  /**
+   * Returns the transport that the properties require, or empty if they allow either.
+   */
   public static Optional<Transport> requiredBy(RaftProperties properties) {
     return Arrays.stream(values()).filter(one -> one.text().equals(properties.get(KEY))).findAny();
   }

@@ -8,8 +8,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 
 /**
- * Converts the replies to clients. A success omits the ids, which the frame's id makes redundant,
- * and the commit indexes of all replicas, which nobody reads. They are most of Ratis's message.
+ * Converts client replies to and from protobuf messages. A successful reply omits the ids, which the frame's id makes redundant, and the replicas' commit indexes, which the client does not read. Those fields make up most of Ratis's own message.
  */
 public final class ClientReplies {
   private static final RaftRpcReplyProto SUCCESS =
@@ -17,7 +16,9 @@ public final class ClientReplies {
 
   private ClientReplies() {}
 
-  /** The message for a reply. */
+  /**
+   * Converts a reply to its protobuf message.
+   */
   public static RaftClientReplyProto toProto(RaftClientReply reply) {
     Message message = reply.getMessage();
     return reply.isSuccess() && message != null
@@ -29,7 +30,9 @@ public final class ClientReplies {
         : ClientProtoUtils.toRaftClientReplyProto(reply);
   }
 
-  /** The reply to a request, from the output of {@link #toProto}. */
+  /**
+   * Rebuilds the reply to a request from the output of {@link #toProto}.
+   */
   public static RaftClientReply fromProto(RaftClientRequest request, RaftClientReplyProto proto) {
     return proto.getRpcReply().getSuccess()
         ? RaftClientReply.newBuilder()

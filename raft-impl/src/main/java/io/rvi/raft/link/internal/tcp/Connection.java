@@ -27,26 +27,32 @@ import org.apache.ratis.util.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outgoing connection, which is dialled by its first request and never again. Requests leave in
- * the order of the calls. Each ends exactly once: with its reply, its timeout or the end of the
- * connection.
+ * An outgoing connection. It connects on its first request and never reconnects. Requests are sent in call order. Each request completes exactly once: with its reply, with a timeout, or when the connection ends.
  *
- * <p>Any thread may call and close. All state and all callbacks belong to the network thread.
+ * <p>Any thread may send requests and close the connection. All state is confined to the network thread, which also runs all callbacks.
  */
 public final class Connection {
-  /** Senders bound their own requests. This limit only catches one that fails to. */
+  /**
+   * The maximum number of pending requests. Senders limit their own requests, so this limit only catches a sender that fails to do so.
+   */
   private static final int PENDING_MAX = 65_536;
 
-  /** A new dial does not inherit TCP's backoff. Slow links get time for a retransmission. */
+  /**
+   * The connect timeout. It is short because a new attempt does not inherit TCP's backoff, but long enough for a retransmission on a slow link.
+   */
   private static final Duration CONNECT_MAX = Duration.ofSeconds(4);
 
   /** Receives either the reply to a request or its failure. Must not block. */
   public interface Callback {
-    /** A reply has the class that belongs to the kind of its request. */
+    /**
+     * Reports the outcome of a request. The class of a reply always matches the kind of the request.
+     */
     void ended(@Nullable MessageLite reply, @Nullable IOException failure);
   }
 
-  /** Hears of changes of the connection. Must not block. */
+  /**
+   * Is notified when the state of the connection changes. Must not block.
+   */
   public interface Listener {
     /** The connection {@link #hasRoom has room} again. */
     default void drained() {}
@@ -63,7 +69,9 @@ public final class Connection {
   private final Listener listener;
   private final Map<Long, Call> pending = new LinkedHashMap<>();
 
-  /** The requests that wait for the dial or for the end of this turn of the loop. */
+  /**
+   * The requests that wait for the connection to open, or for the end of the current event loop iteration.
+   */
   private final Queue<Frame> unsent = new ArrayDeque<>();
 
   private long nextId;
@@ -73,7 +81,9 @@ public final class Connection {
   private boolean flushQueued;
   private @Nullable IOException end;
 
-  /** Does not dial yet. */
+  /**
+   * Creates a connection, which does not connect until its first request.
+   */
   public Connection(NetworkThread network, Endpoint endpoint, int bodyBytesMax, Listener listener) {
     this.network = network;
     this.endpoint = endpoint;
@@ -95,7 +105,9 @@ public final class Connection {
     }
   }
 
-  /** Sends a request and waits for its reply. Not for the network thread. */
+  /**
+   * Sends a request and waits for its reply. Must not be called on the network thread.
+   */
   public MessageLite await(Frame.Kind kind, MessageLite request, Duration timeout)
       throws IOException {
     CompletableFuture<MessageLite> result = new CompletableFuture<>();
@@ -113,7 +125,9 @@ public final class Connection {
     return IOUtils.getFromFuture(result, () -> kind + " to " + endpoint);
   }
 
-  /** Whether the peer keeps up with what was sent. Only for the network thread. */
+  /**
+   * Whether the peer keeps up with what was sent. Must be called on the network thread.
+   */
   public boolean hasRoom() {
     return !connected || Objects.requireNonNull(channel).isWritable();
   }
@@ -170,13 +184,15 @@ public final class Connection {
             TimeUnit.NANOSECONDS);
   }
 
-  /** The requests of one turn of the loop leave in one system call. */
+  /**
+   * Sends all requests of one event loop iteration in a single system call.
+   */
   private void flush() {
     flushQueued = false;
     Channel open = Objects.requireNonNull(channel);
     for (Frame frame = unsent.poll(); frame != null; frame = unsent.poll()) {
       try {
-        if (pending.containsKey(frame.id())) { // Otherwise it timed out during the dial.
+        if (pending.containsKey(frame.id())) { // Skip requests that have already timed out.
           var unused = open.write(frame.encode(open.alloc(), bodyBytesMax), open.voidPromise());
         }
       } catch (IOException tooLarge) {
@@ -188,7 +204,9 @@ public final class Connection {
     open.flush();
   }
 
-  /** Runs on the pool, because a lookup can block. */
+  /**
+   * Resolves the host name. Runs on the thread pool, because a lookup can block.
+   */
   private void resolve() {
     try {
       Iterator<InetAddress> addresses =
@@ -206,7 +224,8 @@ public final class Connection {
     InetSocketAddress address = new InetSocketAddress(addresses.next(), endpoint.port());
     ChannelFuture dial = network.connect(address, CONNECT_MAX, bodyBytesMax, new Replies());
     channel = dial.channel();
-    // Without a free file descriptor, the listener runs on another thread.
+    // If no file descriptor is free, Netty calls the listener on another thread, so the listener
+    // hands its work to the network thread.
     var unused = dial.addListener(done -> network.submit(() -> dialEnded(done.cause(), addresses)));
   }
 
@@ -257,7 +276,7 @@ public final class Connection {
       Frame frame = (Frame) message;
       Call call = pending.get(frame.id());
       if (call == null) {
-        return; // It has timed out.
+        return; // The request has timed out.
       }
       if (frame.body() instanceof StringValue cause) {
         fail(frame.id(), new IOException(endpoint + " failed: " + cause.getValue()));
@@ -272,7 +291,7 @@ public final class Connection {
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
       if (context.channel().isWritable()) {
-        // Netty can report this from within a write.
+        // Defer the callback, because Netty can report this change from within a write.
         var unused = network.submit(listener::drained);
       }
     }

@@ -34,10 +34,14 @@ import org.jspecify.annotations.Nullable;
  * the id of its request, and replies may come in any order.
  */
 public record Frame(Kind kind, long id, MessageLite body) {
-  /** The property with the largest body that a connection sends or accepts. */
+  /**
+   * The key of the property that limits the size of a body that a connection sends or accepts.
+   */
   public static final String BODY_BYTES_MAX_KEY = "raft.tcp.frame.size.max";
 
-  /** Differs from the first byte of both directions of HTTP/2, and so of gRPC. */
+  /**
+   * The first byte of every frame. It differs from the first byte that either side sends in HTTP/2, and therefore in gRPC.
+   */
   static final byte MAGIC = 'r';
 
   static final byte VERSION = 1;
@@ -82,7 +86,9 @@ public record Frame(Kind kind, long id, MessageLite body) {
       return code >= 0 && code < BY_CODE.size() ? BY_CODE.get(code) : null;
     }
 
-    /** The kind that answers this one; null if this one is itself a reply. */
+    /**
+     * Returns the kind of the reply to this kind of request, or null if this kind is itself a reply.
+     */
     public @Nullable Kind reply() {
       return reply;
     }
