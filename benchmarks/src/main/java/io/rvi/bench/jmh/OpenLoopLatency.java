@@ -212,7 +212,7 @@ public class OpenLoopLatency {
         return Optional.of(
             new Baselines(params.testbed(), params.base()).paced(cell, ratePerSecond, measured));
       } catch (IOException e) {
-        LOG.warn("no floor stands beside {}: {}", cell.name(), e.getMessage());
+        LOG.warn("the baseline of {} could not be measured: {}", cell.name(), e.getMessage());
         return Optional.empty();
       }
     }

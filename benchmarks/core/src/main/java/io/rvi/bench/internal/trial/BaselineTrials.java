@@ -159,7 +159,7 @@ public record BaselineTrials(
   /** Rejects a cell for which there is no saturated baseline. */
   public static void requireNoFlush(Cell cell) {
     if (cell.flush() != Flush.NONE) {
-      throw new IllegalArgumentException("the saturated floor knows flush class none only");
+      throw new IllegalArgumentException("the saturated baseline supports only flush class none");
     }
   }
 }

@@ -50,7 +50,7 @@ final class CutLinks implements Injected {
       return new Proof(false, "no link joins the parties that were to be cut");
     }
     if (!links.used()) {
-      return new Proof(false, "no link has carried a byte before: they join nobody");
+      return new Proof(false, "no link has carried a byte yet, so a cut would affect nothing");
     }
     for (Map.Entry<OneWay, Long> cut : passedAtCut.entrySet()) {
       OneWay way = cut.getKey();

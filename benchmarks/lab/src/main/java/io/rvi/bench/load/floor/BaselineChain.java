@@ -82,7 +82,7 @@ final class BaselineChain implements AutoCloseable {
   static BaselineChain startPipelined(FloorSpec spec, List<Place> places) throws IOException {
     if (spec.acks() != spec.replicas() - 1 || spec.syncs()) {
       throw new IllegalArgumentException(
-          "a pipelined floor waits for all followers and no fsync, unlike " + spec.name());
+          "a pipelined baseline waits for all followers and no fsync, unlike " + spec.name());
     }
     return new BaselineChain(
         spec, places, SimulatedDisk.NONE, FloorMain.PIPELINED_LEADER, RunningFloor.DIRECT);
@@ -163,7 +163,7 @@ final class BaselineChain implements AutoCloseable {
   void receive() throws IOException {
     client.fill(answer.clear());
     if (answer.getLong(0) != answered) {
-      throw new IOException("the floor answered " + answer.getLong(0) + " to " + answered);
+      throw new IOException("the baseline answered " + answer.getLong(0) + " to " + answered);
     }
     answered++;
   }

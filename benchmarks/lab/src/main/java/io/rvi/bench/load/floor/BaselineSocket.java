@@ -53,7 +53,7 @@ final class BaselineSocket implements AutoCloseable {
   void fill(ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
       if (channel.read(bytes) < 0) {
-        throw new EOFException("the other end of the floor has gone");
+        throw new EOFException("the baseline's peer closed the connection");
       }
     }
   }

@@ -17,10 +17,10 @@ public record FloorSpec(int replicas, int acks, Flush flush, int recordBytes) {
   public FloorSpec {
     if (replicas < 1 || acks < 0 || acks >= replicas) {
       throw new IllegalArgumentException(
-          "a floor of " + replicas + " nodes cannot wait for " + acks + " followers");
+          "a baseline of " + replicas + " nodes cannot wait for " + acks + " followers");
     }
     if (recordBytes < Long.BYTES || recordBytes > RECORD_BYTES_MAX) {
-      throw new IllegalArgumentException("a floor's record is 8 B to 16 MiB, not " + recordBytes);
+      throw new IllegalArgumentException("a baseline's record must be 8 B to 16 MiB, not " + recordBytes);
     }
   }
 

@@ -98,7 +98,7 @@ public final class RunningFloor implements AutoCloseable {
   public void waitFor(int followers) {
     if (followers < 0 || followers > acksMax) {
       throw new IllegalArgumentException(
-          "this floor waits for 0 to " + acksMax + " followers, not " + followers);
+          "this baseline waits for 0 to " + acksMax + " followers, not " + followers);
     }
     chain.spare(acksMax - followers);
   }
