@@ -61,22 +61,7 @@ final class GuideCommandsTest {
         .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
   }
 
-  /**
-   * Checks the README's sample output. {@code .ci/install readme} checks the sample that needs clusters.
-   */
-  @Test
-  void shouldPrintWhatTheReadmeShows() throws IOException {
-    String readme = Files.readString(Page.ROOT.resolve("README.md"));
-
-    String printed =
-        new Shell(Map.of()).run(0, "show", "rvi:f0c7fde4ae63")
-            + new Shell(Map.of()).run(0, "cite", "rvi:4fcbba6911e9");
-
-    assertThat(SAMPLE_OUTPUT.matcher(readme).results().map(block -> block.group(1)))
-        .isNotEmpty()
-        .allSatisfy(sample -> assertThat(printed).containsIgnoringWhitespaces(sample));
-  }
-
+  /** The README's sample table needs clusters, so {@code .ci/install readme} checks it. */
   @Test
   void shouldPlanTheReadmesQuestion() throws IOException {
     String readme = Files.readString(Page.ROOT.resolve("README.md"));

@@ -12,6 +12,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The JMH commands in the manual parse, and name benchmarks and parameters that exist. */
 final class DocumentedJmhTest {
+  /** The published run by replica count has one replica, which rvi must warn about. */
+  private static final List<String> FROM_ONE_REPLICA =
+      List.of("replicas=1,2,3,4,5", "settings=min.insync.replicas=2");
+
+  private static final String LOWERED =
+      "isr cannot reach min.insync.replicas with replicas=1, so that count runs at min ISR 1";
+
   static Stream<DocumentedCommand> commands() throws IOException {
     return DocumentedCommand.all().stream().filter(command -> command.name().equals("jmh"));
   }
@@ -25,6 +32,8 @@ final class DocumentedJmhTest {
     JmhOptions options = new JmhOptions(arguments);
 
     assertThat(options.configure(file, command.environment(), true)).as("%s", command).isEmpty();
-    assertThat(Preflight.prepare(options, new Selection(options))).as("%s", command).isEmpty();
+    assertThat(Preflight.prepare(options, new Selection(options)))
+        .as("%s", command)
+        .isEqualTo(arguments.containsAll(FROM_ONE_REPLICA) ? List.of(LOWERED) : List.of());
   }
 }

@@ -1,5 +1,6 @@
 package io.rvi.bench.report;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rvi.bench.internal.analysis.PublishedReports;
@@ -43,7 +44,8 @@ final class PublishedReviewTest {
   @Test
   void shouldKeepThePublishedReportsCurrent() throws IOException {
     Map<String, String> expected =
-        PublishedReports.of(PublishedReview.RESULTS, PublishedReview.entries());
+        new HashMap<>(PublishedReports.of(PublishedReview.RESULTS, PublishedReview.entries()));
+    expected.putAll(PublishedReview.get().indexCharts());
     Set<String> stale = new TreeSet<>(expected.keySet());
     try (Stream<Path> paths =
         Files.walk(PublishedReview.RESULTS.resolve(PublishedReports.DIRECTORY))) {
@@ -97,15 +99,19 @@ final class PublishedReviewTest {
   }
 
   @Test
-  void shouldKeepTheReadmesChartCurrent() throws IOException {
-    assertThat(Files.readString(Path.of("../docs/stalls.svg")))
-        .as("copy it from the directory of ./rvi review --to")
-        .isEqualTo(
-            PublishedReview.get()
-                .files(Requirements.USUAL, new Sentence())
-                .get("figures/stalls.svg"))
+  void shouldHeadThePagesWithTheMainChart() throws IOException {
+    String chart = "reports/replicas.svg";
+
+    assertThat(PublishedReview.get().indexCharts().get(chart))
         .contains("prefers-color-scheme: dark", "{ fill: #17171b }")
-        .containsOnlyOnce(">Write stall after a failure");
+        .containsOnlyOnce(">What each replica count survives and costs")
+        .contains("raft-n5-group-1024/LatencyByReplicas.p99", "isr-n4-m2-none-1024/FailuresTolerated.writesResumeAfter")
+        .contains("isr-n5-m2-none-1024/LatencyByReplicas.floor.p50", "A single replica has min ISR 1");
+    assertThat(Jsoup.parse(PublishedReview.PAGE).select(".finding [data-bundle] svg")).isNotEmpty();
+    for (String page : List.of("../README.md", "../docs/results.md")) {
+      assertThat(Files.readString(Path.of(page)).split("
+## ", 2)[0]).contains(chart);
+    }
   }
 
   @Test
