@@ -133,7 +133,7 @@ final class EmptiedCatalogTest {
   }
 
   /**
-   * Whether the cluster knows a topic. Appends to a partition that does not exist, which fails with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client, because clients cache topics.
+   * Whether the cluster knows a topic. It tries to append to a nonexistent partition. That fails with {@code UNKNOWN_PARTITION} only if the topic is known. Each call uses a new client, because clients cache topics.
    */
   private boolean isKnown(String topic) {
     try (LogClient asking = cluster.connect("asking", Map.of("request.deadline", "2s"))) {

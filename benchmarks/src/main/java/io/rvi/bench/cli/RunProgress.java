@@ -108,8 +108,8 @@ final class RunProgress implements AutoCloseable {
   void ended(Trial trial, String summary, boolean hasFailed) {
     line.ended();
     String prefix = position(trial) + ": ";
-    // The results of a trial without a step may not appear in any table, so its line is never
-    // shortened.
+    // Print the whole line for a failed trial, and for a trial without a step, whose results might
+    // appear in no table.
     if (trial.step() == null || hasFailed) {
       say(prefix + summary);
     } else if (!(trial.step() instanceof Step.FloorStep)) {

@@ -250,8 +250,8 @@ final class RunSession {
                 .run(trials);
       } catch (CliException e) {
         // After a safety violation, delete the journal, because resuming would run the benchmark
-        // again and hide the lost records. Any other failure is recorded as the cause of the
-        // interruption.
+        // again and hide the lost records. After any other failure, keep the journal so that the
+        // run can be resumed.
         if (e.exitCode() == ExitCode.SAFETY && !ShutdownHandler.isProcessEnding()) {
           journal.delete();
         }

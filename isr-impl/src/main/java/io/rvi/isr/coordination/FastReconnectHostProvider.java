@@ -10,15 +10,8 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides an ensemble's servers in the same order as ZooKeeper's own provider, but makes the
- * client reconnect within a fraction of the session timeout.
- *
- * <p>Once it has been connected, ZooKeeper's client sleeps for up to a second before each further
- * attempt, and no setting shortens that. With a failure detection time below a second, many
- * sessions would expire during that sleep, so losing a single server would remove live nodes from
- * the cluster. The client asks for the next server on the thread that is about to sleep, so setting
- * that thread's interrupt flag ends the sleep at once. This class can tell that a sleep will follow
- * because the client reads a particular setting on each new connection.
+ * Provides an ensemble's servers in the same order as ZooKeeper's own provider, but makes the client reconnect within a fraction of the session timeout.
+ * <p>Once it has been connected, ZooKeeper's client sleeps for up to a second before each further attempt, and no setting shortens that. With a failure detection time below a second, many sessions would expire during that sleep, so losing a single server would remove live nodes from the cluster. The client asks for the next server on the thread that is about to sleep, so setting that thread's interrupt flag ends the sleep at once. The client reads {@code DISABLE_AUTO_WATCH_RESET} on each new connection. This class watches for that read, which shows that the client will sleep before later attempts.
  */
 final class FastReconnectHostProvider implements HostProvider {
   /** How long the client sleeps after each failed attempt. This sleep cannot be shortened. */

@@ -10,8 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * Tracks how far this replica and the other replicas know their logs to be committed (R26). A <em>report</em> is a high watermark with the epoch of the record before it, and so identifies a prefix of the log.
- *
+ * Tracks the highest commit point that each replica, including this one, knows of (R26). A <em>report</em> is a high watermark with the epoch of the record before it, and so identifies a prefix of the log.
  * <p>Reports arrive by two routes, so that a single broken link cannot hide a report. Nodes store their reports in ZooKeeper, and a replica in any state answers a {@linkplain FetchRequest#isProbe probe} with its report. A node's report stays valid while the node is silent, and only its next report replaces it.
  */
 final class KnownCommits {

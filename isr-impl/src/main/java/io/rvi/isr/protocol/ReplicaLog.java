@@ -65,7 +65,9 @@ final class ReplicaLog {
     return start;
   }
 
-  /** Where a follower that is behind the log start resumes, and the preceding record's epoch. */
+  /**
+   * The log start offset and the epoch of the record before it. A follower whose log ends below that offset resumes here.
+   */
   OffsetAndEpoch startPosition() {
     return new OffsetAndEpoch(start, epochs.lastRecordEpoch(start));
   }
@@ -154,7 +156,9 @@ final class ReplicaLog {
     acceptedEpoch = Math.max(acceptedEpoch, epoch);
   }
 
-  /** How far this log counts towards a commit: its end or, with fsync, its durable offset (R6). */
+  /**
+   * The offset below which this replica's records count towards a commit: the durable offset with fsync, and otherwise the log end (R6).
+   */
   long counted() {
     return config.flush() == Flush.NONE ? logEnd : durableOffset;
   }

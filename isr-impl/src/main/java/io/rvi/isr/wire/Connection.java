@@ -127,7 +127,7 @@ public final class Connection {
    * Sends a request.
    *
    * @param payload record batches, or null; the connection takes ownership of the buffer
-   * @param timeoutNanos how long to wait for a reply that is not arriving; above 0
+   * @param timeoutNanos the timeout, above 0; it is extended while the reply may still be in transit
    * @param handler receives the outcome, immediately if the connection is closed
    */
   public void request(
@@ -273,7 +273,9 @@ public final class Connection {
     heardNanos = nowNanos;
   }
 
-  /** Tells the peer that a frame is still arriving, which it cannot see from its own socket. */
+  /**
+   * Tells the peer that this end is still receiving its frame. The peer cannot see that progress from its own socket.
+   */
   void reportProgress() {
     tell(new SessionMessage.Done());
   }

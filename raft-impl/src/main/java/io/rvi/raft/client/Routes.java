@@ -7,7 +7,9 @@ import java.util.concurrent.CompletableFuture;
 record Routes(
     PartitionLeaders leaders, ClientLimits limits, NodeWindows windows, Links links, Clock clock) {
 
-  /** Finds the leader. {@code onTurn} runs on the clock's thread when a turn is granted. */
+  /**
+   * Finds the leader and opens a route to it. {@code onTurn} runs on the clock's thread when {@code NodeTurns} lets this partition send.
+   */
   CompletableFuture<Route> open(Runnable onTurn) {
     return leaders
         .get()

@@ -127,7 +127,8 @@ public final class Namespaces implements Connections, AutoCloseable {
     Commands.run("ip", "-n", namespace, "addr", "add", address + "/24", "dev", "eth0");
     Commands.run("ip", "-n", namespace, "link", "set", "eth0", "up");
     Commands.run("ip", "-n", namespace, "link", "set", "lo", "up");
-    // Move the rule for local delivery back, so that the blackhole rules apply before it.
+    // Lower the priority of the rule for local delivery, so that the blackhole rules apply before
+    // it.
     Commands.run("ip", "-n", namespace, "rule", "add", "pref", LOCAL_PRIORITY, "lookup", "local");
     Commands.run("ip", "-n", namespace, "rule", "del", "pref", "0", "lookup", "local");
     return new Place(namespace, address, probe(namespace, address), FIRST_PORT);

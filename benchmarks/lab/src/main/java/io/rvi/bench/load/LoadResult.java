@@ -18,12 +18,12 @@ public record LoadResult(OpenLoopPlan plan, OperationLog operations, SenderCost 
   public static final double LATE_ABOVE = 0.10;
 
   /**
-   * The maximum factor between the medians of a load's first and last thirds, if the three medians form a trend.
+   * If the medians of a load's thirds form a trend, the load is steady only if the first and last differ by at most this factor.
    */
   public static final double STEADY_WITHIN = 1.25;
 
   /**
-   * The maximum factor between the medians of a load's thirds if they form no trend. On a shared machine, medians vary even after the warm-up.
+   * Even without a trend, a load is not steady if the medians of its thirds differ by more than this factor. On a shared machine, medians vary even after the warm-up.
    */
   private static final double SCATTER_WITHIN = 2;
 

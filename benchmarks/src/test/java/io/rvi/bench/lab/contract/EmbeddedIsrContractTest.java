@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of backend isr in topology embedded. */
+/** Runs the log contract tests against backend {@code isr} in topology {@code embedded}. */
 @Tag("clusters")
 final class EmbeddedIsrContractTest extends LogContract {
   @TempDir static Path base;

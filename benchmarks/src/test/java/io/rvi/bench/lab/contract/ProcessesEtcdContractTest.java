@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of backend etcd in topology processes. */
+/** Runs the log contract tests against backend {@code etcd} in topology {@code processes}. */
 @Tag("clusters")
 @EnabledIf(value = "io.rvi.bench.lab.Etcd#isInstalled", disabledReason = "no etcd in PATH")
 final class ProcessesEtcdContractTest extends LogContract {

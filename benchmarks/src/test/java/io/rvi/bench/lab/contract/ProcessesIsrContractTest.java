@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of backend isr in topology processes. */
+/** Runs the log contract tests against backend {@code isr} in topology {@code processes}. */
 @Tag("clusters")
 final class ProcessesIsrContractTest extends LogContract {
   @TempDir static Path base;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of backend mysql in topology processes. */
+/** Runs the log contract tests against backend {@code mysql} in topology {@code processes}. */
 @Tag("clusters")
 @EnabledIf(value = "io.rvi.bench.lab.Mysql#isInstalled", disabledReason = "no mysqld in PATH")
 final class ProcessesMysqlContractTest extends LogContract {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of backend raft in topology processes. */
+/** Runs the log contract tests against backend {@code raft} in topology {@code processes}. */
 @Tag("clusters")
 final class ProcessesRaftContractTest extends LogContract {
   @TempDir static Path base;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of backend ratis in topology processes. */
+/** Runs the log contract tests against backend {@code ratis} in topology {@code processes}. */
 @Tag("clusters")
 final class ProcessesRatisContractTest extends LogContract {
   @TempDir static Path base;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract of backend zookeeper in topology processes. */
+/** Runs the log contract tests against backend {@code zookeeper} in topology {@code processes}. */
 @Tag("clusters")
 final class ProcessesZooKeeperContractTest extends LogContract {
   @TempDir static Path base;

@@ -35,7 +35,7 @@ public final class KeyNames {
   private final Map<String, Setting<?>> passThroughByPrefix = new HashMap<>();
 
   /**
-   * A matched setting with its full key. {@code unit} is the unit at the end of the typed key, or empty if it has none.
+   * A matched setting with its full key. {@code unit} is the unit suffix that the typed key adds to the declared key or substitutes for its {@code .ms}. It is empty if the key was typed as declared.
    */
   public record Match(String key, Setting<?> setting, String unit) {
     /**

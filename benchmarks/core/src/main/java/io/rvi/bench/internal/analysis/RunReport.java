@@ -120,7 +120,7 @@ public final class RunReport {
   }
 
   /**
-   * Returns stored derived data for display. It adds the {@link SampleLimits} that earlier rules versions did not store.
+   * Returns stored derived data for display. It adds the {@link SampleLimits} that earlier versions of the rules did not store.
    */
   public Derived shown(Derived stored) throws IOException {
     return new Derived(

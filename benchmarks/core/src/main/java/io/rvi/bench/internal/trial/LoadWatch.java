@@ -255,7 +255,7 @@ final class LoadWatch {
   }
 
   /**
-   * Describes the topic. Returns empty if a partition has no leader, in which case the load gets a warning mark.
+   * Describes the topic. Returns empty if the topic cannot be described or a partition has no leader, in which case the load gets a warning mark.
    */
   private Optional<TopicDescription> describe() {
     try {

@@ -13,8 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Which host runs each server of a cluster. Node i is on host i. Coordinators take the hosts after
- * the last node, and then share those of the first nodes.
+ * Which host runs each server of a cluster. Node i is on host i. Coordinators go on the remaining hosts. If there are too few, placement wraps around to the first host.
  *
  * @param places the cluster's directory on each host
  */

@@ -12,12 +12,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * A continuously written log whose machines fail and are repaired independently, as a Markov chain. Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause failures.
- * <p>It is enough to track which replicas have the newest acknowledged record: replicas hold prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it are the ones that can be elected.
+ * A continuously written log whose machines fail and are repaired independently, as a Markov chain. Elections and ISR changes take no time here; {@link Forecast} adds failovers and common-cause failures. <p>It is enough to track which replicas have the newest acknowledged record: replicas hold prefixes of the log, so that record is the first to be lost. Under ISR, the replicas that have it are the ones that can be elected.
  *
  * @param machines all machines, in their healthy state
- * @param write running replicas that writes need: the write quorum, or {@code min.insync.replicas}
- * @param election running replicas that an election needs; 1 under ISR
+ * @param write the number of running replicas needed to write: the write quorum, or {@code min.insync.replicas}
+ * @param election the number of running replicas needed to elect a leader; 1 under ISR
  */
 record FailureChain(List<Machine> machines, int write, int election) {
   /**
@@ -175,7 +174,9 @@ record FailureChain(List<Machine> machines, int write, int election) {
     out.add(new Transition(new State(machines, false), rate * stopsLeader));
   }
 
-  /** Applies the protocol's reaction: elect a leader, catch up, and write without dead replicas. */
+  /**
+   * Applies the protocol's reaction: A leader is elected and running replicas catch up. If writes continue, the replicas that are down fall behind..
+   */
   private State settle(State state) {
     if (state.lacksZooKeeper() || state.count(Machine::isInSync) == 0) {
       return state;

@@ -182,7 +182,7 @@ public final class Figures {
   }
 
   /**
-   * Describes a value of {@code fsyncDelay}; empty for a real disk or an older bundle without one.
+   * Describes a value of {@code fsyncDelay}; empty if fsync was not delayed, or if an older bundle lacks the setting.
    */
   public static String simulatedDisk(String delay) {
     return !delay.isEmpty() && FsyncDelay.delays(delay)

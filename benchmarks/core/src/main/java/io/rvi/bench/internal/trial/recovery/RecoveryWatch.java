@@ -59,8 +59,8 @@ public final class RecoveryWatch {
     StopEvidence evidence = new StopEvidence(window, isStopPredicted);
     SurvivorProbe survivors =
         new SurvivorProbe(cluster, topic, victims, theory != StopTheory.EXCLUDED);
-    // Probes use CPU time, which would distort the timing of a recovery. If recovery is expected,
-    // wait for one window before probing.
+    // Probes use CPU time, which would distort the timing of a recovery. Unless theory predicts a
+    // stop, wait for one window before probing.
     Duration pause = isStopPredicted ? Duration.ZERO : window;
     while (!BoundedWait.until(serves, pause)) {
       boolean isPrompt = survivors.arePrompt();

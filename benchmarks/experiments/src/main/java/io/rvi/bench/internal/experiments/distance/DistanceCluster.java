@@ -71,7 +71,7 @@ final class DistanceCluster implements LoadTarget {
   /**
    * Prepares the cluster without starting it.
    *
-   * @param shapes the load at each distance, starting with the shortest distance between all nodes
+   * @param shapes the load at each distance; the warm-up uses the first
    * @param flushes the flush classes of all clusters of the trial
    */
   DistanceCluster(
@@ -192,8 +192,8 @@ final class DistanceCluster implements LoadTarget {
     var unused = topic.trial().latencyRound();
     Clusters.evidence(delayed);
     delayed.heal();
-    // Wait for the followers, or one that is still catching up would use CPU time during the next
-    // slice.
+    // Wait until the followers have caught up, so that they do not use CPU time for that during the
+    // next slice.
     LoadedCluster.awaitLevel(started().cluster(), topic.clients().topic(), "after a slice");
   }
 

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Compares the latency of cells that differ only in their backend. Each cell is also compared with itself, half of its repetitions against the other half. If the halves differ at a percentile, the cell gets no verdict against other cells at that percentile.
+ * Compares the latency of cells that differ only in their backend. Each cell is also compared with itself, half of its repetitions against the other half. If the halves differ at a percentile, the cell's unpaired comparisons at that percentile get no verdict. Paired comparisons keep theirs.
  */
 public final class LatencyVerdicts {
   private static final List<String> LEGEND =
